@@ -1,6 +1,7 @@
 // How a test is run.
 
 import type { MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
+import type { Statement } from '../syntax/ast.ts';
 import type { RandomPort } from './random-port.ts';
 
 /** A custom invariant. It is checked after every event until the end of the test, the final recovery included. */
@@ -26,6 +27,8 @@ export interface RunOptions {
   readonly ignoreExpectedViolation?: boolean;
   /** Skip statements that cannot be carried out, as a `plan` line does. */
   readonly plan?: boolean;
+  /** Statements of the test, or of the definitions that it calls, to leave out. No other random draw changes. */
+  readonly without?: ReadonlySet<Statement>;
   /** Generates the statements of `run random`. Without it, such a line ends the test. */
   readonly random?: RandomPort;
   /** The Raft implementation that all nodes run. Without it, they run the core that ships. */

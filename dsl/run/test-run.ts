@@ -282,6 +282,7 @@ export class TestRun {
   private execute(place: Place, where: 'here' | 'inside' = 'here'): void {
     const { world, options, test, frames } = this.state;
     const { statement, variables } = place;
+    if (options.without?.has(statement) === true) return;
     // Random runs are limited by their ticks.
     if (place.isGenerated !== true && !this.count(place)) return;
     if (world.trace !== null) world.trace.line = frames.lineIn(test.file, place);
