@@ -3,6 +3,7 @@
 // bugs, and `Shrinker` makes what fails small.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
+export { type Dice, streamsOf } from './generate/dice.ts';
 export { createRandomPort } from './generate/generator.ts';
 export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
