@@ -87,7 +87,8 @@ export function requestMadeBy(cluster: Asked, statement: string): RequestHandle 
   // A repeated request goes to the front of the queue, all others to its end.
   const isAgain = statement === `client ${client.number} ${AGAIN}`;
   const queued = client.queue.at(isAgain ? 0 : -1);
-  const sequence = queued?.sequence ?? client.outstanding?.request.sequence ?? 0;
+  const sequence =
+    queued?.sequence ?? (client.outstanding ?? client.ended.at(-1))?.request.sequence ?? 0;
   const request = { client: client.number, sequence };
   return new RequestHandle(cluster, request, ended.get(client.number) ?? 0);
 }
@@ -125,7 +126,7 @@ export class RequestHandle {
     return this.outcome?.status === 'ok';
   }
 
-  /** Lets ticks pass until it has ended. Errors: throws a `RaftFailure` after `within` ticks, by default 1,000. */
+  /** Lets ticks pass until it has ended. Errors: throws a `RaftFailure` if it is refused, or after `within` ticks, by default 1,000. */
   wait({ within = 1000 }: { readonly within?: number } = {}): Outcome {
     const { cluster, name } = this;
     cluster.awaitAnswer(name, () => this.outcome !== undefined, within);

@@ -67,6 +67,8 @@ export class Cluster extends Verbs {
   private stopped: RaftFailure | null = null;
   /** Whether a statement is being carried out. Conditions and invariants are called then, and may only look. */
   private isBusy = false;
+  /** What precedes the next statement: `expect error …: ` or `allow error …: `. */
+  private prefix = '';
 
   /** Use `createCluster`. */
   constructor(session: Session, { collect }: { readonly collect: boolean }) {
@@ -98,8 +100,10 @@ export class Cluster extends Verbs {
    * Carries out one statement, so that an argument of a method can never become a second one. Errors: as `do`; throws a
    * `RangeError` when the text is not exactly one statement.
    */
-  override statement(text: string): void {
-    mustBeText(text, 'a statement', "'crash leader'");
+  override statement(given: string): void {
+    mustBeText(given, 'a statement', "'crash leader'");
+    const text = `${this.prefix}${given}`;
+    this.prefix = '';
     const line = text.trimEnd();
     this.perform(text, (taken) => {
       const [only] = taken;
@@ -109,6 +113,30 @@ export class Cluster extends Verbs {
         `${JSON.stringify(text)} is not one statement; pass several statements to \`do\``,
       );
     });
+  }
+
+  /**
+   * Waits for an operation to be refused: `expectError('no-change', () => cluster.add(0))`. Returns what `operation` returns.
+   * Errors: throws a `RaftFailure` if it ends in another way.
+   */
+  expectError<Result>(error: string, operation: () => Result): Result {
+    return this.prefixed(`expect error ${error}: `, operation);
+  }
+
+  /** Lets an operation succeed or end with one of some errors, and does not wait. Returns what `operation` returns. */
+  allowError<Result>(errors: string | readonly string[], operation: () => Result): Result {
+    return this.prefixed(`allow error ${[errors].flat().join(', ')}: `, operation);
+  }
+
+  private prefixed<Result>(prefix: string, operation: () => Result): Result {
+    this.prefix = prefix;
+    try {
+      const result = operation();
+      if (this.prefix === '') return result;
+      throw new RangeError('the function must call an operation, as in () => cluster.add(3)');
+    } finally {
+      this.prefix = '';
+    }
   }
 
   /** Carries out a text, unless `mayFollow` throws. Returns what it showed. */

@@ -45,6 +45,8 @@ export interface Ended {
   /** The node whose response ended it. `NOBODY` if it timed out. */
   readonly answeredBy: NodeId;
   readonly outcome: Outcome;
+  /** The last refusal that any attempt got. Null if there was none. */
+  readonly refusal: Refusal | null;
 }
 
 /** A request in progress. */
@@ -252,7 +254,8 @@ export class Client {
   ): void {
     const { request, operation, submittedAt } = outstanding;
     this.outstanding = null;
-    const ended = { request, operation, submittedAt, endedAt: now, answeredBy, outcome };
+    const refusal = outstanding.refused?.answer ?? null;
+    const ended = { request, operation, submittedAt, endedAt: now, answeredBy, outcome, refusal };
     this.ended.push(ended);
     out.ended.push(ended);
   }

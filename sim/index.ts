@@ -26,7 +26,7 @@ export {
   type SituationId,
   SITUATIONS,
 } from './coverage/catalogue.ts';
-export { answerText, askText, configurationText } from './common/describe-requests.ts';
+export { answerText, askText, refusedText, configurationText } from './common/describe-requests.ts';
 export { entryText, isHeartbeat, packetText } from './trace/describe.ts';
 export { explainStall, electionReasons, newestConfiguration, sayOnce } from './explain/explain.ts';
 export { clientReasons, memberFacts } from './explain/clients.ts';

@@ -12,7 +12,7 @@ import type { Operand } from '../syntax/ast.ts';
 import { noMatchSentence } from '../conditions/paths.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import type { Problem } from './result.ts';
-import { nodesOf, type Scope } from './scope.ts';
+import { endpointsOf, nodesOf, type Scope } from './scope.ts';
 
 /** Does something to every selected node. It cannot fail, except that no node matches. */
 export function always(
@@ -58,6 +58,25 @@ export function eachNode(
   return problem;
 }
 
+/** Like `eachNode`, for an operation that nodes can refuse. `errorOf` names the error of a running node that does. */
+export function instruct(
+  selectors: readonly Operand[],
+  scope: Scope,
+  state: string,
+  act: (id: NodeId) => boolean,
+  errorOf: (server: Server) => string,
+): Problem | undefined {
+  const errors: string[] = [];
+  const problem = eachNode(selectors, scope, state, (id) => {
+    if (act(id)) return true;
+    const server = scope.world.node(id);
+    errors.push(server.isLive ? errorOf(server) : 'refused');
+    return false;
+  });
+  const [refusal] = errors;
+  return problem === undefined || refusal === undefined ? problem : { ...problem, refusal };
+}
+
 /** Why a node is in its role. */
 export function whyOfRole(world: World, server: Server): readonly string[] {
   return nodeFacts(world, server.id, 'role');
@@ -83,4 +102,13 @@ export function noMatch(selector: Operand, scope: Scope): Problem {
     observed,
     why: world.now === 0 ? ['no tick has passed yet'] : reasons,
   };
+}
+
+/** The problem that one of some selectors matches no node or client, if that is so. */
+export function anyUnmatched(
+  selectors: readonly (Operand | null)[],
+  scope: Scope,
+): Problem | undefined {
+  const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
+  return empty ? noMatch(empty, scope) : undefined;
 }

@@ -12,6 +12,10 @@ export interface Place {
   readonly variables: Variables;
   /** Whether a random run generated it. Such a statement is skipped if it cannot be carried out. */
   readonly isGenerated?: boolean;
+  /** Whether it is carried out between two events. */
+  readonly isInside?: boolean;
+  /** Errors that its requests may end with. */
+  readonly allowed?: readonly string[];
 }
 
 /** A block that is being executed. */

@@ -1,6 +1,6 @@
 // Doing something to links and messages.
 
-import { type Endpoint, type PacketFilter, PACKET_KINDS } from '../../sim/index.ts';
+import { type Endpoint, endpointNames, type PacketFilter, PACKET_KINDS } from '../../sim/index.ts';
 import type { Amount, Link, MessageFilter } from '../syntax/ast.ts';
 import { noMatch } from './each-node.ts';
 import type { Problem } from './result.ts';
@@ -23,6 +23,10 @@ export function eachLink(
   const to = endpointsOf(link.to, scope);
   if (from.length === 0) return noMatch(link.from, scope);
   if (to.length === 0) return noMatch(link.to, scope);
+  if (new Set([...from, ...to]).size === 1) {
+    const observed = `both ends are ${endpointNames(from)}`;
+    return { message: `this names no link: ${observed}`, expected: 'two different ends', observed };
+  }
   for (const one of from) {
     for (const other of to) {
       if (one !== other) act({ from: one, to: other, bothWays: link.way === '<->' });

@@ -69,12 +69,13 @@ export function eachMember(
   return problem;
 }
 
-/** The problem that something cannot be done with a node. */
-export function refusal(id: NodeId, wanted: string, observed: string): Problem {
+/** The problem that something cannot be done with a node. `error` is its name for `expect error`. */
+export function refusal(id: NodeId, wanted: string, observed: string, error = 'refused'): Problem {
   const name = endpointName(id);
   return {
     message: `this cannot be done with ${name}: ${observed}`,
     expected: `${name} ${wanted}`,
     observed,
+    refusal: error,
   };
 }

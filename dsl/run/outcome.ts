@@ -17,10 +17,11 @@ import {
   type Violation,
   type World,
 } from '../../sim/index.ts';
-import type { GoldenLine } from '../syntax/ast.ts';
+import type { GoldenLine, Statement } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
+import { errorOf, PendingRequests, refusalOf } from './pending.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Verdict } from './result.ts';
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
@@ -39,12 +40,15 @@ export class Outcome {
   hasEnded = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
+  /** The last statement that did more than wait, check or show. */
+  lastAction: Statement | null = null;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
+  private pending = new PendingRequests();
 
   constructor(state: RunState) {
     this.state = state;
@@ -58,6 +62,8 @@ export class Outcome {
     copy.output = [...this.output];
     copy.golden = [...this.golden];
     copy.lastRequest = this.lastRequest;
+    copy.pending = this.pending.copy();
+    copy.lastAction = this.lastAction;
     copy.skipped = this.skipped;
     return copy;
   }
@@ -174,9 +180,39 @@ export class Outcome {
   }
 
   /** Remembers the statement that has just made a request. */
-  noteRequest(client: number, place: Place): void {
-    const sequence = clientOf(this.state.world, client).newestSequence;
+  noteRequest(
+    client: number,
+    place: Place,
+    sequence = clientOf(this.state.world, client).newestSequence,
+  ): void {
+    const { world, isPlan } = this.state;
+    if (!isPlan && place.isGenerated !== true) this.pending.add(world, client, sequence, place);
     this.lastRequest = { client, sequence, place, before: this.lastRequest };
+  }
+
+  /** Ends the test if a request was refused since the last call, unless its statement allows that. */
+  checkAnswers(): void {
+    const { world } = this.state;
+    if (this.pending.isEmpty || this.hasEnded || world.halted) return;
+    this.pending.takeEnded(world, (asked, ended) => {
+      const { place } = asked;
+      const error = errorOf(ended, asked, world);
+      if (error === undefined || place.allowed?.includes(error) === true) return;
+      if (ended.outcome.status !== 'unknown') this.fail('failed', place, refusalOf(ended, error));
+    });
+  }
+
+  /** The line to write if a statement is meant to be refused with an error. */
+  private hintFor(error: string, place: Place): string {
+    const { action, span } = place.statement;
+    const operation = this.textOf('statement' in action ? action.statement.span : span, place);
+    const allowed = action.kind === 'allowError' ? action.errors.map(({ text }) => text) : [];
+    const rest = `error ${[...allowed, error].join(', ')}: ${operation.replace(/ expecting \S+$/i, '')}`;
+    // Nothing can wait between two events.
+    if (allowed.length > 0 || place.isInside === true)
+      return `if that is intended, write \`allow ${rest}\``;
+    if (this.lastAction === place.statement) return `if that is intended, write \`expect ${rest}\``;
+    return `if that is intended, write \`allow ${rest}\`; \`expect error ${error}\` would make the next lines wait`;
   }
 
   /** The last check of a test: whether the answers of all clients fit together. */
@@ -291,7 +327,8 @@ export class Outcome {
   ): void {
     if (this.failure !== null) return;
     const { test, options } = this.state;
-    const { message, expected, observed, difference } = problem;
+    const { message, expected, observed, difference, refusal } = problem;
+    const hints = refusal === undefined || place === null ? [] : [this.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     const why = problem.why ?? (problem.isOfCluster === true ? explainStall(world) : []);
@@ -303,7 +340,8 @@ export class Outcome {
       message,
       expected,
       observed,
-      why: typeof why === 'function' ? why() : why,
+      why: [...(typeof why === 'function' ? why() : why), ...hints],
+      ...(refusal === undefined ? {} : { refusal }),
       state: stateRows(world),
       ...(property === undefined ? {} : { property }),
       ...(difference === undefined ? {} : { difference }),

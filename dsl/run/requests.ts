@@ -34,6 +34,8 @@ export interface Awaited {
   /** Position of the awaited one among those that end from now on, from 0. */
   readonly position: number;
   readonly since: number;
+  /** The index of the committed configuration at that time. */
+  readonly configuration: number;
 }
 
 /** Everything queued before ends first. A retried request goes ahead of the queue. */
@@ -41,5 +43,6 @@ export function nextAnswer(client: number, world: World, isRetry = false): Await
   const { ended, outstanding, queue } = clientOf(world, client);
   const running = outstanding === null ? 0 : 1;
   const position = running + (isRetry ? 0 : queue.length);
-  return { client, ended: ended.length, position, since: world.now };
+  const configuration = world.checker.committedConfiguration.index;
+  return { client, ended: ended.length, position, configuration, since: world.now };
 }

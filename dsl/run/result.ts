@@ -24,6 +24,8 @@ export interface Problem {
   readonly isOfCluster?: boolean;
   /** Golden lines and what was printed instead, see `goldenDifference`. */
   readonly difference?: readonly string[];
+  /** If an operation was refused, the error as `expect error` names it. */
+  readonly refusal?: string;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
 }
@@ -50,6 +52,8 @@ export interface Failure {
   };
   /** Golden lines and what `show` printed instead, see `goldenDifference`; absent for other failures. */
   readonly difference?: readonly string[];
+  /** The error of a refused operation, as `expect error` names it; absent for other failures. */
+  readonly refusal?: string;
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
   /** All events up to the failure; empty if the run kept no trace. */

@@ -35,6 +35,6 @@ export interface Run extends Scope {
   wait(what: Wait): void;
   /** Ends the test with a failure of this statement, even in a plan. */
   fail(problem: Problem, verdict?: 'failed' | 'broken'): void;
-  /** Carries out another statement in its place. Returns the client that gets the answer, or a problem. */
-  perform(statement: Statement): number | Problem | undefined;
+  /** Carries out another statement in its place, which may end with the `allowed` errors. Returns the client that gets the answer, or a problem. */
+  perform(statement: Statement, allowed?: readonly string[]): number | Problem | undefined;
 }

@@ -30,6 +30,8 @@ import { Watcher } from './watcher.ts';
 const STEPS_PER_ADVANCE = 10_000;
 /** Ticks between two checks whether a test has ended. */
 const STRIDE = 10_000;
+/** Families of statements that wait, check or show. */
+const PASSIVE: ReadonlySet<string | undefined> = new Set(['time', 'conditions', 'showing']);
 
 /**
  * Runs a test. If it fails without a trace, it runs again with one, so that the failure has the events before it. Both runs must
@@ -250,6 +252,7 @@ export class TestRun {
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === null) return this.endFrame(frame);
     this.execute(place);
+    this.outcome.checkAnswers();
     if (!this.hasEnded) this.watcher.check();
   }
 
@@ -308,15 +311,18 @@ export class TestRun {
         this.waiting = { wait, place };
       },
       fail: (problem, verdict = 'failed') => outcome.fail(verdict, place, problem),
-      perform: (statement) => this.perform(statement, place),
+      perform: (statement, allowed = []) => this.perform(statement, { ...place, allowed }),
     };
     const kind = kinds.get(action.kind);
+    if (!PASSIVE.has(kind?.family)) outcome.lastAction = place.statement;
     const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
     const lack =
       mayBeSkipped === true ? lackForStatement(action, state.world.raft.about) : undefined;
     if (lack !== undefined) return void outcome.lack(place, lack);
     try {
-      return kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
+      const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
+      if (typeof answer === 'number') outcome.noteRequest(answer, place);
+      return answer;
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
       outcome.lack(place, error.message);
@@ -347,6 +353,7 @@ export class TestRun {
   private tick(): boolean {
     if (!this.hasTicksLeft()) return false;
     this.state.world.tick();
+    this.outcome.checkAnswers();
     this.watcher.endOfTick();
     return !this.state.world.halted && !this.hasEnded;
   }
@@ -364,7 +371,8 @@ export class TestRun {
     const { world } = this.state;
     if (!this.hasTicksLeft()) return;
     const progress = convergence.advance();
-    if (world.halted || progress === 'running') return;
+    this.outcome.checkAnswers();
+    if (world.halted || this.hasEnded || progress === 'running') return;
     const isStalled = progress === 'stalled' && world.checker.checks('convergence');
     if (!isStalled) return this.outcome.checkHistory();
     const ticks = convergence.deadline - convergence.startedAt;
@@ -404,6 +412,6 @@ function copyOf(state: RunState): RunState {
 }
 
 /** Statements that only lead to others, which are recorded instead. */
-function isBlock({ kind }: Action): boolean {
+export function isBlock({ kind }: Action): boolean {
   return kind === 'repeat' || kind === 'call' || kind === 'runRandom';
 }

@@ -14,6 +14,7 @@ import { holds, markEvents, observe } from '../conditions/evaluate.ts';
 import { why, whyUnanswered } from '../conditions/why.ts';
 import type { Condition, Operand } from '../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
+import { errorOf } from './pending.ts';
 import type { Awaited } from './requests.ts';
 import type { Problem } from './result.ts';
 import type { Run } from './run.ts';
@@ -53,13 +54,15 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
 export function untilRefused(error: string, awaited: Awaited): Wait {
   return untilAnswered(awaited, error, (answered, world) => {
     const { outcome } = answered;
-    if (outcome.status !== 'ok' && outcome.reason === error) return 'over';
+    const refusal = errorOf(answered, awaited, world);
+    if (refusal === error) return 'over';
     const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
     return {
       message: `the request did not fail with ${error}`,
       expected: error,
       observed: endingText(answered, world),
       why: wasRedirected ? [REDIRECTED] : [],
+      ...(refusal === undefined ? {} : { refusal }),
     };
   });
 }

@@ -197,7 +197,7 @@ export class Watcher {
     const { trace, cause } = world;
     const line = trace?.line ?? 0;
     this.isInside = true;
-    this.execute(place);
+    this.execute({ ...place, isInside: true });
     this.isInside = false;
     world.cause = cause;
     if (trace !== null) trace.line = line;

@@ -10,7 +10,7 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
-import { TestRun } from '../run/test-run.ts';
+import { isBlock, TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import {
   below,
@@ -416,16 +416,17 @@ export class Session {
     { verdict, failure }: TestResult,
   ): StandIn | undefined {
     const [statement] = entry.statements;
+    if (verdict !== 'failed' || failure === undefined || statement === undefined) return undefined;
     const isItself =
-      verdict === 'failed' &&
-      failure?.file === this.settings.name &&
-      failure.span.line === statement?.span.line;
-    if (!isItself || !run.reopen(statement)) return undefined;
+      failure.file === this.settings.name && failure.span.line === statement.span.line;
+    // A refusal arrives during a later statement. Only a plan continues after it.
+    const isRefusal = failure.refusal !== undefined && !isBlock(statement.action);
+    if (!(isItself || isRefusal) || !run.reopen(statement)) return undefined;
     const ticks = run.ticks - begun.tick;
     const isUnchanged = ticks === 0 && run.hash === begun.hash;
     const text = textInPlaceOf(statement, entry.text, ticks, isUnchanged);
     if (text === null) return { ...entry, needsPlan: true };
-    return { ...this.parsedAs(text), needsPlan: false };
+    return { ...this.parsedAs(text), needsPlan: isRefusal && !isUnchanged };
   }
 
   private parsedAs(text: string): Pick<Entry, 'text' | 'statements'> {
@@ -503,6 +504,7 @@ function isWaiting({ action }: Statement): boolean {
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */
-function ticksOf({ text }: Piece): number {
+function ticksOf({ text, standIn }: Entry): number {
+  if (standIn !== undefined) return Infinity;
   return Number(/^tick ([0-9]+)$/.exec(text)?.[1] ?? Infinity);
 }

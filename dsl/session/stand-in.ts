@@ -26,6 +26,8 @@ export function textInPlaceOf(
   const { action } = statement;
   const note = `  # ${given.trim()}`;
   switch (action.kind) {
+    case 'tick':
+    case 'tickTo':
     case 'tickUntil':
     case 'eventually':
       return `tick ${ticks}${note}`;

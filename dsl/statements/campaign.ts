@@ -1,5 +1,7 @@
-import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { faults, type Server } from '../../sim/index.ts';
+import { instruct } from '../run/each-node.ts';
+import { refusal } from '../run/members.ts';
+import type { Problem } from '../run/result.ts';
 import { flag, nodes, statement } from '../syntax/index.ts';
 
 export const campaign = statement({
@@ -9,8 +11,25 @@ export const campaign = statement({
   options: { 'by force': 'skips the pre-vote, and voters that follow a leader answer, too' },
   example: 'campaign 1',
   needs: ({ force }) => (force ? ['campaign', 'forced-campaigns'] : ['campaign']),
-  act: ({ nodes, force }, run) =>
-    eachNode(nodes, run, 'runs and does not lead', (id) =>
-      faults.startCampaign(run.world, id, force ? { preVote: false, force } : {}),
-    ),
+  act: ({ nodes, force }, run) => {
+    const { world } = run;
+    let ignored: Problem | undefined;
+    const start = (id: number): boolean => {
+      if (!faults.startCampaign(world, id, force ? { preVote: false, force } : {})) return false;
+      const server = world.node(id);
+      // Another implementation may act only when its write is complete.
+      const isKnown = world.raft.about.isAlwaysCurrent || server.disk.pending.length === 0;
+      if (isKnown && !world.halted) ignored ??= ignoredBy(server);
+      return true;
+    };
+    return instruct(nodes, run, 'runs and does not lead', start, () => 'leads-already') ?? ignored;
+  },
 });
+
+/** The problem that a node was instructed to campaign and does not. */
+function ignoredBy({ id, core }: Server): Problem | undefined {
+  if (core?.role.kind !== 'follower' && core?.role.kind !== 'read-only') return undefined;
+  return core.configuration.voters.includes(id)
+    ? refusal(id, 'to campaign', 'it remains a follower')
+    : refusal(id, 'to campaign', 'it is not a voter', 'not-a-voter');
+}

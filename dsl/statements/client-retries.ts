@@ -9,7 +9,8 @@ export const clientRetries = statement({
   example: 'client 1 retries',
   act: ({ client }, run) => {
     const number = numberOf(client, run);
-    if (retryLast(run.world, number) > 0) return undefined;
+    const sequence = retryLast(run.world, number);
+    if (sequence > 0) return run.outcome.noteRequest(number, run.place, sequence);
     return {
       message: `c${number} has nothing to retry: no request of it has ended`,
       expected: `a request of c${number} that has ended`,

@@ -17,6 +17,7 @@ export const client = statement({
     for (const command of commands) {
       const ask = commandAsk({ kind: 'value', value: textOf(command, run) });
       submit(run.world, 0, { ask, to: null, redirects: true });
+      run.outcome.noteRequest(0, run.place);
     }
   },
 });

@@ -1,4 +1,5 @@
 import { faults } from '../../sim/index.ts';
+import { anyUnmatched } from '../run/each-node.ts';
 import { howMany, packetFilter } from '../run/links.ts';
 import { amount, filter, statement } from '../syntax/index.ts';
 import { MESSAGES } from './shared-options.ts';
@@ -15,5 +16,6 @@ export const drop = statement({
   },
   example: 'drop next 2 append-request from 0 to 1',
   act: ({ amount, filter }, run) =>
+    anyUnmatched([filter.from, filter.to], run) ??
     faults.addRule(run.world, 'drop', packetFilter(filter, run), howMany(amount, run)),
 });

@@ -1,40 +1,83 @@
-import type { Statement } from '../syntax/ast.ts';
-import { line, name, statement } from '../syntax/index.ts';
-import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { REQUEST_ERRORS } from '../syntax/vocabulary.ts';
-import type { Problem } from '../run/result.ts';
 import { nextAnswer } from '../run/requests.ts';
+import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
 import { untilRefused } from '../run/waits.ts';
+import type { Action, Statement } from '../syntax/ast.ts';
+import { line, list, name, statement } from '../syntax/index.ts';
+import type { OperandChecker } from '../syntax/operand-checker.ts';
+import { REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+
+const error = name('KIND', 'error', REQUEST_ERRORS);
 
 export const expectError = statement({
   family: 'clients',
-  syntax: [
-    'expect error',
-    { error: name('KIND', 'error', REQUEST_ERRORS) },
-    ':',
-    { statement: line },
-  ],
-  help: 'Waits for a request to be refused in this way.',
+  syntax: ['expect error', { error }, ':', { statement: line }],
+  help: 'Waits for an operation to be refused in this way.',
   example: 'expect error not-leader: client 1 sends foo to 2 without redirects',
-  check: ({ statement }, by) => checkRequest(statement, by),
+  check: ({ statement: { action, span } }, by) => {
+    const isSeveral = action.kind === 'client' && action.commands.length > 1;
+    if (isSeveral || !isOperation(action)) needsOperation('expect', span, by);
+  },
   act: ({ error, statement }, run) => expectAnswer(statement, error.text.toLowerCase(), run),
 });
 
-function checkRequest({ action, span }: Statement, by: OperandChecker): void {
-  const isOneCommand = action.kind === 'client' && action.commands.length === 1;
-  if ('client' in action || 'through' in action || isOneCommand) return;
-  const message = '`expect error` needs exactly one request after the colon';
-  const hint = 'write `expect error not-leader: client 1 sends foo to 2 without redirects`';
+export const allowError = statement({
+  family: 'clients',
+  syntax: ['allow error', { errors: list(error, ',') }, ':', { statement: line }],
+  help: 'Lets an operation succeed or end with this error, and does not wait. `timed-out` allows it to get no answer.',
+  example: 'allow error cas-mismatch: client 1 cas x from 5 to 6',
+  check: ({ statement: { action, span } }, by) => {
+    if (!isOperation(action)) needsOperation('allow', span, by);
+    if (action.kind !== 'clientReads' || action.expecting === null) return;
+    const message = 'a read with `expecting` must succeed, so it cannot follow `allow error`';
+    by.accept('wrong-kind', span, message, 'write `allow error timed-out: client 1 reads x`');
+  },
+  act: ({ errors, statement }, run) => {
+    const allowed = errors.map(({ text }) => text.toLowerCase());
+    const answer = run.perform(statement, allowed);
+    if (typeof answer !== 'object' || allowed.includes(answer.refusal ?? '')) return undefined;
+    return answer;
+  },
+});
+
+/** Operations that a node carries out or refuses at once. */
+const IMMEDIATE = [
+  'campaign',
+  'stepDown',
+  'forgetLeader',
+  'snapshot',
+  'compact',
+  'attach',
+  'recover',
+];
+
+function isOperation(action: Action): boolean {
+  const isRequest = 'client' in action || 'through' in action || action.kind === 'client';
+  return isRequest || IMMEDIATE.includes(action.kind);
+}
+
+function needsOperation(verb: string, span: Statement['span'], by: OperandChecker): void {
+  const message = `\`${verb} error\` needs exactly one request after the colon`;
+  const hint = `write \`${verb} error not-leader: client 1 sends foo to 2 without redirects\``;
   by.accept('wrong-kind', span, message, hint);
 }
 
 function expectAnswer(statement: Statement, error: string, run: Run): Problem | undefined {
   const { action } = statement;
+  if (IMMEDIATE.includes(action.kind)) {
+    const problem = run.perform(statement);
+    if (typeof problem === 'object') return problem.refusal === error ? undefined : problem;
+    return {
+      message: `this did not fail with ${error}`,
+      expected: error,
+      observed: 'it succeeded',
+    };
+  }
   const client = 'client' in action ? numberOf(action.client, run) : 0;
   const answer = nextAnswer(client, run.world, action.kind === 'clientRetries');
-  const asked = run.perform(statement);
+  // The wait reports any other error.
+  const asked = run.perform(statement, REQUEST_ERRORS);
   if (typeof asked === 'object') return asked;
   const awaited = asked === undefined ? answer : { ...nextAnswer(asked, run.world), position: 0 };
   run.wait(untilRefused(error, awaited));

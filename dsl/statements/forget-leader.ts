@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { instruct } from '../run/each-node.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 export const forgetLeader = statement({
@@ -9,5 +9,11 @@ export const forgetLeader = statement({
   example: 'forget leader 2',
   needs: () => ['forget-leader'],
   act: ({ nodes }, run) =>
-    eachNode(nodes, run, 'follows a leader', (id) => faults.forget(run.world, id)),
+    instruct(
+      nodes,
+      run,
+      'follows a leader',
+      (id) => faults.forget(run.world, id),
+      () => 'no-change',
+    ),
 });

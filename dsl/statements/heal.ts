@@ -1,4 +1,5 @@
 import { faults } from '../../sim/index.ts';
+import { anyUnmatched } from '../run/each-node.ts';
 import { endpointsOf } from '../run/scope.ts';
 import { list, orNone, end, statement } from '../syntax/index.ts';
 
@@ -11,5 +12,6 @@ export const heal = statement({
   act: ({ nodes }, run) => {
     const ends = nodes.flatMap((node) => endpointsOf(node, run));
     faults.heal(run.world, nodes.length === 0 ? null : ends);
+    return anyUnmatched(nodes, run);
   },
 });

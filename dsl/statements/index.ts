@@ -31,7 +31,7 @@ export { drop } from './drop.ts';
 export { dropIt } from './drop-it.ts';
 export { duplicate } from './duplicate.ts';
 export { eventually } from './eventually.ts';
-export { expectError } from './expect-error.ts';
+export { allowError, expectError } from './expect-error.ts';
 export { expectViolation } from './expect-violation.ts';
 export { forEach as for } from './for.ts';
 export { forgetLeader } from './forget-leader.ts';

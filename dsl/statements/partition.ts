@@ -1,15 +1,22 @@
-import { faults } from '../../sim/index.ts';
+import { faults, type Server } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { list, nodes, statement } from '../syntax/index.ts';
+import { operandText } from '../syntax/operands.ts';
 
 export const partition = statement({
   family: 'network',
   syntax: ['partition', { groups: list(nodes, '|') }],
   help: 'Splits the cluster. Nodes that are not named form one more group.',
   example: 'partition 0 1 | 2 3 4',
-  check: ({ groups }, by) => {
+  check: ({ groups }, by, { span }) => {
+    const [only = [], second] = groups;
+    if (second === undefined && only.length > 1 && only.some(({ kind }) => kind === 'set')) {
+      const message = 'separate the groups of a partition with `|`';
+      const hint = `write \`partition ${withBars(only)}\``;
+      by.accept('wrong-kind', only[1]?.span ?? span, message, hint);
+    }
     const seen = new Set<string>();
     const items = groups.flat().flatMap((one) => (one.kind === 'set' ? one.items : [one]));
     for (const item of items) {
@@ -24,6 +31,28 @@ export const partition = statement({
       group.flatMap((one) => nodesOf(one, run));
     const empty = groups.find((group) => membersOf(group).length === 0)?.[0];
     if (empty !== undefined) return noMatch(empty, run);
-    return faults.partition(run.world, groups.map(membersOf));
+    const members = groups.map(membersOf);
+    faults.partition(run.world, members);
+    // Of two groups that name a node, the later one counts.
+    const last = members.at(-1) ?? [];
+    const isOutside = ({ id, condition }: Server): boolean =>
+      !last.includes(id) && (condition !== 'absent' || members.length > 1);
+    if (run.world.nodes.some(isOutside)) return undefined;
+    const half = Math.trunc(last.length / 2);
+    const example = `partition ${last.slice(0, half).join(' ')} | ${last.slice(half).join(' ')}`;
+    return {
+      message: 'this cuts no link, because all nodes are in one group',
+      expected: 'at least two groups',
+      observed: 'one group',
+      why: half === 0 ? [] : [`separate the groups with a bar, as in \`${example}\``],
+    };
   },
 });
+
+/** Some nodes, with a bar on each inner side of a set. */
+function withBars(operands: readonly Operand[]): string {
+  return operands
+    .map(operandText)
+    .join(' ')
+    .replaceAll(/(?<=\}) | (?=\{)/g, ' | ');
+}

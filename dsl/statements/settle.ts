@@ -1,4 +1,5 @@
 import { grouped } from '../../sim/index.ts';
+import { anyUnmatched } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
 
@@ -14,8 +15,9 @@ export const settle = statement({
   isBetweenEvents: false,
   act: ({ nodes }, run) => {
     const { world } = run;
+    const unmatched = anyUnmatched(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
-    if (world.settle(nodes.length === 0 ? null : ids, SETTLE_MAX)) return undefined;
+    if (world.settle(nodes.length === 0 ? null : ids, SETTLE_MAX)) return unmatched;
     const most = grouped(SETTLE_MAX);
     return {
       message: `the cluster does not settle: after ${most} deliveries there are still messages`,

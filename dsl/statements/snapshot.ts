@@ -11,7 +11,9 @@ export const snapshot = statement({
   act: ({ node }, run) =>
     eachMember(node, run, (id) => {
       if (faults.snapshot(run.world, id)) return undefined;
+      const { isLive, core, state } = run.world.node(id);
+      if (!isLive) return refusal(id, 'to run', `it is ${core === null ? state : 'paused'}`);
       const wanted = 'to have applied something since its last snapshot';
-      return refusal(id, wanted, 'it has nothing new');
+      return refusal(id, wanted, 'it has nothing new', 'no-change');
     }),
 });

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { instruct } from '../run/each-node.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 export const stepDown = statement({
@@ -8,5 +8,12 @@ export const stepDown = statement({
   help: 'Makes a leader step down.',
   example: 'step down 0',
   needs: () => ['step-down'],
-  act: ({ nodes }, run) => eachNode(nodes, run, 'leads', (id) => faults.stepDown(run.world, id)),
+  act: ({ nodes }, run) =>
+    instruct(
+      nodes,
+      run,
+      'leads',
+      (id) => faults.stepDown(run.world, id),
+      () => 'not-leader',
+    ),
 });

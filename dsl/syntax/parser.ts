@@ -131,8 +131,10 @@ function mayFollowColon(
   const [first] = tokens;
   const kind = kinds.get(action.kind);
   const isHeader = kind?.describe !== undefined;
-  const isSimple = !isHeader && !('body' in action) && !('statement' in action);
-  const takesTime = after !== 'expectError' && kind?.isBetweenEvents === false;
+  const isOperation = after === 'expectError' || after === 'allowError';
+  const mayNest = action.kind === 'allowError' && !isOperation;
+  const isSimple = !isHeader && !('body' in action) && (mayNest || !('statement' in action));
+  const takesTime = !isOperation && kind?.isBetweenEvents === false;
   if (first === undefined || (isSimple && !takesTime && action.kind !== 'call')) return true;
   const message = `\`${first.image}\` cannot follow a colon`;
   const why = takesTime ? 'time must not pass here; ' : '';

@@ -35,7 +35,7 @@ export const EVENTS: readonly string[] = CORE_EVENT_KINDS;
 export const REQUEST_ERRORS: readonly string[] = [
   ...['not-leader', 'cas-mismatch', 'timed-out', 'superseded', 'session-expired'],
   ...['transfer-in-progress', 'change-in-progress', 'not-caught-up', 'no-voters', 'no-change'],
-  ...['more-than-one', 'no-commit-in-term', 'not-a-voter', 'leads-already'],
+  ...['more-than-one', 'no-commit-in-term', 'not-a-voter', 'leads-already', 'refused'],
 ];
 
 /** What `votedFor` and `leader` are without a node. */

@@ -176,7 +176,10 @@ describe('a cluster', () => {
     expect(cluster.leader?.members?.voters).toEqual([0, 1, 2, 3, 4, 7]);
     cluster.reconfigure([0, 1, 2, 3]).value();
     expect(cluster.leader?.members?.voters).toEqual([0, 1, 2, 3]);
-    expect(cluster.remove(6).wait()).toMatchObject({ status: 'error', reason: 'no-change' });
+    expect(cluster.expectError('no-change', () => cluster.remove(6)).outcome).toMatchObject({
+      status: 'error',
+      reason: 'no-change',
+    });
     const shorter = cluster.fork();
     shorter.crash('all');
     shorter.recover(0);
@@ -506,13 +509,32 @@ describe('clients', () => {
     }
   });
 
+  it('throw a refusal when it arrives, and the cluster continues', () => {
+    const cluster = led();
+    cluster.add(3);
+    cluster.add(4);
+    expect(thrownBy(() => cluster.tick(20)).failure).toMatchObject({
+      statement: 'add 4',
+      refusal: 'change-in-progress',
+    });
+    expect(runScenario(cluster.scenario()).passed).toBe(false);
+    cluster.tick(20);
+    expect(thrownBy(() => cluster.add(3).wait()).failure.refusal).toBe('no-change');
+    cluster.add(4).value();
+    expect(runScenario(cluster.scenario()).tests).toMatchObject([
+      { verdict: 'passed', hash: cluster.hash },
+    ]);
+  });
+
   it('get the error of a failed request', () => {
     const cluster = led();
     cluster.client(1).write('x', 1).wait();
-    const cas = cluster.client(1).cas('x', 2, 3);
+    const cas = cluster.allowError('cas-mismatch', () => cluster.client(1).cas('x', 2, 3));
     expect(cas.wait()).toMatchObject({ status: 'error', reason: 'cas-mismatch' });
     expect(thrownBy(() => cas.value()).observed).toBe('error: cas-mismatch');
-    const refused = cluster.client(1).send('y', { to: 1, redirects: false });
+    const refused = cluster.expectError('not-leader', () =>
+      cluster.client(1).send('y', { to: 1, redirects: false }),
+    );
     expect(refused.wait()).toMatchObject({ reason: 'not-leader' });
     const again = cluster.client(1).retry();
     expect([again.name, again.outcome]).toEqual([refused.name, undefined]);
@@ -606,7 +628,7 @@ describe('a custom state machine', () => {
       expect(cluster.client(1).send(value).value()).toBe(`${(value * (value + 1)) / 2}`);
     }
     expect(cluster.client(2).read('sum').value()).toBe('21');
-    expect(cluster.client(1).send('x').wait()).toMatchObject({ reason: 'cas-mismatch' });
+    cluster.expectError('cas-mismatch', () => cluster.client(1).send('x'));
     expect(cluster.leader?.machineState).toEqual({ sum: 21 });
     expect(cluster.leader?.baseIndex).toBeGreaterThan(0);
     const fork = cluster.fork();
@@ -631,7 +653,7 @@ describe('a custom state machine', () => {
 
   it('works in scenarios, whose notes say what is not checked', () => {
     const text =
-      'cluster of 3\ntick until one leader\nclient 2 3\ntick 20\nclient 1 writes x = 5\ntick 20\n';
+      'cluster of 3\ntick until one leader\nclient 2 3\ntick 20\nexpect error cas-mismatch: client 1 writes x = 5\ntick 20\n';
     const { passed, report } = runScenario(
       `${text}check stateMachine.data is "no number"\ncheck stateMachine.sum is 5\n`,
       { stateMachine: counter },
