@@ -20,6 +20,14 @@ export interface MessageChoice {
   readonly kind?: MessageKind;
   readonly from?: NodeSelector;
   readonly to?: NodeSelector;
+  /** The term of the message, or a range of terms. */
+  readonly term?: Span;
+  /** Whether the message carries log entries. Heartbeats do not. */
+  readonly hasEntries?: boolean;
+  /** Only messages with more entries than this. */
+  readonly largerThan?: number;
+  /** Only messages with fewer entries than this. */
+  readonly smallerThan?: number;
 }
 
 /**
@@ -291,6 +299,31 @@ export abstract class Verbs extends ClusterView {
     this.statement(`when ${condition}: ${statement}`);
   }
 
+  /** Carries out a statement each time a condition becomes true, between two events. */
+  whenever(condition: string, statement: string): void {
+    this.statement(`whenever ${condition}: ${statement}`);
+  }
+
+  /** Carries out a statement at the end of a tick: `atTick(50, 'crash 0')`. */
+  atTick(tick: number, statement: string): void {
+    this.statement(`at tick ${tick}: ${statement}`);
+  }
+
+  /** Carries out a statement so many ticks from now. */
+  after(ticks: number, statement: string): void {
+    this.statement(`after ${ticks} ticks: ${statement}`);
+  }
+
+  /** Carries out a statement every so many ticks. */
+  every(ticks: number, statement: string): void {
+    this.statement(`every ${ticks} ticks: ${statement}`);
+  }
+
+  /** Injects a fault that ends by itself after so many ticks: `forTicks(20, 'isolate leader')`. */
+  forTicks(ticks: number, fault: string): void {
+    this.statement(`${fault} for ${ticks}`);
+  }
+
   /** Changes the seed from now on, to try another future. */
   reseed(seed: string | number): void {
     this.statement(`reseed ${valueWord(seed)}`);
@@ -344,11 +377,18 @@ export abstract class Verbs extends ClusterView {
   }
 }
 
-function choiceWords({ kind, from, to }: MessageChoice): string {
+function choiceWords(choice: MessageChoice): string {
+  const { kind, from, to, term, hasEntries, largerThan, smallerThan } = choice;
   const parts = [
     ...(kind === undefined ? [] : [kind]),
     ...(from === undefined ? [] : [`from ${from}`]),
     ...(to === undefined ? [] : [`to ${to}`]),
+    ...(term === undefined
+      ? []
+      : [`of term ${typeof term === 'number' ? term : rangeWords(term)}`]),
+    ...(hasEntries === undefined ? [] : [hasEntries ? 'with entries' : 'without entries']),
+    ...(largerThan === undefined ? [] : [`larger than ${largerThan} entries`]),
+    ...(smallerThan === undefined ? [] : [`smaller than ${smallerThan} entries`]),
   ];
   return parts.join(' ');
 }

@@ -82,6 +82,7 @@ function take(
   if (kind !== 'client-request' && world.onArrival?.(packet) === true) return;
   const isAnswer = kind === 'append-response' || kind === 'snapshot-response';
   const peer = isAnswer ? from : -1;
+  if (isAnswer || kind === 'vote-response') server.answeredAt[from] = world.now;
   before.capture(core, peer);
   switch (packet.kind) {
     case 'client-request':

@@ -58,6 +58,7 @@ export {
 export * as faults from './faults/index.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export { grouped } from './common/grouped.ts';
+export { hasMajority, mayVote } from './common/majority.ts';
 export { foldText, RollingHash } from './common/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
 export { audienceOf, type Events, type Listener, type WorldView } from './listener.ts';
@@ -71,7 +72,10 @@ export {
   type OwnStateMachine,
 } from './server/custom-state-machine.ts';
 export {
+  type Chance,
+  directionsOf,
   filterText,
+  type Link,
   type LossReason,
   matches,
   type Network,

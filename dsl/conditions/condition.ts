@@ -3,6 +3,7 @@
 
 import type { Condition, Term } from '../syntax/ast.ts';
 import {
+  checked,
   choice,
   either,
   list,
@@ -13,13 +14,32 @@ import {
   shared,
 } from '../syntax/parts.ts';
 import { compare } from './compare.ts';
-import { count } from './count.ts';
+import { bounded, count, numbered } from './count.ts';
 import { event } from './event.ts';
 import { has, quorum } from './has.ts';
 import { match } from './match.ts';
 import type { TermKind } from './term-kind.ts';
+import { client } from './client.ts';
+import { hears } from './hears.ts';
+import { link, namedLink } from './link.ts';
+import { among, member } from './member.ts';
 
-const kinds = { count, event, quorum, match, compare, has };
+const kinds = {
+  count,
+  bounded,
+  numbered,
+  event,
+  quorum,
+  client,
+  namedLink,
+  match,
+  compare,
+  among,
+  has,
+  member,
+  hears,
+  link,
+};
 
 /** What there is to say about a term. */
 export function termKind(term: Term): TermKind<unknown> {
@@ -33,21 +53,14 @@ export const terms = either(
   },
 );
 
-const term: Part<Term> = {
-  ...made(
-    terms,
-    (term, span) => Object.assign(term, { span: span() }),
+const term = checked<Term>(
+  made(
+    shared(terms),
+    (term, span): Term => ({ ...term, span: span() }),
     (term) => term,
   ),
-  leaves(term, found) {
-    terms.leaves(term, found);
-    found.push({
-      value: term,
-      write: () => '',
-      check: (_, by) => termKind(term).check?.(term, by),
-    });
-  },
-};
+  (term, by) => termKind(term).check?.(term, by),
+);
 
 /** The condition in parentheses; the parts of a condition contain it. */
 const inner: Part<Condition> = {
@@ -67,6 +80,7 @@ const single: Part<Condition> = {
   form: 'CONDITION',
   compile(by) {
     const [many, not] = [by.place(), phrase('not').compile(by)];
+    const article = phrase('the?').compile(by);
     const read = choice<Condition>(by, [parentheses, term]);
     return () => {
       const first = by.next();
@@ -75,6 +89,7 @@ const single: Part<Condition> = {
         not();
         isDenied = !isDenied;
       });
+      article();
       const inner = read();
       return isDenied ? { kind: 'not', term: inner, span: by.spanFrom(first) } : inner;
     };

@@ -1,40 +1,176 @@
-// `one leader`, `no candidate`
+// `one leader`, `2 followers`, `at least 3 nodes have committed foo`
 
-import { endpointName, nodeFacts, victoryFact, type World } from '../../sim/index.ts';
-import { oneOf } from '../syntax/parts.ts';
-import { name } from '../syntax/values.ts';
-import { COUNTED_ROLES } from '../syntax/vocabulary.ts';
-import { term } from './term-kind.ts';
-import { NODES_EXPLAINED } from './paths.ts';
+import {
+  commandFacts,
+  newestConfiguration,
+  nodeFacts,
+  type Server,
+  victoryFact,
+} from '../../sim/index.ts';
+import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
+import type { Operand } from '../syntax/ast.ts';
+import { nearest } from '../syntax/diagnostics.ts';
+import {
+  either,
+  type FieldsOf,
+  flag,
+  oneOf,
+  optional,
+  type Part,
+  shared,
+} from '../syntax/parts.ts';
+import { count as number, name, set } from '../syntax/values.ts';
+import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts';
+import { possessed, possesses } from './has.ts';
+import { namesOf, NODES_EXPLAINED } from './paths.ts';
+import { compares } from './readings.ts';
+import { term, type TermKind } from './term-kind.ts';
+
+const NOUNS = [...new Set([...COUNTED_ROLES, ...COUNTED_PLURALS])];
+const STATE_WORDS = [...STATES, 'up', 'running', 'paused', 'leaders', 'followers', 'candidates'];
+
+const amount = number('the number of nodes', 0, ({ nodes }) => nodes);
+const which = shared(
+  optional(
+    either({
+      in: ['in', { nodes: set }],
+      have: ['have/has', ...possessed],
+      are: ['are/is', { not: flag('not') }, { state: name('STATE', 'state', STATE_WORDS) }],
+    }),
+  ),
+);
+const plural = [{ role: name('ROLES', 'role', NOUNS) }, { which }] as const;
+type Counted = FieldsOf<typeof plural>;
+
+const reported: Pick<TermKind<Counted>, 'observe' | 'explain'> = {
+  observe: (term, scope) => [countSentence(term, scope)],
+  explain(term, scope) {
+    const { world } = scope;
+    if (term.which?.kind === 'have')
+      return {
+        facts: commandFacts(world, textOf(term.which.command, scope)),
+        cause: 'replication',
+      };
+    const victory = victoryFact(world);
+    const servers =
+      singular(term.role.text) === 'node'
+        ? world.nodes.filter(({ isLive }) => !isLive)
+        : counted(term, scope);
+    const facts = servers
+      .slice(0, NODES_EXPLAINED)
+      .flatMap(({ id }) => nodeFacts(world, id, 'role'));
+    return { facts: victory === undefined ? facts : [...facts, victory], cause: 'elections' };
+  },
+};
 
 export const count = term({
-  syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', COUNTED_ROLES) }],
-  holds: ({ count, role }, { scope }) =>
-    counted(role.text.toLowerCase(), scope.world) === (count === 'one' ? 1 : 0),
-  observe: ({ role }, { world }) => [countSentence(role.text.toLowerCase(), world)],
-  explain({ role }, { world }) {
-    const victory = victoryFact(world);
-    const ids = world.nodes
-      .filter(({ state }) => state === role.text.toLowerCase())
-      .map(({ id }) => id);
-    const facts = ids.slice(0, NODES_EXPLAINED).flatMap((id) => nodeFacts(world, id, 'role'));
-    return { facts: victory === undefined ? facts : [...facts, victory], cause: 'elections' };
+  ...reported,
+  syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', NOUNS) }, { which }],
+  holds(term, { scope }) {
+    const servers = counted(term, scope);
+    if (term.count === 'no') return servers.length === 0;
+    if (singular(term.role.text) !== 'leader') return servers.length === 1;
+    // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
+    const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
+    return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;
   },
 });
 
-/** How many nodes are in a role. Only leaders of the highest term count: an older one has not yet noticed that it was replaced. */
-function counted(role: string, world: World): number {
-  const servers = world.nodes.filter(({ core }) => core?.role.kind === role);
-  if (role !== 'leader') return servers.length;
-  const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
-  return servers.filter(({ core }) => core?.currentTerm === highest).length;
+/** A number that counts, unlike the one in `2 has foo`. A misspelt noun is reported later, with a suggestion. */
+const leading: Part<Operand> = {
+  ...amount,
+  isMeantBy: ({ image }) => image.length > 3 && nearest(image, NOUNS) !== undefined,
+};
+
+export const numbered = term({
+  ...reported,
+  syntax: [{ amount: leading }, ...plural],
+  holds: (term, { scope }) => counted(term, scope).length === numberOf(term.amount, scope),
+});
+
+const SIGNS = { least: '>=', most: '<=', more: '>', fewer: '<', exactly: 'is' } as const;
+
+export const bounded = term({
+  ...reported,
+  syntax: [
+    {
+      bound: shared(
+        either({
+          at: ['at', { end: oneOf('least', 'most') }],
+          more: ['more than'],
+          fewer: ['fewer/less than'],
+          exactly: ['exactly'],
+        }),
+      ),
+    },
+    { limit: shared(either({ one: ['one'], number: [{ amount }] })) },
+    ...plural,
+  ],
+  holds(term, { scope }) {
+    const { bound, limit } = term;
+    const sign = SIGNS[bound.kind === 'at' ? bound.end : bound.kind];
+    const wanted = limit.kind === 'one' ? 1 : numberOf(limit.amount, scope);
+    return compares('number', counted(term, scope).length, sign, wanted);
+  },
+});
+
+function singular(noun: string): string {
+  const lower = noun.toLowerCase();
+  return lower.endsWith('s') ? lower.slice(0, -1) : lower;
 }
 
-function countSentence(role: string, world: World): string {
-  const servers = world.nodes.filter(({ core }) => core?.role.kind === role);
+/** The nodes that count. */
+function counted(term: Counted, scope: Scope): readonly Server[] {
+  const servers = named(term, scope);
+  const { which } = term;
+  if (which === null) return servers;
+  switch (which.kind) {
+    case 'in': {
+      const ids = nodesOf(which.nodes, scope);
+      return servers.filter(({ id }) => ids.includes(id));
+    }
+    case 'have': {
+      const command = textOf(which.command, scope);
+      return servers.filter(
+        (server) => possesses(server, command, which.stage) === (which.not === null),
+      );
+    }
+    case 'are':
+      return servers.filter((server) => isIn(singular(which.state.text), server) !== which.not);
+  }
+}
+
+/** The nodes that the noun names. `nodes` are those that are up, unless the condition asks what they have or are. */
+function named({ role, which }: Counted, { world }: Scope): readonly Server[] {
+  const noun = singular(role.text);
+  if (noun === 'voter' || noun === 'learner')
+    return newestConfiguration(world)[`${noun}s`].map((id) => world.node(id));
+  if (noun !== 'node') return world.nodes.filter(({ core }) => core?.role.kind === noun);
+  const isAny = which !== null && which.kind !== 'in';
+  return world.nodes.filter(({ core, condition }) =>
+    isAny ? condition !== 'absent' : core !== null,
+  );
+}
+
+function isIn(state: string, server: Server): boolean {
+  if (state === 'up') return server.core !== null;
+  if (state === 'running') return server.isLive;
+  if (state === 'paused') return server.pausedSince >= 0;
+  return compares('role', server.state, 'is', state);
+}
+
+function countSentence(term: Counted, scope: Scope): string {
+  const servers = counted(term, scope);
+  const noun = singular(term.role.text);
+  if (term.which !== null) {
+    const names = servers.length === 0 ? '' : `: ${namesOf(servers.map(({ id }) => id))}`;
+    const all = named(term, scope).length;
+    return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}`;
+  }
+  const role = noun === 'node' ? 'running node' : noun;
   if (servers.length === 0) return `there is no ${role}`;
   const names = servers.map(
-    (server) => `${endpointName(server.id)} in term ${server.core?.currentTerm ?? 0}`,
+    ({ name, core, disk }) => `${name} in term ${core?.currentTerm ?? disk.term}`,
   );
   return servers.length === 1
     ? `the only ${role} is ${names.join('')}`

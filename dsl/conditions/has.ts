@@ -9,13 +9,13 @@ import { namesOf, NODES_EXPLAINED, noMatchSentence } from './paths.ts';
 import { entriesOf } from './properties.ts';
 import { term } from './term-kind.ts';
 
-const possession = [
-  { selector },
-  'has',
+/** What follows `has`. */
+export const possessed = [
   { not: beforeValue(phrase('not')) },
   { stage: beforeValue(oneOf('committed', 'applied')) },
   { command: value },
 ] as const;
+const possession = [{ selector }, 'has/have', ...possessed] as const;
 type Possession = FieldsOf<typeof possession>;
 
 export const has = term({
@@ -56,7 +56,8 @@ function ownersOf({ selector, command, stage }: Possession, scope: Scope) {
   return { ids, owners: ids.filter((id) => possesses(scope.world.node(id), text, stage)) };
 }
 
-function possesses(server: Server, text: string, stage: Possession['stage']): boolean {
+/** Whether a node has a command in its log, at a stage if one is given. */
+export function possesses(server: Server, text: string, stage: Possession['stage']): boolean {
   const { core } = server;
   const last = stage === 'committed' ? core?.commitIndex : core?.lastApplied;
   const limit = stage === null ? Infinity : (last ?? 0);

@@ -101,7 +101,8 @@ export function rightValues(
   }
 }
 
-function itemsOf(operand: Operand): readonly Operand[] {
+/** The items of a list or a set. */
+export function itemsOf(operand: Operand): readonly Operand[] {
   return operand.kind === 'list' || operand.kind === 'set' ? operand.items : [];
 }
 

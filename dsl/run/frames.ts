@@ -10,6 +10,8 @@ export interface Place {
   readonly statement: Statement;
   readonly file: string;
   readonly variables: Variables;
+  /** For a statement that acts later: the line of the test's file that its effects are traced with. */
+  readonly line?: number;
   /** Whether a random run generated it. Such a statement is skipped if it cannot be carried out. */
   readonly isGenerated?: boolean;
   /** Whether it is carried out between two events. */
@@ -110,9 +112,15 @@ export class FrameStack {
 
   /** The line of `file` that is running. Inside a definition of another file, it is the line of the call. */
   lineIn(file: string, place: Place): number {
+    if (place.line !== undefined) return place.line;
     if (place.file === file) return place.statement.span.line;
     const caller = this.frames.findLast((frame) => frame.file === file);
     return caller === undefined ? 0 : (begunIn(caller)?.span.line ?? 0);
+  }
+
+  /** A place that keeps its line in `file` after the call of its definition has returned. */
+  pin(file: string, place: Place): Place {
+    return { ...place, line: this.lineIn(file, place) };
   }
 
   copy(): FrameStack {

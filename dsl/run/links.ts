@@ -4,7 +4,8 @@ import { type Endpoint, endpointNames, type PacketFilter, PACKET_KINDS } from '.
 import type { Amount, Link, MessageFilter } from '../syntax/ast.ts';
 import { noMatch } from './each-node.ts';
 import type { Problem } from './result.ts';
-import { endpointsOf, numberOf, type Scope } from './scope.ts';
+import { endpointsOf, numberOf, rangeOf, type Scope } from './scope.ts';
+import { entriesIn } from '../syntax/filter.ts';
 
 /** A link between two ends, one way or both ways. */
 interface SingleLink {
@@ -49,7 +50,10 @@ export function onNetwork(
 /** The messages that a filter means at this moment. */
 export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter {
   const name = filter.message?.text.toLowerCase();
+  const term = filter.contents.find((content) => content.kind === 'term');
   return {
+    term: term && rangeOf(term.terms, scope),
+    entries: entriesIn(filter.contents, (size) => numberOf(size, scope)),
     kind: PACKET_KINDS.find((kind) => kind === name),
     from: filter.from === null ? undefined : endpointsOf(filter.from, scope),
     to: filter.to === null ? undefined : endpointsOf(filter.to, scope),

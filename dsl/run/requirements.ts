@@ -84,7 +84,7 @@ function lackOfTerms(action: Action, about: Implementation): string | undefined 
     if (term?.kind === 'event') {
       const event = term.name.text.toLowerCase();
       if (about.unreported.has(event)) return `it does not report the event \`${event}\``;
-    } else if (term?.kind === 'compare') {
+    } else if (term?.kind === 'compare' || term?.kind === 'among') {
       const needs = nodeProperty(term.names[0]?.text ?? '')?.needs;
       if (needs !== undefined && !about.can.has(needs)) return lackOf([needs], about);
     }

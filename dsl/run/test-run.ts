@@ -319,6 +319,10 @@ export class TestRun {
     const lack =
       mayBeSkipped === true ? lackForStatement(action, state.world.raft.about) : undefined;
     if (lack !== undefined) return void outcome.lack(place, lack);
+    if (kind?.changes !== undefined) {
+      const duration = 'duration' in action ? action.duration : null;
+      watcher.schedule.note(() => kind.changes?.(action, run) ?? [], duration, run);
+    }
     try {
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteRequest(answer, place);

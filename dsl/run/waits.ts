@@ -19,6 +19,7 @@ import type { Awaited } from './requests.ts';
 import type { Problem } from './result.ts';
 import type { Run } from './run.ts';
 import { numberOf } from './scope.ts';
+import { NOTHING } from '../syntax/vocabulary.ts';
 
 /**
  * Called after every tick until it is over, or returns a problem. It gets the world because a copy of the run waits for the
@@ -97,9 +98,6 @@ function untilAnswered(
     return { message, expected, observed: 'no answer', why: whyUnanswered(world, client) };
   };
 }
-
-/** The words for the value of a key that was never written. */
-const NOTHING: readonly string[] = ['nothing', 'nil'];
 
 const REDIRECTED =
   'the client followed a redirect to the leader; to prevent that, write for example `client 1 sends foo to 2 without redirects`';

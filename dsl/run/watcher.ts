@@ -1,4 +1,4 @@
-// What is checked during a test: `always`, `never`, `when` and custom invariants after every event, `at event` before it.
+// What is checked during a test: `always`, `never`, `when`, `whenever` and custom invariants after every event, `at event` before it.
 
 import { type Asker, markEvents, question, observe } from '../conditions/evaluate.ts';
 import type { EventMarks } from '../conditions/term-kind.ts';
@@ -8,14 +8,17 @@ import type { Place } from './frames.ts';
 import type { Outcome } from './outcome.ts';
 import type { Invariant } from './run-options.ts';
 import type { RunState } from './run.ts';
+import { isFault, Schedule } from './schedule.ts';
 
 /** A condition that is checked after every event. */
 interface Watch {
-  readonly kind: 'always' | 'never' | 'when';
+  readonly kind: 'always' | 'never' | 'when' | 'whenever';
   readonly place: Place;
   readonly condition: Condition;
   readonly marks: EventMarks;
   readonly holds: () => boolean;
+  /** For `whenever`: whether the condition has held ever since its statement last ran. */
+  isSpent?: boolean;
 }
 
 /** A statement that is carried out before a certain event. */
@@ -28,6 +31,7 @@ export interface Appointment {
 
 /** The watches, appointments and invariants of one run. */
 export class Watcher {
+  readonly schedule: Schedule;
   private readonly state: RunState;
   private readonly outcome: Outcome;
   private readonly execute: (place: Place) => void;
@@ -42,13 +46,16 @@ export class Watcher {
     this.state = state;
     this.outcome = outcome;
     this.execute = execute;
+    this.schedule = new Schedule(state);
   }
 
   /** Copies everything to another run. */
   copyTo(copy: Watcher): void {
-    copy.watches = this.watches.map(({ kind, condition, place, marks }) =>
-      copy.watching(kind, condition, place, marks),
-    );
+    copy.watches = this.watches.map(({ kind, condition, place, marks, isSpent = false }) => ({
+      ...copy.watching(kind, condition, place, marks),
+      isSpent,
+    }));
+    this.schedule.copyTo(copy.schedule);
     copy.appointments = this.appointments;
     copy.invariants = this.invariants;
     copy.attach();
@@ -57,7 +64,8 @@ export class Watcher {
   /** Checks a condition after every event from now on. */
   watch(kind: Watch['kind'], condition: Condition, place: Place): void {
     const marks = markEvents(condition, this.state.world);
-    this.watches = [...this.watches, this.watching(kind, condition, place, marks)];
+    const pinned = this.state.frames.pin(this.state.test.file, place);
+    this.watches = [...this.watches, this.watching(kind, condition, pinned, marks)];
     this.attach();
   }
 
@@ -68,13 +76,26 @@ export class Watcher {
     marks: EventMarks,
   ): Watch {
     const scope = { world: this.state.world, variables: place.variables };
-    const asker: Asker = kind === 'when' ? 'check' : kind;
+    const asker: Asker = kind === 'always' || kind === 'never' ? kind : 'check';
     return { kind, condition, place, marks, holds: question(condition, scope, asker, marks) };
   }
 
   /** Stops watching what a statement asked for. */
   drop(statement: Statement | undefined): void {
     this.watches = this.watches.filter(({ place }) => place.statement !== statement);
+    this.attach();
+  }
+
+  /** Forgets timed faults, and ends the rules that would inject faults again and again. */
+  clearFaults(): void {
+    this.schedule.clearFaults();
+    this.watches = this.watches.filter(
+      ({
+        place: {
+          statement: { action },
+        },
+      }) => action.kind !== 'whenever' || !isFault(action.statement),
+    );
     this.attach();
   }
 
@@ -97,6 +118,14 @@ export class Watcher {
     this.attach();
     const { now } = this.state.world;
     if (missed !== undefined) this.miss(missed, `the statements of the test ended at tick ${now}`);
+    const { waiting } = this.schedule;
+    if (waiting === undefined || this.state.isPlan) return;
+    this.outcome.fail('failed', waiting.place, {
+      message: `this never ran, because the test ended before tick ${waiting.tick}`,
+      expected: `tick ${waiting.tick}`,
+      observed: `the statements of the test ended at tick ${now}`,
+      why: [`end the test with \`tick to ${waiting.tick}\``],
+    });
   }
 
   /** Checks everything. Called after every event and every statement. */
@@ -109,12 +138,14 @@ export class Watcher {
     }
     for (const watch of this.watches) {
       if (this.outcome.failure !== null) return;
-      if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
+      if (watch.isSpent === true) watch.isSpent = watch.holds();
+      else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }
   }
 
-  /** After a tick, reports appointments of this or earlier ticks: their events cannot happen any more. */
+  /** After a tick, does what is scheduled. Reports appointments of this or earlier ticks: their events cannot happen any more. */
   endOfTick(): void {
+    if (!this.schedule.isEmpty) this.keepSchedule();
     if (this.appointments.length === 0) return;
     const { now, eventOrdinal } = this.state.world;
     const missed = this.appointments.find(({ tick }) => tick <= now);
@@ -123,6 +154,20 @@ export class Watcher {
     this.attach();
     const wasNow = missed.tick === now;
     this.miss(missed, wasNow ? `tick ${now} had ${eventOrdinal} events` : `it is tick ${now}`);
+  }
+
+  private keepSchedule(): void {
+    const isOver = (): boolean => this.state.world.halted || this.outcome.hasEnded;
+    if (isOver()) return;
+    this.isInside = true;
+    this.schedule.endFaults();
+    this.isInside = false;
+    this.check();
+    for (const place of this.schedule.takeDue()) {
+      if (isOver()) return;
+      this.executeInside(place);
+      this.check();
+    }
   }
 
   private miss({ place, event, tick }: Appointment, observed: string): void {
@@ -146,7 +191,7 @@ export class Watcher {
         : (ordinal, packet) => this.keepAppointments(ordinal, packet !== null);
   }
 
-  /** An `always` has become false, or the condition of a `never` or `when` true. */
+  /** An `always` has become false, or the condition of a `never`, `when` or `whenever` true. */
   private react(watch: Watch): void {
     const { kind, condition, place, marks } = watch;
     const { action } = place.statement;
@@ -156,6 +201,13 @@ export class Watcher {
       return this.executeInside({ ...place, statement: action.statement });
     }
     const { world } = this.state;
+    if (action.kind === 'whenever') {
+      this.executeInside({ ...place, statement: action.statement });
+      const next = this.watching(kind, condition, place, markEvents(condition, world));
+      next.isSpent = next.holds();
+      this.watches = this.watches.map((each) => (each === watch ? next : each));
+      return;
+    }
     const scope = { world, variables: place.variables };
     const isAlways = kind === 'always';
     const text = this.outcome.textOf(condition.span, place);
@@ -192,7 +244,8 @@ export class Watcher {
     });
   }
 
-  private executeInside(place: Place): void {
+  /** Carries out the statement after a colon. */
+  executeInside(place: Place): void {
     const { world } = this.state;
     const { trace, cause } = world;
     const line = trace?.line ?? 0;

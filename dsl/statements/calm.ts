@@ -6,5 +6,8 @@ export const calm = statement({
   syntax: ['calm'],
   help: 'Heals the network and the clocks, releases held messages and restarts crashed nodes.',
   example: 'calm',
-  act: (_, run) => faults.clearFaults(run.world),
+  act: (_, run) => {
+    run.watcher.clearFaults();
+    faults.clearFaults(run.world);
+  },
 });

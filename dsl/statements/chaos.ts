@@ -1,11 +1,25 @@
 import { beginChaos } from '../../sim/index.ts';
 import { rangeOf } from '../run/scope.ts';
-import { range, statement } from '../syntax/index.ts';
+import { duration, range, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { noteEnd } from '../run/changes.ts';
 
 export const chaos = statement({
   family: 'random runs',
-  syntax: ['chaos leader dies every', { every: range('the time between two deaths', 1) }, 'ticks'],
+  syntax: [
+    'chaos leader dies every',
+    { every: range('the time between two deaths', 1) },
+    'ticks',
+    { duration },
+  ],
   help: 'Stops the leader again and again, until `calm`.',
+  options: FOR,
   example: 'chaos leader dies every 50..80 ticks',
+  changes: (_, run) => {
+    const before = run.world.chaos && { ...run.world.chaos };
+    return [
+      { key: 'chaos', undo: (world) => (world.chaos = before && { ...before }), note: noteEnd },
+    ];
+  },
   act: ({ every }, run) => beginChaos(run.world, rangeOf(every, run)),
 });

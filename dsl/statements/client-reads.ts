@@ -14,6 +14,7 @@ import {
   valueCalled,
 } from '../syntax/index.ts';
 import { REDIRECTS } from './shared-options.ts';
+import { operandText } from '../syntax/operands.ts';
 
 export const clientReads = statement({
   family: 'clients',
@@ -39,6 +40,12 @@ export const clientReads = statement({
     ...REDIRECTS,
   },
   example: 'client 1 reads x',
+  check: ({ client, expecting }, by, { after }) => {
+    if (expecting === null || after === null || after.endsWith('Error')) return;
+    const message = '`expecting` waits for the answer, and time must not pass after a colon';
+    const hint = `leave it out, and wait on a later line with \`eventually client ${client.text} got ${operandText(expecting)}\``;
+    by.accept('not-after-colon', expecting.span, message, hint);
+  },
   needs: ({ how }) => {
     if (how?.kind === 'stale') return ['progress'];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];

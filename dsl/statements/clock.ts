@@ -1,7 +1,9 @@
 import { faults } from '../../sim/index.ts';
 import { always } from '../run/each-node.ts';
 import { numberOf } from '../run/scope.ts';
-import { count, node, statement } from '../syntax/index.ts';
+import { count, duration, node, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { ofNodes, clockRate } from '../run/changes.ts';
 
 export const clockRuns = statement({
   family: 'disks and clocks',
@@ -11,18 +13,27 @@ export const clockRuns = statement({
     'runs',
     { percent: count('the speed in percent', 0, 1_000, 'P') },
     '%',
+    { duration },
   ],
   help: 'Sets the speed of a clock; 100% is normal.',
+  options: FOR,
   example: 'clock 1 runs 150%',
+  changes: ({ nodes }, run) => ofNodes([nodes], run, clockRate),
   act: ({ nodes, percent }, run) =>
     always([nodes], run, (id) => faults.setClockRate(run.world, id, numberOf(percent, run))),
 });
 
 export const clockStops = statement({
   family: 'disks and clocks',
-  syntax: ['clock', { nodes: node }, 'stops', { ticks: count('the number of ticks') }],
+  syntax: [
+    'clock',
+    { nodes: node },
+    'stops for?',
+    { duration: count('the number of ticks') },
+    'ticks?',
+  ],
   help: 'Stops a clock for N ticks.',
   example: 'clock 1 stops 20',
-  act: ({ nodes, ticks }, run) =>
-    always([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(ticks, run))),
+  act: ({ nodes, duration }, run) =>
+    always([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(duration, run))),
 });

@@ -6,9 +6,15 @@ import { MAX_DELAY } from '../syntax/operand-checker.ts';
 
 export const clog = statement({
   family: 'network',
-  syntax: ['clog', { link }, 'for', { ticks: count('the number of ticks', 1, MAX_DELAY) }],
+  syntax: [
+    'clog',
+    { link },
+    'for',
+    { duration: count('the number of ticks', 1, MAX_DELAY) },
+    'ticks?',
+  ],
   help: 'Keeps what is sent over a link back for N ticks, and then delivers it in order.',
   example: 'clog 0 -> 1 for 30',
-  act: ({ link, ticks }, run) =>
-    eachLink(link, run, (one) => faults.clog(run.world, one, numberOf(ticks, run))),
+  act: ({ link, duration }, run) =>
+    eachLink(link, run, (one) => faults.clog(run.world, one, numberOf(duration, run))),
 });

@@ -1,13 +1,17 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { always, eachNode } from '../run/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
-import { count, node, range, statement } from '../syntax/index.ts';
+import { count, duration, node, range, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
 
 export const diskSlow = statement({
   family: 'disks and clocks',
-  syntax: ['disk', { nodes: node }, 'slow', { ticks: range('the time of a write') }],
+  syntax: ['disk', { nodes: node }, 'slow', { ticks: range('the time of a write') }, { duration }],
   help: 'Sets how many ticks a write takes to become durable.',
+  options: FOR,
   example: 'disk 0 slow 5..10',
+  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency),
   act: ({ nodes, ticks }, run) =>
     always([nodes], run, (id) => faults.slowDisk(run.world, id, rangeOf(ticks, run))),
 });
@@ -22,9 +26,11 @@ export const diskFails = statement({
 
 export const diskFull = statement({
   family: 'disks and clocks',
-  syntax: ['disk', { nodes: node }, 'full'],
+  syntax: ['disk', { nodes: node }, 'full', { duration }],
   help: 'Lets no write finish until the disk works again.',
+  options: FOR,
   example: 'disk 0 full',
+  changes: ({ nodes }, run) => ofNodes([nodes], run, diskSpace),
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.fillDisk(run.world, id)),
 });
 
@@ -50,6 +56,7 @@ export const diskWorks = statement({
   syntax: ['disk', { nodes: node }, 'works'],
   help: 'Ends all trouble with a disk, except that what was lost stays lost.',
   example: 'disk 0 works',
+  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
 

@@ -1,15 +1,17 @@
 import { faults } from '../../sim/index.ts';
 import { onNetwork } from '../run/links.ts';
 import { numberOf } from '../run/scope.ts';
-import { onLink, share, statement } from '../syntax/index.ts';
-import { ON_LINK } from './shared-options.ts';
+import { duration, onLink, share, statement } from '../syntax/index.ts';
+import { FOR, ON_LINK } from './shared-options.ts';
+import { travel } from '../run/changes.ts';
 
 export const duplicate = statement({
   family: 'network',
-  syntax: ['duplicate', { percent: share }, '%', { on: onLink }],
+  syntax: ['duplicate', { percent: share }, '%', { on: onLink }, { duration }],
   help: 'Delivers a share of the messages twice.',
-  options: ON_LINK,
+  options: { ...ON_LINK, ...FOR },
   example: 'duplicate 5%',
+  changes: ({ on }, run) => travel('duplicate', on, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'duplicate', numberOf(percent, run), link),

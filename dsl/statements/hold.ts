@@ -1,16 +1,21 @@
 import { faults } from '../../sim/index.ts';
 import { anyUnmatched } from '../run/each-node.ts';
 import { packetFilter } from '../run/links.ts';
-import { filter, statement } from '../syntax/index.ts';
-import { MESSAGES } from './shared-options.ts';
+import { duration, filter, statement } from '../syntax/index.ts';
+import { FOR, MESSAGES } from './shared-options.ts';
+import { rule } from '../run/changes.ts';
 
 export const hold = statement({
   family: 'network',
-  syntax: ['hold all?', { filter }],
+  syntax: ['hold all?', { filter }, { duration }],
   help: 'Keeps messages back until `release` or `deliver`.',
-  options: MESSAGES,
+  options: { ...MESSAGES, ...FOR },
   example: 'hold append-request from 0 to 1',
-  act: ({ filter }, run) =>
-    anyUnmatched([filter.from, filter.to], run) ??
-    faults.addRule(run.world, 'hold', packetFilter(filter, run), Infinity),
+  act: ({ filter, duration }, run) => {
+    const problem = anyUnmatched([filter.from, filter.to], run);
+    if (problem !== undefined) return problem;
+    const packets = packetFilter(filter, run);
+    run.watcher.schedule.note(() => [rule(packets)], duration, run);
+    return faults.addRule(run.world, 'hold', packets, Infinity);
+  },
 });

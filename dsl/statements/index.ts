@@ -3,6 +3,7 @@
 export { add } from './add.ts';
 export { always } from './always.ts';
 export { atEvent } from './at-event.ts';
+export { after, atTick, every } from './at-tick.ts';
 export { attach } from './attach.ts';
 export { call } from './call.ts';
 export { calm } from './calm.ts';
@@ -70,5 +71,5 @@ export { test } from './test.ts';
 export { tick, tickNode, tickTo, tickUntil } from './tick.ts';
 export { transfer } from './transfer.ts';
 export { use } from './use.ts';
-export { when } from './when.ts';
+export { when, whenever } from './when.ts';
 export { wipe } from './wipe.ts';

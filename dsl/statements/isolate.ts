@@ -1,11 +1,15 @@
 import { faults } from '../../sim/index.ts';
 import { always } from '../run/each-node.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { duration, nodes, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { ofNodes, cuts, linksAround } from '../run/changes.ts';
 
 export const isolate = statement({
   family: 'network',
-  syntax: ['isolate', { nodes }],
+  syntax: ['isolate', { nodes }, { duration }],
   help: 'Cuts nodes off from all others.',
+  options: FOR,
   example: 'isolate leader',
+  changes: ({ nodes }, run) => ofNodes(nodes, run, ({ id }) => cuts(linksAround([id], run), run)),
   act: ({ nodes }, run) => always(nodes, run, (id) => faults.isolate(run.world, id)),
 });

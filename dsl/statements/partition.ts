@@ -2,13 +2,16 @@ import { faults, type Server } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { list, nodes, statement } from '../syntax/index.ts';
+import { duration, list, nodes, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { cuts, linksAround } from '../run/changes.ts';
 import { operandText } from '../syntax/operands.ts';
 
 export const partition = statement({
   family: 'network',
-  syntax: ['partition', { groups: list(nodes, '|') }],
+  syntax: ['partition', { groups: list(nodes, '|') }, { duration }],
   help: 'Splits the cluster. Nodes that are not named form one more group.',
+  options: FOR,
   example: 'partition 0 1 | 2 3 4',
   check: ({ groups }, by, { span }) => {
     const [only = [], second] = groups;
@@ -25,6 +28,12 @@ export const partition = statement({
       if (seen.has(item.text)) by.accept('duplicate', item.span, message, 'name it once');
       seen.add(item.text);
     }
+  },
+  changes: ({ groups }, run) => {
+    // Naming a node that joins later makes room for it, so its links count, too.
+    for (const one of groups.flat()) nodesOf(one, run);
+    const ids = run.world.nodes.map(({ id }) => id);
+    return cuts(linksAround(ids, run), run);
   },
   act: ({ groups }, run) => {
     const membersOf = (group: readonly Operand[]): number[] =>

@@ -1,11 +1,15 @@
 import { faults } from '../../sim/index.ts';
 import { eachNode } from '../run/each-node.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { duration, nodes, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+import { ofNodes, pausing } from '../run/changes.ts';
 
 export const pause = statement({
   family: 'nodes',
-  syntax: ['pause', { nodes }],
+  syntax: ['pause', { nodes }, { duration }],
   help: 'Freezes nodes: their clocks stop, and messages wait for them.',
+  options: FOR,
   example: 'pause 1',
+  changes: ({ nodes }, run) => ofNodes(nodes, run, pausing),
   act: ({ nodes }, run) => eachNode(nodes, run, 'runs', (id) => faults.pause(run.world, id)),
 });

@@ -1,16 +1,18 @@
 import { faults } from '../../sim/index.ts';
 import { onNetwork } from '../run/links.ts';
 import { numberOf } from '../run/scope.ts';
-import { onLink, share, statement } from '../syntax/index.ts';
-import { ON_LINK } from './shared-options.ts';
+import { duration, onLink, share, statement } from '../syntax/index.ts';
+import { FOR, ON_LINK } from './shared-options.ts';
+import { travel } from '../run/changes.ts';
 
 export const reorder = statement({
   family: 'network',
-  syntax: ['reorder', { percent: share }, '%', { on: onLink }],
+  syntax: ['reorder', { percent: share }, '%', { on: onLink }, { duration }],
   help: 'Lets later messages overtake a share of the messages.',
-  options: ON_LINK,
+  options: { ...ON_LINK, ...FOR },
   example: 'reorder 20%',
   isRandom: true,
+  changes: ({ on }, run) => travel('reorder', on, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'reorder', numberOf(percent, run), link),

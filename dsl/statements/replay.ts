@@ -1,15 +1,17 @@
 import { faults } from '../../sim/index.ts';
 import { onNetwork } from '../run/links.ts';
 import { numberOf } from '../run/scope.ts';
-import { onLink, share, statement } from '../syntax/index.ts';
-import { ON_LINK } from './shared-options.ts';
+import { duration, onLink, share, statement } from '../syntax/index.ts';
+import { FOR, ON_LINK } from './shared-options.ts';
+import { travel } from '../run/changes.ts';
 
 export const replay = statement({
   family: 'network',
-  syntax: ['replay', { percent: share }, '%', { on: onLink }],
+  syntax: ['replay', { percent: share }, '%', { on: onLink }, { duration }],
   help: 'Delivers a share of the messages once more, much later.',
-  options: ON_LINK,
+  options: { ...ON_LINK, ...FOR },
   example: 'replay 5%',
+  changes: ({ on }, run) => travel('replay', on, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'replay', numberOf(percent, run), link),

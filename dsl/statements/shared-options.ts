@@ -14,4 +14,11 @@ export const MESSAGES = {
   KIND: 'only this kind of message, such as `append-request`',
   'from NODE': 'only messages from this node',
   'to NODE': 'only messages to this node',
+  'of term N': 'only messages of this term, or of a range of terms',
+  'with entries': 'only messages that carry log entries, so heartbeats pass',
+  'without entries': 'only messages that carry none',
+  'larger than N entries': 'only messages with more than N entries',
+  'smaller than N entries': 'only messages with fewer than N entries',
 };
+
+export const FOR = { 'for N': 'ends by itself after N ticks, while the test continues' };

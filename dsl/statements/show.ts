@@ -15,6 +15,7 @@ import { clientName, count, either, golden, node, optional, statement } from '..
 import { entriesOf } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
+import { cutLines } from '../conditions/link.ts';
 
 /** Events that `show trace` prints when no number says otherwise. */
 const TRACE_DEFAULT = 10;
@@ -28,6 +29,7 @@ export const show = statement({
         state: ['state'],
         log: ['log', { node }],
         messages: ['messages'],
+        links: ['links/cuts'],
         config: ['config', { node: optional(node) }],
         trace: ['trace', { count: optional(count('the number of events', 1, 10_000)) }],
         request: [
@@ -45,6 +47,7 @@ export const show = statement({
     state: 'the role, term and log of each node',
     'log NODE': 'the entries of a log',
     messages: 'messages that have not arrived yet',
+    links: 'the links that are cut or have been, and when',
     config: 'the members, as each node knows them',
     'config NODE': 'the members, as one node knows them',
     trace: 'the last 10 events',
@@ -69,6 +72,8 @@ export function shownLines(shown: Shown, scope: Scope): readonly string[] {
       return shownNodes(shown.node, scope).map((id) => configLine(world, id));
     case 'messages':
       return messageLines(world);
+    case 'links':
+      return cutLines(world.network.everCut(), world);
     case 'trace': {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
       return eventLines((world.trace?.events ?? []).slice(-count)).map(printable);

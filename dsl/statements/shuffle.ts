@@ -1,11 +1,16 @@
 import { faults } from '../../sim/index.ts';
-import { flag, statement } from '../syntax/index.ts';
+import { duration, flag, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
 
 export const shuffle = statement({
   family: 'network',
-  syntax: ['shuffle', { on: flag('off', false) }],
+  syntax: ['shuffle', { on: flag('off', false) }, { duration }],
   help: 'Draws a new order of deliveries and timers in each tick.',
-  options: { off: 'returns to the usual order' },
+  options: { off: 'returns to the usual order', ...FOR },
   example: 'shuffle',
+  changes: (_, run) => {
+    const wasOn = run.world.shuffle !== null;
+    return [{ key: 'shuffle', undo: (world) => faults.setShuffle(world, wasOn) }];
+  },
   act: ({ on }, run) => faults.setShuffle(run.world, on),
 });

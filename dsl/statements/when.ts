@@ -7,3 +7,11 @@ export const when = statement({
   example: 'when 2.state is candidate: crash 2',
   act: ({ condition }, run) => run.watcher.watch('when', condition, run.place),
 });
+
+export const whenever = statement({
+  family: 'conditions',
+  syntax: ['whenever', { condition }, ':', { statement: line }],
+  help: 'Does something between two events, each time a condition becomes true.',
+  example: 'whenever 2.state is candidate: crash 2 for 10',
+  act: ({ condition }, run) => run.watcher.watch('whenever', condition, run.place),
+});

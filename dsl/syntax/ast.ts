@@ -5,7 +5,8 @@ import type { terms } from '../conditions/condition.ts';
 import type { Action } from '../statements/kinds.ts';
 import type { Span } from './diagnostics.ts';
 import type { Part } from './parts.ts';
-import type { amount, filter, link } from './values.ts';
+import type { filter } from './filter.ts';
+import type { amount, link } from './values.ts';
 
 /** A value as written. `text` is exact: values never change case and numbers keep their zeros. */
 export type Operand =
@@ -83,7 +84,7 @@ type ValueOf<P> = P extends Part<infer T> ? T : never;
 /** `0 -> 1` or, both ways, `0 <-> 1`. */
 export type Link = ValueOf<typeof link>;
 
-/** Which messages: a kind (null is any) and, optionally, where they come from and go to. */
+/** Which messages: a kind (null is any) and, optionally, where they come from and go to, and what is in them. */
 export type MessageFilter = ValueOf<typeof filter>;
 
 /** How much of something: `next`, `next 3`, `all`. */

@@ -15,6 +15,7 @@ import {
 } from '../conditions/properties.ts';
 import { RANDOM_FAULTS } from '../run/random-port.ts';
 import {
+  COUNTED_PLURALS,
   COUNTED_ROLES,
   EVENTS,
   MESSAGES,
@@ -46,7 +47,7 @@ export interface Completion {
 export function complete(line: string, around: Surroundings): Completion {
   const colon = line.search(/:\s/);
   const head = line.trimStart().split(/\s/, 1)[0]?.toLowerCase() ?? '';
-  const hasTail = ['when', 'at', 'expect'].includes(head);
+  const hasTail = ['when', 'whenever', 'after', 'every', 'at', 'expect'].includes(head);
   if (hasTail && colon >= 0) return complete(line.slice(colon + 1), around);
   const word = /[^\s,({|]*$/.exec(line)?.[0] ?? '';
   const before = line.slice(0, line.length - word.length).replace(/[,({|]/g, ' ');
@@ -98,8 +99,8 @@ const TERMS = allForms(terms.form).map((form) => form.split(' '));
 function nextInCondition(words: readonly string[], after = ''): readonly string[] {
   const begin = words.findLastIndex(
     (word, at) =>
-      ['and', 'or'].includes(word) ||
-      (word === 'not' && !['is', '=', 'has'].includes(words[at - 1] ?? '')),
+      ['and', 'or', 'the'].includes(word) ||
+      (word === 'not' && !['is', '=', 'has', 'have', 'are', 'was'].includes(words[at - 1] ?? '')),
   );
   const term = words.slice(begin + 1).map((word) => (word === '=' ? 'is' : word));
   const forms = term.reduce((fitting, word, at) => {
@@ -136,11 +137,20 @@ function nextParts(form: readonly string[], words: readonly string[]): readonly 
 
 /** Whether a part of a form can be this word. Capitals match anything, but nodes and their properties look different. */
 function fits(part: string, word: string): boolean {
+  if (part === 'N') return /^[\d$][\w-]*$/.test(word);
   if (part.startsWith('NODE.')) return word.includes('.');
   if (/^\{?NODE/.test(part))
     return SELECTOR_WORDS.includes(word) || /^([nc]?\d+|\$[^.]+)$/.test(word);
   return /[A-Z]/.test(part) || part === word;
 }
+
+const WORDS_OF_PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['ROLE', COUNTED_ROLES],
+  ['ROLES', COUNTED_PLURALS],
+  ['STATE', STATES],
+  ['EVENT', EVENTS],
+  ['ANSWER', ['ok', ...REQUEST_ERRORS]],
+]);
 
 /** What a part of a form can be. */
 function wordsFor(
@@ -155,8 +165,8 @@ function wordsFor(
   if (part === 'NODE.PROPERTY')
     return first.toLowerCase() === 'set' ? settable(word, around) : readable(word, around);
   if (/^\{?NODE\}?$/.test(part)) return nodeWords(around);
-  if (part === 'ROLE') return COUNTED_ROLES;
-  if (part === 'EVENT') return EVENTS;
+  const listed = WORDS_OF_PARTS.get(part);
+  if (listed !== undefined) return listed;
   if (part === 'KIND') return first.toLowerCase() === 'expect' ? REQUEST_ERRORS : MESSAGES;
   if (part === 'FAULT') return RANDOM_FAULTS;
   if (part === 'CAPABILITY') return Object.keys(CAPABILITIES);

@@ -23,7 +23,7 @@ export class Grammar extends ValueGrammar {
     many: (at, read) => this.many(at, read),
     ruleOf: <T>(part: Part<T>) => this.sharedRule(part),
     or: <T>(at: number, alternatives: IOrAlt<T>[]) => this.or<T>(at, alternatives),
-    next: () => this.LA(1),
+    next: (skipped = 0) => this.LA(1 + skipped),
     spanFrom: (first) => t.spanBetween(first, this.LA(0)),
   };
 

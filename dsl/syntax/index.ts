@@ -1,6 +1,7 @@
 // What the files in `dsl/statements/` are written with.
 
 export { condition } from '../conditions/condition.ts';
+export { filter } from './filter.ts';
 export * from './parts.ts';
 export { statement } from './statement-kind.ts';
 export * from './values.ts';

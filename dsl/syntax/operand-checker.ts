@@ -102,12 +102,18 @@ export class OperandChecker {
       }
       this.count(value.low, what, least, most);
       this.count(value.high, what, least, most);
-      const { low, high } = value;
-      if (low.kind === 'number' && high.kind === 'number' && low.value > high.value) {
-        const message = `the range ${operandText(value)} runs backwards`;
-        const hint = `did you mean \`${high.text}..${low.text}\`?`;
-        this.accept('out-of-range', value.span, message, hint);
-      }
+      this.inOrder(value);
+    }
+  }
+
+  /** Refuses a range that runs backwards. */
+  inOrder(value: Operand): void {
+    if (value.kind !== 'range') return;
+    const { low, high } = value;
+    if (low.kind === 'number' && high.kind === 'number' && low.value > high.value) {
+      const message = `the range ${operandText(value)} runs backwards`;
+      const hint = `did you mean \`${high.text}..${low.text}\`?`;
+      this.accept('out-of-range', value.span, message, hint);
     }
   }
 

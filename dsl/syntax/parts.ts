@@ -14,6 +14,8 @@ export interface Part<T> {
   readonly form: Form;
   /** Its tokens, if it is always written the same way. */
   readonly tokens?: readonly TokenType[];
+  /** Among alternatives that begin with the same token: whether the token after that one means this part. */
+  readonly isMeantBy?: (second: IToken) => boolean;
   /** Prepares its reading at one place of a rule. */
   compile(by: Reader): () => T;
   /** Adds its words and values, in the order of the text. */
@@ -44,8 +46,8 @@ export interface Reader {
   option<T>(at: number, read: (() => T) | DSLMethodOpts<T>): T | undefined;
   many(at: number, read: () => unknown): void;
   or<T>(at: number, alternatives: IOrAlt<T>[]): T;
-  /** The next token. */
-  next(): IToken;
+  /** The next token, or the one that is `skipped` tokens after it. */
+  next(skipped?: number): IToken;
   /** From a token to the one that was read last. */
   spanFrom(first: IToken): Span;
   /** The rule of a part that many statements have. */
@@ -166,11 +168,15 @@ function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void
   let current: Fields = {};
   const at = by.place();
   // A value can be any word, so it comes after what begins with a certain one.
-  const last = [...groups.keys()].findLastIndex((part) => part?.tokens === undefined);
-  const alternatives = reads.map((read, offset) => ({
-    ALT: () => read(current),
-    IGNORE_AMBIGUITIES: offset === last,
-  }));
+  const parts = [...groups.keys()];
+  const last = parts.findLastIndex((part) => part?.tokens === undefined);
+  const alternatives = reads.map((read, offset) => {
+    const isMeantBy = parts[offset]?.isMeantBy;
+    const alternative = { ALT: () => read(current), IGNORE_AMBIGUITIES: offset === last };
+    return isMeantBy === undefined
+      ? alternative
+      : { ...alternative, GATE: () => isMeantBy(by.next(1)) };
+  });
   return (fields) => {
     current = fields;
     by.or(at, alternatives);
@@ -232,6 +238,18 @@ export const made = <T, U>(
     };
   },
   leaves: (value, found) => part.leaves(take(value), found),
+});
+
+/** The same part with a check of its whole value. */
+export const checked = <T>(
+  part: Part<T>,
+  check: (value: T, by: OperandChecker) => void,
+): Part<T> => ({
+  ...part,
+  leaves(value, found) {
+    part.leaves(value, found);
+    found.push({ value, write: () => '', check: (_, by) => check(value, by) });
+  },
 });
 
 /** A part that may be left out, which makes it null. */

@@ -1,6 +1,7 @@
 // All there is to say about a kind of statement. Each has a file in `dsl/statements/`.
 
 import type { Capability } from '../../sim/index.ts';
+import type { Change } from '../run/changes.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import type { Scope } from '../run/scope.ts';
@@ -44,6 +45,8 @@ export interface StatementKind<T> {
    * answer, so that `expect error` can wait for it.
    */
   ask?(fields: T, run: Scope): number | Problem;
+  /** What it is about to change, so that this can be undone when its field `duration` is over. */
+  changes?(fields: T, run: Scope): readonly Change[];
   /** What an implementation must be able to do for it. */
   needs?(fields: T): readonly Capability[];
   /** Nodes that it brings into the cluster. */

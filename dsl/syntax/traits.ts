@@ -59,7 +59,8 @@ export function traitsOf(action: Action): Traits {
     const finder = new TraitFinder();
     eachStatement([{ action, span: NOWHERE }], (statement) => {
       checkStatement(statement, finder);
-      if (kinds.get(statement.action.kind)?.isRandom === true) finder.isRandom = true;
+      const inner = 'statement' in statement.action ? statement.action.statement : statement;
+      if (kinds.get(inner.action.kind)?.isRandom === true) finder.isRandom = true;
     });
     const kind = kinds.get(action.kind);
     const isInstant = kind?.isBetweenEvents !== false;

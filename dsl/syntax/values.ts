@@ -1,7 +1,6 @@
 // The values that statements are made of: how each is read and written, and what can be wrong with it.
 
 import type { ParserMethod } from 'chevrotain';
-import { MESSAGES_ELSEWHERE } from './advice.ts';
 import type {
   GoldenLine,
   Name,
@@ -17,7 +16,7 @@ import type { Form } from './forms.ts';
 import type { Limits } from './limits.ts';
 import { CLIENTS_MAX, MAX_DELAY, type OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
-import { clientIndex, MESSAGES } from './vocabulary.ts';
+import { clientIndex } from './vocabulary.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import {
   after,
@@ -25,6 +24,7 @@ import {
   flag,
   type Leaf,
   list,
+  made,
   oneOf,
   optional,
   type Part,
@@ -113,15 +113,15 @@ export const name = (
     (one, by) => by.oneOf(one, words, what, elsewhere),
   );
 
-/** Which messages: their kind, and where they come from and go to. */
-export const filter = shared(
-  sequence([
-    {
-      message: optional(name('KIND', 'kind of message', MESSAGES, MESSAGES_ELSEWHERE, 'freeName')),
-    },
-    { from: optional(after('from', end)) },
-    { to: optional(after('to', end)) },
-  ]),
+/** `for 20`: the ticks after which a fault ends by itself; null if it stays. */
+export const duration = shared(
+  optional(
+    made(
+      sequence(['for', { ticks: count('the number of ticks', 1) }, 'ticks?']),
+      ({ ticks }) => ticks,
+      (ticks) => ({ ticks }),
+    ),
+  ),
 );
 
 /** `[1 1 2]` */

@@ -22,8 +22,13 @@ export const STATES: readonly string[] = [
   ...['down', 'wiped', 'corrupt', 'fenced', 'absent'],
 ];
 
-/** What `one` and `no` can count. */
-export const COUNTED_ROLES: readonly string[] = ROLE_KINDS;
+/** What can be counted, in the singular. */
+export const COUNTED_ROLES: readonly string[] = [...ROLE_KINDS, 'node', 'voter', 'learner'];
+
+/** The same in the plural. */
+export const COUNTED_PLURALS: readonly string[] = COUNTED_ROLES.map((role) =>
+  role === 'read-only' ? role : `${role}s`,
+);
 
 /** Kinds of messages. */
 export const MESSAGES: readonly string[] = PACKET_KINDS;
@@ -37,6 +42,9 @@ export const REQUEST_ERRORS: readonly string[] = [
   ...['transfer-in-progress', 'change-in-progress', 'not-caught-up', 'no-voters', 'no-change'],
   ...['more-than-one', 'no-commit-in-term', 'not-a-voter', 'leads-already', 'refused'],
 ];
+
+/** The words for the value of a key that was never written. */
+export const NOTHING: readonly string[] = ['nothing', 'nil'];
 
 /** What `votedFor` and `leader` are without a node. */
 export const NOBODY_WORDS: readonly string[] = ['nobody', 'none'];

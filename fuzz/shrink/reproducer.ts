@@ -167,10 +167,7 @@ export class Reproducer {
       convergence: draft.convergence,
       cluster: draft.cluster.action,
       clusterSpan: spanOf(0),
-      statements: draft.lines.map(({ statement }, place) => ({
-        span: spanOf(place + 1),
-        action: statement.action,
-      })),
+      statements: draft.lines.map(({ statement }, place) => atLine(statement, place + 1)),
       limits: {
         ...limits,
         ticks: Math.min(limits.ticks, ticksMax),
@@ -179,6 +176,13 @@ export class Reproducer {
       },
     };
   }
+}
+
+/** A statement, and the one after its colon, moved to a line. */
+function atLine({ action }: Statement, line: number): Statement {
+  const span = spanOf(line);
+  if (!('statement' in action)) return { span, action };
+  return { span, action: { ...action, statement: atLine(action.statement, line) } };
 }
 
 /** A span that has only a line, to find out in which one a run failed. */

@@ -15,7 +15,7 @@ import type { World } from '../world.ts';
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
   world.noteFault(WORLD, 'calm', 'all faults end');
   world.chaos = null;
-  world.network.clearFaults();
+  world.network.clearFaults(world.now);
   endLinkFaults(world);
   if (world.network.held.length > 0) release(world);
   for (const server of world.nodes) {

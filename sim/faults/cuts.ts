@@ -24,7 +24,7 @@ export function partition(world: World, groups: readonly (readonly NodeId[])[]):
   world.network.mend((from, to) => {
     if (isClient(from) || isClient(to)) return false;
     return (groupOf.get(from) ?? -1) === (groupOf.get(to) ?? -1);
-  });
+  }, world.now);
   for (const from of world.nodes) {
     for (const to of world.nodes) {
       if ((groupOf.get(from.id) ?? -1) !== (groupOf.get(to.id) ?? -1)) {
@@ -62,8 +62,28 @@ export function cut(world: World, connection: Connection): void {
 export function heal(world: World, endpoints: readonly Endpoint[] | null = null): void {
   world.network.mend(
     (from, to) => endpoints === null || endpoints.includes(from) || endpoints.includes(to),
+    world.now,
   );
   const code = endpoints === null ? 'heal' : `heal ${endpointCodes(endpoints)}`;
   const text = endpoints === null ? 'all links' : `the links of ${endpointNames(endpoints)}`;
   world.noteFault(WORLD, code, `${text} are whole again`);
+}
+
+/** Notes that a timed cut has ended. The code names the groups that other cuts still separate, for diagrams. */
+export function noteEndOfCut(world: World, text: string): void {
+  const { network, nodes } = world;
+  const rest = new Set(nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id));
+  const groups: NodeId[][] = [];
+  for (const first of rest) {
+    const group = [first];
+    rest.delete(first);
+    for (const id of group) {
+      const reached = [...rest].filter((to) => !network.isCut(id, to) || !network.isCut(to, id));
+      for (const other of reached) rest.delete(other);
+      group.push(...reached);
+    }
+    groups.push(group);
+  }
+  const code = groups.length > 1 ? `heal-to ${groups.map(endpointCodes).join(' | ')}` : 'heal';
+  world.noteFault(WORLD, code, text);
 }

@@ -4,7 +4,7 @@
 
 export { clearFaults } from './clear-faults.ts';
 export { setClockRate, stopClock } from './clocks.ts';
-export { cut, heal, isolate, partition } from './cuts.ts';
+export { cut, heal, isolate, noteEndOfCut, partition } from './cuts.ts';
 export {
   corrupt,
   corruptSnapshot,
@@ -35,4 +35,4 @@ export {
   startCampaign,
   stepDown,
 } from './node-commands.ts';
-export { addRule, deliverByHand, dropInFlight, release } from './messages.ts';
+export { addRule, deliverByHand, dropInFlight, endRule, release } from './messages.ts';

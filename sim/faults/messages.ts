@@ -20,6 +20,27 @@ export function addRule(
   const { kind = 'message', from = [], to = [] } = filter;
   const code = `${action} ${count} ${kind} ${endpointCodes(from)} -> ${endpointCodes(to)}`;
   world.noteFault(WORLD, code, `the network will ${action} ${text}`);
+  for (const range of [filter.term, filter.entries]) {
+    if (range !== undefined) world.hash.addText(`${range.min}..${range.max}`);
+  }
+}
+
+/** Ends the rule that was added with this very filter, if it still applies. What it held arrives in the next tick. */
+export function endRule(world: World, filter: PacketFilter): void {
+  const { network, now } = world;
+  const rule = network.rules.find((each) => each.filter === filter);
+  if (rule === undefined) return;
+  network.rules = network.rules.filter((other) => other !== rule);
+  const isFreed = ({ packet }: Travelling): boolean =>
+    rule.action === 'hold' && matches(filter, packet);
+  for (const { packet, cause } of network.held.filter(isFreed))
+    network.wheel.put(packet, cause, now + 1, now);
+  network.held = network.held.filter((held) => !isFreed(held));
+  world.noteFault(
+    WORLD,
+    'end-rule',
+    `the network no longer ${rule.action}s ${filterText(filter, rule.remaining)}`,
+  );
 }
 
 /** Ends all hold rules and lets what they caught arrive in the next tick, in the order in which it came. */

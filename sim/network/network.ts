@@ -24,6 +24,10 @@ export interface PacketFilter {
   readonly kind?: PacketKind | undefined;
   readonly from?: readonly Endpoint[] | undefined;
   readonly to?: readonly Endpoint[] | undefined;
+  /** The term that a packet names. Packets without a term do not match. */
+  readonly term?: Range | undefined;
+  /** How many log entries a packet carries. `max` may be Infinity. */
+  readonly entries?: Range | undefined;
 }
 
 /** Catches packets on arrival, in order of the rules. `remaining` counts down; Infinity catches for ever. */
@@ -49,6 +53,16 @@ export interface Loss {
   readonly reason: LossReason;
   readonly kind: PacketKind;
 }
+
+/** The cuts of one link that have ended. */
+interface PastCuts {
+  readonly count: number;
+  /** The ticks in which the last `PERIODS_KEPT` of them began and ended. */
+  readonly periods: readonly Range[];
+}
+
+const PERIODS_KEPT = 20;
+const NEVER_CUT: PastCuts = { count: 0, periods: [] };
 
 const LINK_BASE = 8192;
 const REORDER_TICKS: Range = { min: 1, max: 4 };
@@ -88,8 +102,27 @@ export function matches(filter: PacketFilter, packet: Packet): boolean {
   return (
     (filter.kind === undefined || filter.kind === packet.kind) &&
     (filter.from === undefined || filter.from.includes(packet.from)) &&
-    (filter.to === undefined || filter.to.includes(packet.to))
+    (filter.to === undefined || filter.to.includes(packet.to)) &&
+    (filter.term === undefined || ('term' in packet && isIn(filter.term, packet.term))) &&
+    (filter.entries === undefined ||
+      isIn(filter.entries, 'entries' in packet ? packet.entries.length : 0))
   );
+}
+
+function isIn({ min, max }: Range, value: number): boolean {
+  return value >= min && value <= max;
+}
+
+function rangeText({ min, max }: Range): string {
+  if (max === Infinity) return `${min} or more`;
+  return min === max ? `${min}` : `${min} to ${max}`;
+}
+
+function entriesText(entries: Range): string {
+  if (entries.max === 0) return 'without entries';
+  return entries.min === 1 && entries.max === Infinity
+    ? 'with entries'
+    : `with ${rangeText(entries)} entries`;
 }
 
 /** A filter in words: `the next 2 append-request from n0 to n1`. */
@@ -97,7 +130,9 @@ export function filterText(filter: PacketFilter, count: number): string {
   const amount = count === Infinity ? 'all' : count === 1 ? 'the next' : `the next ${count}`;
   const from = filter.from === undefined ? '' : ` from ${endpointNames(filter.from)}`;
   const to = filter.to === undefined ? '' : ` to ${endpointNames(filter.to)}`;
-  return `${amount} ${filter.kind ?? 'message'}${from}${to}`;
+  const term = filter.term === undefined ? '' : ` of term ${rangeText(filter.term)}`;
+  const entries = filter.entries === undefined ? '' : ` ${entriesText(filter.entries)}`;
+  return `${amount} ${filter.kind ?? 'message'}${term}${entries}${from}${to}`;
 }
 
 /** How much longer a packet travels that is reordered. */
@@ -142,6 +177,7 @@ export class Network {
   private ownChances = new Map<number, Partial<Chances>>();
   /** Tick in which a link was cut, by key. */
   private cuts = new Map<number, number>();
+  private pastCuts = new Map<number, PastCuts>();
   rules: Rule[] = [];
   /** What `hold` rules caught, in order of arrival. */
   held: Travelling[] = [];
@@ -302,12 +338,63 @@ export class Network {
     if (!this.cuts.has(key)) this.cuts.set(key, now);
   }
 
-  /** Mends every cut link for which `touches` holds. */
-  mend(touches: (from: Endpoint, to: Endpoint) => boolean): void {
-    for (const key of [...this.cuts.keys()]) {
+  /** Mends every cut link for which `touches` holds, in tick `now`. */
+  mend(touches: (from: Endpoint, to: Endpoint) => boolean, now: number): void {
+    for (const key of this.cuts.keys()) {
       const { from, to } = linkEnds(key);
-      if (touches(from, to)) this.cuts.delete(key);
+      if (touches(from, to)) this.mendLink(from, to, now);
     }
+  }
+
+  /** Mends one link in tick `now`, if it is cut. */
+  mendLink(from: Endpoint, to: Endpoint, now: number): void {
+    const key = linkKey(from, to);
+    const since = this.cuts.get(key);
+    if (since === undefined) return;
+    this.cuts.delete(key);
+    const { count, periods } = this.pastCutsOf(from, to);
+    this.pastCuts.set(key, {
+      count: count + 1,
+      periods: [...periods.slice(1 - PERIODS_KEPT), { min: since, max: now }],
+    });
+  }
+
+  /** The cuts of a link that have ended. */
+  pastCutsOf(from: Endpoint, to: Endpoint): PastCuts {
+    return this.pastCuts.get(linkKey(from, to)) ?? NEVER_CUT;
+  }
+
+  /** The links that are cut or have been, ordered by their ends. */
+  everCut(): readonly Link[] {
+    const keys = new Set([...this.pastCuts.keys(), ...this.cuts.keys()]);
+    return [...keys].sort((a, b) => a - b).map(linkEnds);
+  }
+
+  /** Returns a function that gives a link, or the whole network, its present delay again. It works on copies, too. */
+  saveDelay(link: Link | null): (network: Network) => void {
+    const key = link && linkKey(link.from, link.to);
+    const saved = key === null ? this.delay : (this.delays.get(key) ?? null);
+    return (network) => {
+      if (key === null) network.delay = saved;
+      else if (saved === null) network.delays.delete(key);
+      else network.delays.set(key, saved);
+      network.update();
+    };
+  }
+
+  /** The same for a chance. */
+  saveChance(link: Link | null, chance: Chance): (network: Network) => void {
+    const key = link === null ? -1 : linkKey(link.from, link.to);
+    const saved = (link === null ? this.chances : this.ownChances.get(key))?.[chance];
+    return (network) => {
+      if (saved !== undefined) return network.setChance(link && [link], chance, saved);
+      const others = Object.entries(network.ownChances.get(key) ?? {}).filter(
+        ([name]) => name !== chance,
+      );
+      if (others.length === 0) network.ownChances.delete(key);
+      else network.ownChances.set(key, Object.fromEntries(others));
+      network.update();
+    };
   }
 
   /** Sets how long messages take when nothing delays them. */
@@ -353,8 +440,8 @@ export class Network {
    * Ends all faults: cuts, chances, delays of single links, bounds and rules. Latency as such is a
    * setting and stays, and the caller releases what is held or clogged.
    */
-  clearFaults(): void {
-    this.cuts.clear();
+  clearFaults(now: number): void {
+    this.mend(() => true, now);
     this.delays.clear();
     this.ownChances.clear();
     this.delay = null;
@@ -374,6 +461,7 @@ export class Network {
     copy.delays = new Map(this.delays);
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);
+    copy.pastCuts = new Map(this.pastCuts);
     copy.rules = this.rules.map((rule) => ({ ...rule }));
     copy.held = this.held.slice();
     for (const [key, loss] of this.losses) copy.losses.set(key, loss);

@@ -150,6 +150,8 @@ export class Server {
   timeoutGiven = -1;
   /** World tick in which its clock last had the chance to move. */
   lastTick = 0;
+  /** By node: the tick in which its last response to entries, a snapshot or a vote request arrived. */
+  answeredAt: (number | undefined)[] = [];
   voteRefusals = new Map<NodeId, VoteRefused>();
   appendRefused: AppendRefused | null = null;
   steppedDown: { tick: number; reason: StepDownReason } | null = null;
@@ -215,6 +217,7 @@ export class Server {
       unplaced: this.unplaced.slice(),
       changes: this.changes.slice(),
       reads: this.reads.map((read) => ({ ...read })),
+      answeredAt: this.answeredAt.slice(),
       voteRefusals: new Map(this.voteRefusals),
       forcedTerms: this.forcedTerms.slice(),
       eventCounts: new Map(this.eventCounts),

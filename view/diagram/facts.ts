@@ -106,9 +106,14 @@ function faultOf({ text, change }: TraceEvent): Fact {
     case 'start':
     case 'renew':
       return { sort: 'up', text, change: UP };
+    case 'heal-to':
     case 'partition': {
       const groups = object.split(' | ').map(nodesIn);
-      return { sort: 'cut', text, change: { kind: 'divide', groups } };
+      return {
+        sort: verb === 'partition' ? 'cut' : 'heal',
+        text,
+        change: { kind: 'divide', groups },
+      };
     }
     case 'isolate':
       return { sort: 'cut', text, change: { kind: 'isolate' } };

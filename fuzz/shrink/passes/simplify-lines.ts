@@ -32,6 +32,11 @@ function* simplifyLine(search: Search, at: number): Pass {
 
 /** Other statements that are plainer and often have the same effect. */
 function plainerTexts(text: string): readonly string[] {
+  const [, head, tail] = /^(whenever|every|after|at tick) .*?: (.*)$/.exec(text) ?? [];
+  if (head !== undefined && tail !== undefined) {
+    const once = text.replace(/^whenever/, 'when').replace(/^every/, 'after');
+    return once === text ? [tail] : [tail, once];
+  }
   if (text.startsWith('client ')) return ['client foo'];
   if (text.startsWith('wipe ')) return [text.replace('wipe', 'crash')];
   if (!text.startsWith('partition ')) return [];

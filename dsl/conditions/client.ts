@@ -1,0 +1,100 @@
+// `client 1 is answered`, `client 1 is waiting`, `client 1 got not-leader`
+
+import type { Client, Ended } from '../../client/index.ts';
+import { NOBODY } from '../../core/index.ts';
+import { askText, clientName, clientReasons, requestName } from '../../sim/index.ts';
+import { numberOf, type Scope } from '../run/scope.ts';
+import type { Operand } from '../syntax/ast.ts';
+import { nearest, suggestion } from '../syntax/diagnostics.ts';
+import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
+import { resolved, valueText } from '../syntax/operands.ts';
+import { either, flag, oneOf, optional, shared } from '../syntax/parts.ts';
+import { count, valueCalled } from '../syntax/values.ts';
+import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import { term } from './term-kind.ts';
+
+export const client = term({
+  syntax: [
+    'client',
+    { number: optional(count('the number of a client', 0, CLIENTS_MAX - 1)) },
+    {
+      asked: shared(
+        either({
+          is: ['is', { not: flag('not') }, { state: oneOf('answered', 'waiting') }],
+          got: ['got/gets', { answer: valueCalled('ANSWER') }],
+        }),
+      ),
+    },
+  ],
+  check({ asked }, by) {
+    for (const answer of asked.kind === 'got' ? by.valuesOf(asked.answer) : []) {
+      if (answer.kind !== 'word' || REQUEST_ERRORS.includes(answer.text.toLowerCase())) continue;
+      const { text, span } = answer;
+      if (!/-|^(?:error|answer)/i.test(text) && nearest(text, REQUEST_ERRORS, 2) === undefined)
+        continue;
+      const message = `there is no error \`${text}\`; a value like this needs double quotes`;
+      by.accept('unknown-name', span, message, suggestion(text, REQUEST_ERRORS));
+    }
+  },
+  holds({ number, asked }, { scope, every }) {
+    const client = scope.world.clients.get(clientNumberOf(number, scope));
+    const last = client?.ended.at(-1);
+    const isWaiting = client !== undefined && waits(client);
+    if (asked.kind === 'got') {
+      // `never` must also see an answer that the next request follows at once.
+      return (
+        last !== undefined &&
+        !(isWaiting && every) &&
+        isAnswer(resolved(asked.answer, scope.variables), last)
+      );
+    }
+    const isAnswered = !isWaiting && last !== undefined && last.answeredBy !== NOBODY;
+    return (asked.state === 'waiting' ? isWaiting : isAnswered) !== asked.not;
+  },
+  observe({ number }, scope) {
+    const id = clientNumberOf(number, scope);
+    const client = scope.world.clients.get(id);
+    const last = client?.ended.at(-1);
+    const next = client?.outstanding ?? client?.queue[0];
+    const ended = last === undefined ? [] : [endSentence(last)];
+    if (next === undefined)
+      return last === undefined ? [`${clientName(id)} has made no request`] : ended;
+    return [
+      ...ended,
+      `${clientName(id)} has been waiting since tick ${next.submittedAt} (${askText(next.operation.ask)})`,
+    ];
+  },
+  explain({ number }, scope) {
+    const prefix = `${clientName(clientNumberOf(number, scope))}.`;
+    return {
+      facts: clientReasons(scope.world).filter((reason) => reason.startsWith(prefix)),
+      cause: 'replication',
+    };
+  },
+});
+
+/** Without a number, `client` is the default client. */
+function clientNumberOf(number: Operand | null, scope: Scope): number {
+  return number === null ? 0 : numberOf(number, scope);
+}
+
+function waits({ outstanding, queue }: Client): boolean {
+  return outstanding !== null || queue.length > 0;
+}
+
+/** Whether a request has ended with an error, with `ok`, or as a read with a value. */
+function isAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
+  const word = answer.kind === 'word' ? answer.text.toLowerCase() : '';
+  if (outcome.status !== 'ok') return outcome.reason === word;
+  if (word === 'ok') return true;
+  return (
+    operation.ask.kind === 'read' &&
+    outcome.value === (NOTHING.includes(word) ? '' : valueText(answer))
+  );
+}
+
+function endSentence({ request, operation: { ask }, outcome, endedAt }: Ended): string {
+  const success = ask.kind === 'read' ? `returned ${outcome.value || 'nothing'}` : 'succeeded';
+  const how = outcome.status === 'ok' ? success : `ended with ${outcome.reason}`;
+  return `${requestName(request)} (${askText(ask)}) ${how} at tick ${endedAt}`;
+}

@@ -1,0 +1,53 @@
+// `leader hears a quorum`. The simulator answers from the messages it has delivered, so this works for any implementation.
+// Source: thesis section 6.2.
+
+import { hasMajority, mayVote, type Server, type World } from '../../sim/index.ts';
+import { nodesOf } from '../run/scope.ts';
+import { oneOf } from '../syntax/parts.ts';
+import { selector } from '../syntax/values.ts';
+import { namesOf, noMatchSentence } from './paths.ts';
+import { term } from './term-kind.ts';
+
+export const hears = term({
+  syntax: [{ selector }, 'hears from?', { article: oneOf('a', 'no') }, 'quorum/majority'],
+  check: ({ selector }, by) => by.nodesIn(selector),
+  holds({ selector, article }, { scope, every, withoutNodes }) {
+    const { world } = scope;
+    const ids = nodesOf(selector, scope);
+    if (ids.length === 0) return withoutNodes;
+    const fits = (id: number): boolean => hearsQuorum(world.node(id), world) === (article === 'a');
+    return every ? ids.every(fits) : ids.some(fits);
+  },
+  observe({ selector }, scope) {
+    const ids = nodesOf(selector, scope);
+    if (ids.length === 0) return [noMatchSentence(selector, scope)];
+    return ids.map((id) => hearingSentence(scope.world.node(id), scope.world));
+  },
+  explain: () => ({ facts: [], cause: 'replication' }),
+});
+
+function hearsQuorum(server: Server, world: World): boolean {
+  const { core, isLive } = server;
+  if (!isLive || core?.role.kind !== 'leader') return false;
+  return hasMajority(core.configuration, (id) => id === server.id || isHeard(id, server, world));
+}
+
+/** Whether a node has answered a leader within the shortest election timeout, and still can. */
+function isHeard(id: number, leader: Server, world: World): boolean {
+  const at = leader.answeredAt[id];
+  if (at === undefined || world.now - at >= leader.options.electionTimeoutTicksMin) return false;
+  return world.node(id).isLive && !world.network.isCut(id, leader.id);
+}
+
+function hearingSentence(server: Server, world: World): string {
+  const { core, name, isLive } = server;
+  if (core?.role.kind !== 'leader') return `${name} is not a leader`;
+  if (!isLive) return `${name} is paused`;
+  const others = world.nodes
+    .map(({ id }) => id)
+    .filter((id) => id !== server.id && mayVote(core.configuration, id));
+  const heard = others.filter((id) => isHeard(id, server, world));
+  const silent = others.filter((id) => !heard.includes(id));
+  if (heard.length === 0) return `${name} hears no other voter`;
+  return `${name} hears ${namesOf(heard)}${silent.length === 0 ? '' : `, but not ${namesOf(silent)}`}`;
+}

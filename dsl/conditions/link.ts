@@ -1,0 +1,58 @@
+// `0 -> 1 is cut`, `link 0 <-> 1 was cut`
+
+import { endpointName, type Link, type World } from '../../sim/index.ts';
+import { linksOf } from '../run/changes.ts';
+import { flag, oneOf } from '../syntax/parts.ts';
+import { end, selector } from '../syntax/values.ts';
+import { term } from './term-kind.ts';
+
+export const link = term({
+  syntax: [
+    { selector },
+    { way: oneOf('->', '<->') },
+    { to: end },
+    { tense: oneOf('is', 'was') },
+    { not: flag('not') },
+    'cut',
+  ],
+  check: ({ selector }, by) => by.endpointsIn(selector),
+  holds(term, { scope, every, withoutNodes }) {
+    const { network } = scope.world;
+    const links = linksOf({ ...term, from: term.selector }, scope);
+    if (links.length === 0) return withoutNodes;
+    const fits = ({ from, to }: Link): boolean => {
+      const wasCut = term.tense === 'was' && network.pastCutsOf(from, to).count > 0;
+      return (wasCut || network.isCut(from, to)) !== term.not;
+    };
+    return every ? links.every(fits) : links.some(fits);
+  },
+  observe(term, scope) {
+    const links = linksOf({ ...term, from: term.selector }, scope);
+    return links.length === 0 ? ['this names no link'] : cutLines(links, scope.world);
+  },
+  explain: () => ({ facts: [], cause: null }),
+});
+
+export const namedLink = term({ ...link, syntax: ['link', ...link.syntax] });
+
+/** When some links were cut, a line each. Two directions with the same history share a line. */
+export function cutLines(links: readonly Link[], world: World): readonly string[] {
+  if (links.length === 0) return ['no link has been cut'];
+  const lines = links.map(({ from, to }) => {
+    const history = historyOf(from, to, world);
+    if (history !== historyOf(to, from, world))
+      return `${endpointName(from)} -> ${endpointName(to)} ${history}`;
+    return `${endpointName(Math.min(from, to))} <-> ${endpointName(Math.max(from, to))} ${history}`;
+  });
+  return [...new Set(lines)];
+}
+
+function historyOf(from: number, to: number, { network }: World): string {
+  const { count, periods } = network.pastCutsOf(from, to);
+  const since = network.cutSince(from, to);
+  const ticks = periods.map(({ min, max }) => `${min}..${max}`).join(', ');
+  const times = count > periods.length ? `${count} times, most recently ` : '';
+  const past = count === 0 ? [] : [`was cut ${times}in ticks ${ticks}`];
+  const present = since === undefined ? [] : [`has been cut since tick ${since}`];
+  return [...past, ...present].join(', and ') || 'has never been cut';
+}

@@ -1,0 +1,93 @@
+// `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`
+
+import { nodeFacts } from '../../sim/index.ts';
+import { nodesOf } from '../run/scope.ts';
+import { operandText } from '../syntax/operands.ts';
+import { flag } from '../syntax/parts.ts';
+import { compared, pathText, properties, selector, valueOf } from '../syntax/values.ts';
+import { nodeIndex } from '../syntax/vocabulary.ts';
+import { compare } from './compare.ts';
+import {
+  checkPath,
+  describePath,
+  explainPath,
+  namesOf,
+  NODES_EXPLAINED,
+  nodesIn,
+  noMatchSentence,
+} from './paths.ts';
+import { compares, itemsOf, kindOf, type Reading, readPath, rightValues } from './readings.ts';
+import { term } from './term-kind.ts';
+
+export const member = term({
+  syntax: [
+    { selector },
+    'is? are?',
+    { not: flag('not') },
+    'in',
+    { group: { ...compared, form: '{NODE …}' } },
+  ],
+  check({ selector, group }, by) {
+    by.nodesIn(selector);
+    if (group.kind !== 'path') return by.nodesIn(group);
+    if ((checkPath(group, by) ?? 'nodes') === 'nodes') return;
+    const message = `\`${pathText(group)}\` is not a set of nodes`;
+    by.accept(
+      'wrong-kind',
+      group.span,
+      message,
+      'use a set such as `{0 1}`, `voters` or `leader.config`',
+    );
+  },
+  holds({ selector, not, group }, { scope, every, withoutNodes }) {
+    const sets = rightValues(group, 'nodes', scope);
+    const results = nodesOf(selector, scope).flatMap((id) =>
+      sets.map((set) => (Array.isArray(set) && set.includes(id)) !== not),
+    );
+    if (results.length === 0) return withoutNodes;
+    return every ? !results.includes(false) : results.includes(true);
+  },
+  observe({ selector, group }, scope) {
+    const sentences = [selector, group].flatMap((side) => {
+      if (side.kind === 'path') return describePath(side, scope);
+      if (side.kind === 'set' || nodeIndex(operandText(side)) !== undefined) return [];
+      const ids = nodesOf(side, scope);
+      return ids.length === 0
+        ? noMatchSentence(side, scope)
+        : `\`${operandText(side)}\` is ${namesOf(ids)}`;
+    });
+    return sentences.length > 0
+      ? sentences
+      : [`the left side is ${namesOf(nodesOf(selector, scope))}`];
+  },
+  explain({ selector }, scope) {
+    const ids = nodesOf(selector, scope).slice(0, NODES_EXPLAINED);
+    return { facts: ids.flatMap((id) => nodeFacts(scope.world, id, 'role')), cause: 'elections' };
+  },
+});
+
+export const among = term({
+  syntax: [
+    { selector },
+    { names: properties },
+    { not: flag('not') },
+    'in',
+    { values: valueOf('{VALUE …}', 'set', operandText) },
+  ],
+  check(path, by) {
+    checkPath(path, by);
+    for (const right of itemsOf(path.values))
+      compare.check?.({ ...path, comparison: 'is', right }, by);
+  },
+  holds(path, { scope, every, withoutNodes }) {
+    const kind = kindOf(path);
+    const readings = readPath(path, scope);
+    if (readings.length === 0) return withoutNodes;
+    const values = itemsOf(path.values).flatMap((item) => rightValues(item, kind, scope));
+    const fits = ({ value }: Reading): boolean =>
+      values.some((other) => compares(kind, value, 'is', other)) !== path.not;
+    return every ? readings.every(fits) : readings.some(fits);
+  },
+  observe: (path, scope) => [describePath(path, scope)],
+  explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),
+});

@@ -1,0 +1,54 @@
+import { numberOf } from '../run/scope.ts';
+import { count, line, statement } from '../syntax/index.ts';
+
+const ticks = count('the number of ticks', 1);
+
+export const atTick = statement({
+  family: 'conditions',
+  syntax: [
+    'at tick',
+    { tick: count('the tick', 0, (limits) => limits.ticks, 'T') },
+    ':',
+    { statement: line },
+  ],
+  help: 'Does something at the end of a tick, while the test continues.',
+  example: 'at tick 50: crash 0\ntick 60',
+  act: ({ tick: written, statement }, run) => {
+    const {
+      place,
+      watcher,
+      world: { now },
+    } = run;
+    const tick = numberOf(written, run);
+    if (tick > now) return watcher.schedule.add({ place, statement, tick });
+    if (tick === now) return watcher.executeInside({ ...place, statement });
+    return {
+      message: `tick ${tick} has already passed: it is tick ${now}`,
+      expected: `a tick from ${now} on`,
+      observed: `${tick}`,
+      why: [`move this line up, or count from now: \`after ${Math.max(1, tick)} ticks: …\``],
+    };
+  },
+});
+
+export const after = statement({
+  family: 'conditions',
+  syntax: ['after', { ticks }, 'ticks/tick', ':', { statement: line }],
+  help: 'Does something N ticks from now, while the test continues.',
+  example: 'after 20 ticks: crash 0\ntick 30',
+  act: ({ ticks, statement }, run) => {
+    const tick = run.world.now + numberOf(ticks, run);
+    run.watcher.schedule.add({ place: run.place, statement, tick });
+  },
+});
+
+export const every = statement({
+  family: 'conditions',
+  syntax: ['every', { ticks }, 'ticks/tick', ':', { statement: line }],
+  help: 'Does something every N ticks, while the test continues.',
+  example: 'every 50 ticks: crash 0 for 20\ntick 200',
+  act: ({ ticks, statement }, run) => {
+    const period = numberOf(ticks, run);
+    run.watcher.schedule.add({ place: run.place, statement, tick: run.world.now + period, period });
+  },
+});

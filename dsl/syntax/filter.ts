@@ -1,0 +1,145 @@
+// Which messages a statement means: `append-request from 0 to 1 of term 2 with entries`.
+
+import type { Range } from '../../sim/index.ts';
+import { MESSAGES_ELSEWHERE } from './advice.ts';
+import type { Name, Operand } from './ast.ts';
+import type { OperandChecker } from './operand-checker.ts';
+import { operandText } from './operands.ts';
+import {
+  after,
+  checked,
+  either,
+  list,
+  made,
+  oneOf,
+  optional,
+  orNone,
+  type Part,
+  sequence,
+  shared,
+} from './parts.ts';
+import { count, end, name, valueOf } from './values.ts';
+import { MESSAGES } from './vocabulary.ts';
+
+const size = count('the number of entries');
+// Not checked as a range, because nothing is drawn from it.
+const terms = valueOf('N', 'range', operandText, (written, by) => {
+  for (const value of by.valuesOf(written)) {
+    const ends = value.kind === 'range' ? [value.low, value.high] : [value];
+    for (const one of ends) by.count(one, 'a term', 0, Number.MAX_SAFE_INTEGER);
+    by.inOrder(value);
+  }
+});
+const bound = sequence([{ how: oneOf('more than', 'fewer than') }, { size }]);
+
+const content = shared(
+  made(
+    either({
+      term: ['of/in term', { terms }],
+      with: ['with', { bound: { ...optional(bound), form: '' } }, 'entries/entry'],
+      without: ['without entries'],
+      size: [
+        { how: oneOf('larger than', 'smaller than') },
+        { size },
+        { unit: { ...optional(oneOf('entries', 'entry')), form: 'entries' } },
+      ],
+    }),
+    (fields, span) => ({ ...fields, span: span() }),
+    (fields) => fields,
+  ),
+);
+type Content = typeof content extends Part<infer T> ? T : never;
+
+const contents = { ...shared(orNone(list(content))), form: optional(content).form };
+const unlisted = { ...contents, form: '' };
+
+const written = sequence([
+  { message: optional(name('KIND', 'kind of message', MESSAGES, MESSAGES_ELSEWHERE, 'freeName')) },
+  'messages?',
+  { first: unlisted },
+  { from: optional(after('from', end)) },
+  { second: unlisted },
+  { to: optional(after('to', end)) },
+  { last: contents },
+]);
+
+/** Messages by their kind, their ends and what is in them. The last can be said before, between or after the ends. */
+export const filter = checked(
+  shared(
+    made(
+      written,
+      // While Chevrotain records the grammar, these are no lists.
+      ({ first, second, last, ...rest }) => ({ ...rest, contents: [first, second, last].flat() }),
+      ({ contents, ...rest }) => ({ ...rest, first: [], second: [], last: contents }),
+    ),
+  ),
+  ({ message, contents }, by) => checkContents(message, contents, by),
+);
+
+/** How many entries a message may carry; undefined if that does not matter. */
+export function entriesIn(
+  contents: readonly Content[],
+  numberOf: (size: Operand) => number,
+): Range | undefined {
+  const ranges = contents.flatMap((content) => {
+    if (content.kind === 'term') return [];
+    if (content.kind === 'without') return { min: 0, max: 0 };
+    const bound = content.kind === 'size' ? content : content.bound;
+    if (bound === null) return { min: 1, max: Infinity };
+    const size = numberOf(bound.size);
+    const isAbove = bound.how === 'larger than' || bound.how === 'more than';
+    return isAbove ? { min: size + 1, max: Infinity } : { min: 0, max: size - 1 };
+  });
+  if (ranges.length === 0) return undefined;
+  return {
+    min: Math.max(...ranges.map(({ min }) => min)),
+    max: Math.min(...ranges.map(({ max }) => max)),
+  };
+}
+
+const WITH_ENTRIES = ['append-request', 'fetch-response'];
+const WITHOUT_TERM = /^(?:client|read|fetch)-/;
+
+/** Refuses filters that no message can match. */
+function checkContents(
+  message: Name | null,
+  contents: readonly Content[],
+  by: OperandChecker,
+): void {
+  const kind = MESSAGES.find((known) => known === message?.text.toLowerCase());
+  const [term, second] = contents.filter((content) => content.kind === 'term');
+  if (second !== undefined) {
+    by.accept(
+      'duplicate',
+      second.span,
+      'a message has only one term',
+      'for several terms, use a range such as `of term 2..3`',
+    );
+  }
+  if (term !== undefined && kind !== undefined && WITHOUT_TERM.test(kind)) {
+    by.accept(
+      'wrong-kind',
+      term.span,
+      `\`${kind}\` messages have no term`,
+      'select them with `from` and `to`',
+    );
+  }
+  const entries = entriesIn(contents, (size) => (size.kind === 'number' ? size.value : NaN));
+  const last = contents.findLast((content) => content.kind !== 'term');
+  if (entries === undefined || last === undefined) return;
+  if (kind !== undefined && !WITH_ENTRIES.includes(kind)) {
+    by.accept(
+      'wrong-kind',
+      last.span,
+      `\`${kind}\` messages never carry entries`,
+      'only `append-request` and `fetch-response` do',
+    );
+  } else if (entries.min > entries.max) {
+    by.accept(
+      'out-of-range',
+      last.span,
+      'no message has such a number of entries',
+      'a message must fit the whole line; give each alternative a line of its own',
+    );
+  }
+}
