@@ -13,7 +13,7 @@ import {
 import { DIAGRAM_FORMATS } from './diagram/options.ts';
 import { EXIT, type ExitStatus, UsageError } from './exit.ts';
 import type { Host } from './host.ts';
-import { CAMPAIGN_REPORTERS, REPORTERS, TRACE_FORMS } from './run/options.ts';
+import { CAMPAIGN_REPORTERS, REPORTERS, type SeedRange, TRACE_FORMS } from './run/options.ts';
 import { packageVersion } from './version.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
@@ -35,6 +35,19 @@ export async function runCommandLine(words: readonly string[], host: Host): Prom
     await program.parseAsync([...words], { from: 'user' });
     return status;
   });
+}
+
+function seedRange(text: string): SeedRange {
+  const [first, last] = /^(\d{1,15})\.\.(\d{1,15})$/.exec(text)?.slice(1).map(Number) ?? [];
+  if (first === undefined || last === undefined) {
+    const [, from = 1, to = 10_000] =
+      /^(?:(\d{1,15})(?:-|:|\.{3}))?([1-9]\d{0,14})$/.exec(text) ?? [];
+    throw new InvalidArgumentError(
+      `Give the first and the last seed, as in --seeds ${from}..${to}`,
+    );
+  }
+  if (first <= last) return { first, last };
+  throw new InvalidArgumentError(`The range runs backwards; type --seeds ${last}..${first}`);
 }
 
 function asksForHelp(word: string | undefined): boolean {
@@ -65,6 +78,7 @@ A seed gives the same run every time. Searches skip what a folder's
 Examples:
   whitewater run scenarios
   whitewater run my-test.raft --seed random
+  whitewater run my-test.raft --seeds 1..10000
   whitewater run my-test.raft:4 --trace
   whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
 
@@ -176,6 +190,14 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
       '-s, --seed <seed>',
       'a number, a word, or `random` to draw one; a `seed` line in a file overrides it',
       '1',
+    )
+    .addOption(
+      new Option(
+        '--seeds <range>',
+        'run each test with many seeds, such as 1..10000, and shrink its first failure',
+      )
+        .argParser(seedRange)
+        .conflicts(['seed', 'update', 'trace', 'traceForm', 'traceOut', 'request']),
     )
     .option('-g, --grep <text>', 'run only tests whose name contains this text', nonEmpty)
     .option('--bail', 'stop at the first failure')

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import type { TestCase } from '../../dsl/index.ts';
 import { BUDGET_RUNS, type Shrinker } from '../../fuzz/index.ts';
-import { counted, grouped, quoted, type Tested, testedIn, visible } from '../../view/index.ts';
+import { counted, grouped, quoted, type Tested, testedIn } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { engineOf, loadModules, type Modules } from '../engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
@@ -15,6 +15,7 @@ import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { statementsIn } from './tasks.ts';
 import { createProgress } from '../progress.ts';
+import { scenarioLines } from '../report/shrunk.ts';
 
 /** Options as they come from the command line. */
 export interface TypedShrinkOptions extends Tested {
@@ -29,8 +30,6 @@ const PORTION_RUNS = 5;
 /** Ticks between two looks at signals while the test itself runs. */
 const PORTION_TICKS = 2_000;
 const RUNS_MAX = 1_000_000_000;
-/** Lines of the result that are printed at most. */
-const SHOWN_LINES = 30;
 
 /** Shrinks the test of a file that the path names. What is interrupted keeps the best so far. */
 export async function shrinkCommand(
@@ -52,24 +51,32 @@ export async function shrinkCommand(
   }
   const loaded = loadTests(engineOf(modules), file, host);
   const test = theTest(loaded);
-  const subject = await subjectOf(test, loaded, { modules, seed, host });
-  if (subject === undefined) return EXIT.interrupted;
-  const shrinker = new modules.Shrinker(modules, subject.text, {
-    budgetRuns,
-    seed,
-    raft: modules.raft,
-    test: subject.place,
-  });
-  if (!shrinker.fails) throw nothingToShrink(file.shown);
-  await shrink(shrinker, budgetRuns, host);
+  const shrunk = await shrinkTest(test, { modules, seed, host }, budgetRuns);
+  if (shrunk === undefined) {
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    throw nothingToShrink(file.shown);
+  }
+  const { shrinker, before } = shrunk;
   const { text } = shrinker.best;
   replaceFile(target, text, out);
-  report(
-    { file: file.shown, out, before: subject.statements, text, shrinker, budgetRuns },
-    typed,
-    host,
-  );
+  report({ file: file.shown, out, before, text, shrinker, budgetRuns }, typed, host);
   return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
+}
+
+/** Shrinks a test that had `before` statements. Undefined if it does not fail, or was interrupted before it did. */
+export async function shrinkTest(
+  test: TestCase,
+  circumstances: Circumstances,
+  budgetRuns = BUDGET_RUNS,
+): Promise<Pick<Shrunk, 'shrinker' | 'before'> | undefined> {
+  const { modules, seed, host } = circumstances;
+  const subject = await subjectOf(test, circumstances);
+  if (subject === undefined) return undefined;
+  const options = { budgetRuns, seed, raft: modules.raft, test: subject.place };
+  const shrinker = new modules.Shrinker(modules, subject.text, options);
+  if (!shrinker.fails) return undefined;
+  await shrink(shrinker, budgetRuns, host);
+  return { shrinker, before: subject.statements };
 }
 
 function theTest(loaded: LoadedFile): TestCase {
@@ -102,11 +109,10 @@ interface Circumstances {
 
 /**
  * The test as a text that needs no other file and no generator: its own, or what it did, written down. Undefined
- * when it was interrupted. Errors: a `UsageError` when the test does not fail.
+ * when it was interrupted or does not fail.
  */
 async function subjectOf(
   test: TestCase,
-  { file, parsed }: LoadedFile,
   { modules, seed, host }: Circumstances,
 ): Promise<Subject | undefined> {
   const random = modules.createRandomPort();
@@ -117,15 +123,15 @@ async function subjectOf(
     await breathe();
     if (host.interrupted.aborted) return undefined;
   }
-  if (run.result().failure === undefined) throw nothingToShrink(file.shown);
+  if (run.result().failure === undefined) return undefined;
   const recorded = modules.recordingText(test, run.recording, { withoutExpectation: true });
   // Counted as `replay --save` counts what it saves; a seed that was not written is no line of the test.
   const hasSeed = test.seed !== null || !/^seed /m.test(recorded);
   const statements = statementsIn(recorded) - (hasSeed ? 0 : 1);
-  const text = parsed.sources.get(test.file) ?? '';
-  const isWhole = parsed.sources.size === 1 && !/\brun\s+random\b/i.test(text);
+  const text = test.sources.get(test.file) ?? '';
+  const isWhole = test.sources.size === 1 && !/\brun\s+random\b/i.test(text);
   return isWhole
-    ? { text, place: parsed.tests.indexOf(test), statements }
+    ? { text, place: test.index, statements }
     : { text: recorded, place: 0, statements };
 }
 
@@ -182,7 +188,7 @@ function report(
       `${file}: ${change}`,
       ...(isCut ? [budgetLine(file, budgetRuns, typed)] : []),
       '',
-      ...shown(text),
+      ...scenarioLines(text),
       '',
       `${interrupted ? 'interrupted; the best so far, in' : 'saved as'} ${out}:`,
       `  ${typedLine(`npx whitewater run ${quoted(out)}`, { seed: seedOf(typed), ...testedIn(typed) })}`,
@@ -202,15 +208,4 @@ function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions)
 /** The seed for a command to type, unless it is the default. */
 function seedOf({ seed }: TypedShrinkOptions): string | undefined {
   return seed === '1' ? undefined : seed;
-}
-
-/** The text as it is shown: a long one only begins. */
-function shown(text: string): readonly string[] {
-  const lines = visible(text).trimEnd().split('\n');
-  const first = lines.slice(0, lines.length > SHOWN_LINES ? SHOWN_LINES : undefined);
-  const more = lines.length - first.length;
-  return [
-    ...first.map((line) => `  ${line}`.trimEnd()),
-    ...(more === 0 ? [] : [`  … ${counted(more, 'more line')}`]),
-  ];
 }

@@ -55,7 +55,7 @@ export function diagnosticObjects(parsed: Diagnosed, refusals: readonly string[]
   return [...found, ...notes];
 }
 
-function testObject({ result, replay, difference, path }: TestOutcome): object {
+function testObject({ result, replay, difference, path, seeds, shrunk }: TestOutcome): object {
   const { file, test, line, seed, verdict, ticks, hash, failure, skipped } = result;
   const property = failure?.property && (findProperty(failure.property.name)?.id ?? 'assertion');
   return {
@@ -70,6 +70,8 @@ function testObject({ result, replay, difference, path }: TestOutcome): object {
     hash,
     ticket: replay.ticket ?? replayLine(replay),
     ...(failure === undefined ? {} : { failure: failureObject(failure) }),
+    ...(seeds === undefined ? {} : { seeds }),
+    ...(shrunk === undefined ? {} : { shrunk }),
     ...(skipped === undefined ? {} : { skipped }),
     ...(difference === undefined ? {} : { difference }),
     ...(path === undefined ? {} : { request: pathObject(path) }),

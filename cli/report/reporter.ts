@@ -5,6 +5,7 @@ import type { ParsedFile, TestResult, Verdict } from '../../dsl/index.ts';
 import type { Implementation, RequestPath, TraceEvent } from '../../sim/index.ts';
 import type { Replay, TraceStart } from '../../view/index.ts';
 import type { ExitStatus } from '../exit.ts';
+import type { SeedRange } from '../run/options.ts';
 
 /** What a run is, known before it starts. */
 export interface RunHeader {
@@ -34,6 +35,21 @@ export interface TestOutcome {
   readonly difference?: Difference | undefined;
   /** The request that was to be followed. */
   readonly path?: RequestPath | undefined;
+  /** With `--seeds`: the seeds that ran, and how many passed. The result is that of the last one. */
+  readonly seeds?: SeedRange & { readonly passed: number };
+  readonly shrunk?: ShrunkFailure | undefined;
+}
+
+/** The smallest test found that fails like another one. */
+export interface ShrunkFailure {
+  /** Statements of the original test and of this one. */
+  readonly before: number;
+  readonly after: number;
+  readonly text: string;
+  /** Its file and the command that runs it, or the problem that kept it from being saved. */
+  readonly file?: string;
+  readonly command?: string;
+  readonly problem?: string;
 }
 
 /** How many tests ended how, and what else happened. */
@@ -53,6 +69,8 @@ export interface RunSummary {
   readonly interrupted: boolean;
   /** Golden lines that `--update` rewrote, by file. */
   readonly updated: readonly string[];
+  /** With `--seeds`: the range, all runs, and the tests that ran once because they have a `seed` line. */
+  readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }

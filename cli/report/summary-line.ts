@@ -18,7 +18,12 @@ export function summaryLines(
 ): string[] {
   const seconds = (summary.milliseconds / 1000).toFixed(summary.milliseconds < 10_000 ? 2 : 0);
   const files = counted(summary.files, 'file');
-  const tail = `(${files}, default seed ${seed}, ${seconds} s)`;
+  const { seeds } = summary;
+  const which =
+    seeds === undefined
+      ? `default seed ${seed}`
+      : `seeds ${seeds.first}..${seeds.last}, ${counted(seeds.runs, 'run')}`;
+  const tail = `(${files}, ${which}, ${seconds} s)`;
   const parts = partsOf(summary, style);
   const head = parts.map(({ text }) => text).join(', ');
   if (head.length + 2 + tail.length <= width) {
@@ -42,6 +47,8 @@ function partsOf(summary: RunSummary, style: Style): Part[] {
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
   add(different, `${counted(different, 'test')} not deterministic`, style.bad);
   add(badFiles, `${counted(badFiles, 'file')} with errors`, style.bad);
+  const pinned = summary.seeds?.pinned ?? 0;
+  add(pinned, `${counted(pinned, 'test')} with a \`seed\` line ran once`, style.remark);
   add(notRun, `${grouped(notRun)} not run`, style.remark);
   add(filesNotReached, `${counted(filesNotReached, 'file')} not reached`, style.remark);
   if (summary.interrupted) parts.push({ text: 'interrupted', mark: style.remark });

@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../dsl/index.ts';
 import { cellsOf } from '../../sim/index.ts';
-import { grouped, brokenAt, printable, type Style } from '../../view/index.ts';
+import { brokenAt, counted, grouped, printable, type Style } from '../../view/index.ts';
 import { isFailure, type TestOutcome } from './reporter.ts';
 
 const MARKS: Readonly<Record<Verdict, string>> = {
@@ -47,8 +47,10 @@ export function testLines(outcome: TestOutcome, style: Style, width: number): st
 }
 
 /** Columns of the same width for all tests, with what parts them from the name; empty without room. */
-function factsOf({ result }: TestOutcome, width: number): string {
+function factsOf({ result, seeds }: TestOutcome, width: number): string {
   if (width < FACTS_FROM) return '';
+  if (seeds !== undefined && result.failure === undefined)
+    return `${counted(seeds.passed, 'seed').padStart(12)}  `;
   const ticks = `${grouped(result.ticks).padStart(6)} ticks`;
   const hash = width < HASH_FROM ? '' : `${result.hash}  `;
   return `${ticks}  seed ${printable(result.seed).padEnd(2)}  ${hash}`;

@@ -37,6 +37,7 @@ import {
 } from './reporter.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
+import { sweepLines } from './shrunk.ts';
 
 /** Tests after which the summary names the failed ones again. */
 const SCREENFUL = 20;
@@ -126,6 +127,7 @@ export class TextReporter implements Reporter {
     this.failed.push(outcome);
     const lines = renderFailure(outcome, reportLook(out, style, engine));
     if (lines.length > 0) this.print(['', ...indented(lines), '']);
+    this.print(indented(sweepLines(outcome, this.width - 2)));
   }
 
   end(summary: RunSummary): void {

@@ -1,6 +1,6 @@
 // `whitewater run`: finds the files, opens the outputs, and runs the tests, once or whenever a file changes.
 
-import { loadEngine } from '../engine-loader.ts';
+import { engineOf, loadModules } from '../engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
 import { collectFiles, filesOrInput } from '../files/collect.ts';
 import type { Host } from '../host.ts';
@@ -8,7 +8,7 @@ import { explain } from '../mistakes.ts';
 import { createProgress } from '../progress.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import type { RunOptions } from './options.ts';
-import { type RunEnd, runFiles } from './run.ts';
+import { type RunEnd, runFiles, type RunTools } from './run.ts';
 import { runInFreshThread } from './second-run.ts';
 import { drawnSeed } from './seed.ts';
 import { requestOf } from './tracing.ts';
@@ -30,11 +30,16 @@ export async function runCommand(
     const files = paths.includes('-')
       ? await filesOrInput(paths, host)
       : await collectFiles(paths, host.folder, { picksTests: true });
-    const engine = await loadEngine(options, host.folder);
+    const modules = await loadModules(options, host.folder);
+    const engine = engineOf(modules);
+    const shrink: RunTools['shrink'] = async (test, seed) => {
+      const { shrinkFailure } = await import('./shrink-failure.ts');
+      return shrinkFailure(test, seed, { modules, host, tested: options });
+    };
     const progress = await createProgress(host);
     const { reporter, close } = openReporter(options, engine, host);
     const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
-    const tools = { host, engine, reporter, progress, secondRun: runInFreshThread };
+    const tools = { host, engine, reporter, progress, shrink, secondRun: runInFreshThread };
     try {
       const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
       if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));
@@ -54,6 +59,10 @@ export async function runCommand(
   const { status, failed } = await once();
   if (!replOnFailure || failed === undefined) return status;
   const { openPrompt } = await import('../repl/repl.ts');
-  const opened = await openPrompt({ ...failed, isKnown: true }, options, host);
+  const opened = await openPrompt(
+    { ...failed, isKnown: true },
+    { ...options, seed: failed.seed },
+    host,
+  );
   return opened === EXIT.interrupted ? opened : status;
 }

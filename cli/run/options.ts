@@ -25,10 +25,18 @@ export interface TraceOptions {
   readonly request?: string | undefined;
 }
 
+/** Seeds that are whole numbers, both ends included. */
+export interface SeedRange {
+  readonly first: number;
+  readonly last: number;
+}
+
 export interface RunOptions extends TraceOptions, Tested {
   readonly seed: string;
   /** Whether the seed was drawn, so that the report must name it. */
   readonly isDrawn?: boolean;
+  /** Run each test with these seeds instead, until one fails. */
+  readonly seeds?: SeedRange | undefined;
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;

@@ -8,7 +8,12 @@ import { EXIT, type ExitStatus, noTests, UsageError } from '../exit.ts';
 import type { FoundFile } from '../files/collect.ts';
 import type { Host, Output } from '../host.ts';
 import { internalMistake } from '../mistakes.ts';
-import { isFailure, type Reporter, type TestOutcome } from '../report/reporter.ts';
+import {
+  isFailure,
+  type Reporter,
+  type ShrunkFailure,
+  type TestOutcome,
+} from '../report/reporter.ts';
 import { checkDeterminism } from './determinism.ts';
 import { executeTest, type RunListener } from './execute.ts';
 import { applyGolden, replaceFile } from './golden.ts';
@@ -18,6 +23,7 @@ import type { Progress } from '../progress.ts';
 import type { SecondRun } from './second-run.ts';
 import { Tally } from './tally.ts';
 import { Tracing } from './tracing.ts';
+import { sweep } from './sweep.ts';
 
 /** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
 const UPDATE_ROUNDS_MAX = 100;
@@ -29,6 +35,8 @@ export interface RunTools {
   readonly reporter: Reporter;
   readonly progress: Progress;
   readonly secondRun: SecondRun;
+  /** Shrinks what `--seeds` finds. */
+  readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
   /** Where `--trace-out` goes. */
   readonly traceFile?: Output | undefined;
 }
@@ -50,6 +58,8 @@ export interface FailedTest {
   readonly text: string;
   /** Its place among the tests of the file. */
   readonly test: number;
+  /** The seed that it ran with, unless it has a `seed` line. */
+  readonly seed: string;
 }
 
 /** Runs the tests of some files. The reporter's document is complete whatever happens. */
@@ -65,11 +75,13 @@ class Run {
   private readonly files: readonly FoundFile[];
   private readonly options: RunOptions;
   private readonly tools: RunTools;
-  private readonly settings: RunSettings;
+  private settings: RunSettings;
   private readonly tally: Tally;
   private readonly used = new Set<string>();
   /** Tests that `--grep` passed over. */
   private readonly passedOver: TestCase[] = [];
+  /** With `--seeds`: all runs so far, and the tests that ran once. */
+  private readonly swept = { runs: 0, pinned: 0 };
   private done = 0;
   private failed: FailedTest | undefined;
 
@@ -110,7 +122,13 @@ class Run {
       const counts = this.tally.summary(this.files.length, this.interrupted);
       if (mistake === undefined) ({ status } = counts);
       const runTwice = this.options.checkDeterminism ?? false;
-      reporter.end({ ...counts, status, runTwice });
+      const { seeds } = this.options;
+      reporter.end({
+        ...counts,
+        ...(seeds && { seeds: { ...seeds, ...this.swept } }),
+        status,
+        runTwice,
+      });
     }
     return { status, mistake, used: [...this.used], failed: this.failed };
   }
@@ -158,12 +176,34 @@ class Run {
     for (const test of tests) {
       if (this.stopped) this.tally.notRun += 1;
       else {
-        const outcome = await this.runTest(test, loaded);
+        const outcome = await this.runSeeds(test, loaded);
         const { file, parsed } = loaded;
-        if (isFailure(outcome)) this.failed ??= { file, text: parsed.text, test: test.index };
+        if (isFailure(outcome))
+          this.failed ??= { file, text: parsed.text, test: test.index, seed: this.settings.seed };
         done(outcome);
       }
     }
+  }
+
+  /** Runs a test with every seed that was asked for. */
+  private async runSeeds(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
+    const { seeds } = this.options;
+    const { progress, shrink } = this.tools;
+    if (seeds === undefined) return this.runTest(test, loaded);
+    const runWith = async (seed: number): Promise<TestOutcome> => {
+      this.settings = { ...this.settings, seed: String(seed) };
+      const outcome = await this.runTest(test, loaded);
+      if (outcome.result.verdict === 'skipped') return outcome;
+      this.swept.runs += 1;
+      if (test.seed !== null) this.swept.pinned += 1;
+      return outcome;
+    };
+    if (test.seed !== null) return runWith(seeds.first);
+    const outcome = await sweep(seeds, runWith);
+    const { failure, seed } = outcome.result;
+    if (failure === undefined || this.interrupted) return outcome;
+    progress.hide();
+    return { ...outcome, shrunk: await shrink?.(test, seed) };
   }
 
   private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
@@ -198,6 +238,13 @@ class Run {
   /** Hears the events of a running test if they are wanted, and otherwise how far it is. */
   private listenerOf(test: TestCase, tracing: Tracing): RunListener {
     const { host, progress } = this.tools;
+    const { seeds } = this.options;
+    if (seeds !== undefined && test.seed === null) {
+      const [done, all] = [Number(this.settings.seed) - seeds.first, seeds.last - seeds.first + 1];
+      const facts = (): string =>
+        `${grouped(done)} of ${counted(all, 'seed')}, ${printable(test.name)}`;
+      return { progress: () => progress.update(done / all, facts) };
+    }
     if (!this.settings.trace) {
       const files = counted(this.files.length, 'file');
       return {

@@ -2,6 +2,7 @@
 // has the order of its passes. It uses neither the clock nor promises: the caller advances it, may
 // stop at any time, and then has the smallest test so far.
 
+import type { TestCase } from '../../dsl/index.ts';
 import { Language } from '../language.ts';
 import { type Draft, isSmaller } from './draft.ts';
 import { flatten } from './flatten.ts';
@@ -67,7 +68,7 @@ export class Shrinker {
     const language = new Language(engine);
     this.reproducer = new Reproducer(engine, test, options);
     const draft = flatten(test, language);
-    this.search = draft === null ? null : this.start(draft, language);
+    this.search = draft === null ? null : this.start(draft, language, test);
     this.isDone = this.search === null;
     this.passes = this.search === null ? nothing() : this.allPasses(this.search);
   }
@@ -126,11 +127,18 @@ export class Shrinker {
   }
 
   /** A search from the original test, as a plan if it fails as one; null if it does not fail. */
-  private start(original: Draft, language: Language): Search | null {
+  private start(original: Draft, language: Language, test: TestCase): Search | null {
     const { reproducer, options } = this;
     const seed = original.seed ?? options.seed ?? DEFAULT_SEED;
     const draft = { ...original, seed: seed === DEFAULT_SEED ? null : seed };
-    for (const isPlan of [true, false]) {
+    // A plan skips a statement that cannot be carried out, and may then fail in another way.
+    reproducer.isPlan = false;
+    const failsAsFile = !test.plan && reproducer.learn(draft);
+    reproducer.isPlan = true;
+    const isDifferent =
+      failsAsFile &&
+      !reproducer.isSameFailure(draft, reproducer.run(draft, reproducer.isFailedCheck));
+    for (const isPlan of isDifferent ? [false] : [true, false]) {
       reproducer.isPlan = isPlan;
       if (!reproducer.learn(draft)) continue;
       reproducer.runs = 0;
