@@ -2,6 +2,7 @@
 // hash are the same.
 
 import type { MessageKind } from '../core/index.ts';
+import { withDefaults } from './arguments.ts';
 import type { RequestHandle } from './clients.ts';
 import { ClusterView } from './views.ts';
 import {
@@ -128,9 +129,23 @@ export abstract class Verbs extends ClusterView {
     this.statement(`attach ${node} to ${to}`);
   }
 
-  /** An operator's last resort: makes a crashed node the only voter. The cluster continues with the data on its disk. */
-  recover(node: NodeSelector): void {
-    this.statement(`recover ${node} as sole voter`);
+  /** Restarts survivors as a new cluster, and stops the old members in `fencing`. `notes` lists the lost writes. */
+  recover(
+    survivors: NodeSelector | readonly NodeSelector[],
+    options: { readonly fencing?: NodeSelector | readonly NodeSelector[] } = {},
+  ): void {
+    const { fencing } = withDefaults(
+      options,
+      { fencing: [] },
+      'the options of recover',
+      '{ fencing: [0, 1] }',
+    );
+    const voters =
+      typeof survivors === 'object'
+        ? `{${nodeWords(survivors)}} as voters`
+        : `${survivors} as sole voter`;
+    const fenced = nodeWords([fencing].flat());
+    this.statement(`recover ${voters}${fenced === '' ? '' : `, fencing ${fenced}`}`);
   }
 
   /** Makes a node take a snapshot of everything it has applied. */

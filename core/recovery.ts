@@ -1,5 +1,5 @@
 // What a server does with a disk before it starts a node: it checks the data. An operator can also
-// turn a node into a cluster of its own.
+// turn survivors into a new cluster.
 
 import { configurationOf } from './configuration.ts';
 import { configurationContent, makeEntry } from './entry.ts';
@@ -46,18 +46,18 @@ export function inspectDisk(read: DurableState, syncedIndex: LogIndex): DiskVerd
 }
 
 /**
- * The state that makes a node the only voter of a new cluster. All entries in its log count as
- * committed, and a configuration with only this node follows in a new term. Entries that only other
- * nodes had are lost, and the new cluster must never exchange messages with the old members.
+ * The state with which all of `voters` start a new cluster, made from the state of one of them. All
+ * entries in its log are kept, and a configuration of these voters follows in a new term. Other
+ * entries are lost, and the new cluster must never exchange messages with the old members.
  * Source: the operators' procedures of consul (peers.json) and etcd (force-new-cluster).
  */
-export function soleVoterState(id: NodeId, durable: DurableState): DurableState {
+export function recoveredState(voters: readonly NodeId[], durable: DurableState): DurableState {
   const { base, entries } = withLogUpToSnapshot(durable);
   const log = new Log(entries, base);
   const term = durable.term + 1;
-  const content = configurationContent(configurationOf([id]), NO_REQUEST);
+  const content = configurationContent(configurationOf(voters), NO_REQUEST);
   const entry = makeEntry(log.lastChecksum, log.lastIndex + 1, term, content);
-  return { ...durable, term, votedFor: id, base, entries: [...entries, entry] };
+  return { ...durable, term, votedFor: voters[0], base, entries: [...entries, entry] };
 }
 
 /**

@@ -7,10 +7,9 @@ import { isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/packet-hash.ts';
 import type { Packet } from './common/packet.ts';
 import { reportSnapshot } from './send.ts';
-import { linkKey } from './network/network.ts';
+import { linkKey, type LossReason } from './network/network.ts';
 import { afterCall } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
-import { fence } from './server/server-lifecycle.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
@@ -122,18 +121,11 @@ function take(
 
 /** Whether a packet comes from, or is meant for, a node that is not in this cluster any more. It is lost then. */
 function isOfAnotherCluster(world: World, server: Server, packet: Packet): boolean {
-  if (world.generation > 0 && isFenced(world, server, packet)) return true;
+  if (world.generation > 0 && world.nodes[packet.from].generation !== server.generation) {
+    lose(world, packet, 'refused');
+    return true;
+  }
   return server.options.memberAfterIndex > 0 && isForFormer(world, server, packet);
-}
-
-/** Nodes of different generations do not talk: the older one learns that the cluster continues without it. */
-function isFenced(world: World, server: Server, packet: Packet): boolean {
-  const sender = world.nodes[packet.from];
-  if (sender.generation === server.generation) return false;
-  lose(world, packet, 'dropped');
-  const older = sender.generation < server.generation ? sender : server;
-  if (older.core !== null) fence(world, older);
-  return true;
 }
 
 /** A sender that knows only the members from before a node was wiped means its old identity, which is gone. */
@@ -146,7 +138,7 @@ function isForFormer(world: World, server: Server, packet: Packet): boolean {
   return true;
 }
 
-function lose(world: World, packet: Packet, reason: 'cut' | 'dropped' | 'down'): void {
+function lose(world: World, packet: Packet, reason: LossReason): void {
   reportSnapshot(world, packet, false);
   world.network.lose(packet, reason, world.now);
   world.lastFaultAt = world.now;

@@ -37,9 +37,9 @@ export interface Events {
   /** A node is about to crash. */
   crashing(server: Server): void;
   /** A node will not run until something about it changes; its condition says what. `during`: what showed that. */
-  retired(server: Server, during: 'start' | 'apply' | 'delivery'): void;
-  /** An operator is about to make a node the only voter of a new generation, from what is on its disk. */
-  recovered(server: Server): void;
+  retired(server: Server, during: 'start' | 'apply' | 'recovery'): void;
+  /** `voters` are about to start a new generation from the disk of `source`, which is one of them. */
+  recovered(source: Server, voters: readonly NodeId[]): void;
 
   /** The scenario, an operator or a disk did something. `code` begins with a word for it and never changes. */
   faulted(endpoint: Endpoint, code: string, text: string): void;
@@ -130,7 +130,7 @@ export interface WorldView {
   /** What all nodes run. */
   readonly raft: { readonly about: Implementation };
   readonly nodes: readonly Server[];
-  /** Counts recoveries by a sole voter. */
+  /** Counts recoveries. */
   readonly generation: number;
   /** The trace event that what happens now is due to; -1 for none. */
   cause: number;

@@ -67,7 +67,7 @@ export class World implements WorldView {
   /** Draws the order of deliveries and timers in each tick; null leaves it as it comes. */
   shuffle: Shuffle | null = null;
   readonly settings: Settings = { ...DEFAULT_SETTINGS };
-  /** Counts recoveries by a sole voter: nodes of an older generation are fenced off. */
+  /** Counts recoveries. Nodes of different generations refuse each other's messages. */
   generation = 0;
 
   hash = new RollingHash();
@@ -222,6 +222,12 @@ export class World implements WorldView {
       if (isNewer) best = server;
     }
     return best;
+  }
+
+  /** The same, but undefined if a recovery has left that leader out. */
+  currentLeader(): RunningServer | undefined {
+    const leader = this.leader();
+    return leader?.generation === this.generation ? leader : undefined;
   }
 
   /** Moves the world by one tick. */

@@ -62,7 +62,7 @@ export const FAULT_HELP = {
   snapshots: 'Takes a snapshot.',
   compactions: 'Compacts a log.',
   'read-only-peers': 'Attaches a read-only peer to a node.',
-  recoveries: 'Makes one node the sole voter, as a last resort.',
+  recoveries: 'Restarts some nodes as a new cluster, and fences the others.',
   commands: 'Clients send commands.',
   writes: 'Clients write keys.',
   reads: 'Clients read, confirmed by a quorum.',

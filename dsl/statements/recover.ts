@@ -1,18 +1,86 @@
-import { operators } from '../../sim/index.ts';
-import { oneNode, refusal } from '../run/members.ts';
-import { one, statement } from '../syntax/index.ts';
+import { endpointNames, recover as recoverCluster } from '../../sim/index.ts';
+import { noMatch } from '../run/each-node.ts';
+import { namedNodes, refusal } from '../run/members.ts';
+import type { Problem } from '../run/result.ts';
+import type { Scope } from '../run/scope.ts';
+import type { Operand } from '../syntax/ast.ts';
+import { after, nodes, oneOf, orNone, statement } from '../syntax/index.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
+import { nodeIndex } from '../syntax/vocabulary.ts';
+
+/** The comma may be left out, but is always printed. */
+const fencing: typeof nodes = {
+  ...after(', fencing', nodes),
+  compile: (by) => after(',? fencing', nodes).compile(by),
+};
 
 export const recover = statement({
   family: 'recovery',
-  syntax: ['recover', { node: one }, 'as sole voter'],
-  help: 'Makes a node continue alone when the others are lost. Unsafe: committed entries may be lost.',
-  example: 'recover 1 as sole voter',
+  syntax: [
+    'recover',
+    { nodes },
+    'as',
+    { role: oneOf('sole voter', 'voters') },
+    { fencing: orNone(fencing) },
+  ],
+  help: 'Restarts survivors as a new cluster. Unsafe: writes may be lost, and old members keep running unless they are fenced.',
+  example: 'recover 1 as sole voter, fencing 0 2',
   needs: () => ['recovery'],
-  act: ({ node }, run) => {
-    const id = oneNode(node, run);
-    if (typeof id !== 'number') return id;
-    if (id >= run.world.nodes.length) return refusal(id, 'to exist', 'it was never started');
-    operators.recover(run.world, id);
-    return undefined;
+  check: ({ nodes, role, fencing }, by) => {
+    const survivors = nodes.flatMap(itemsOf);
+    if (role === 'sole voter' && survivors.length > 1) {
+      const rest = fencing.length === 0 ? '' : `, fencing ${fencing.map(operandText).join(' ')}`;
+      const hint = `write \`recover {${survivors.map(operandText).join(' ')}} as voters${rest}\``;
+      by.accept('wrong-kind', survivors[1].span, 'only one node can be the sole voter', hint);
+    }
+    const ids = survivors.map((node) => nodeIndex(operandText(node)));
+    for (const node of fencing.flatMap(itemsOf)) {
+      const id = nodeIndex(operandText(node));
+      if (id === undefined || !ids.includes(id)) continue;
+      const hint = `to stop all other nodes, write \`recover ${nodes.map(operandText).join(' ')} as ${role}, fencing all\``;
+      by.accept('duplicate', node.span, `n${id} cannot be both recovered and fenced`, hint);
+    }
+  },
+  act: ({ nodes, role, fencing }, run) => {
+    const { world, variables } = run;
+    const unmatched = [...nodes, ...fencing].find((node) => namedNodes(node, run).length === 0);
+    if (unmatched !== undefined) return noMatch(unmatched, run);
+    const voters = idsOf(nodes, run);
+    if (role === 'sole voter' && voters.length > 1) return tooMany(voters);
+    const isAll = fencing.some((node) => /^all$/i.test(operandText(resolved(node, variables))));
+    const fenced = idsOf(fencing, run).filter((id) => !isAll || !voters.includes(id));
+    const absent = [...voters, ...fenced].find((id) => id >= world.nodes.length);
+    if (absent !== undefined) return refusal(absent, 'to exist', 'it was never started');
+    const both = fenced.find((id) => voters.includes(id));
+    if (both !== undefined)
+      return refusal(
+        both,
+        'to be either recovered or fenced',
+        'it would be both recovered and fenced',
+      );
+    if (recoverCluster(world, voters, fenced)) return undefined;
+    return refusal(
+      voters[0],
+      'to have an intact disk',
+      'its disk is damaged, and no other survivor has an intact one',
+    );
   },
 });
+
+function itemsOf(operand: Operand): readonly Operand[] {
+  return operand.kind === 'set' ? operand.items : [operand];
+}
+
+function idsOf(operands: readonly Operand[], scope: Scope): readonly number[] {
+  return [...new Set(operands.flatMap((node) => namedNodes(node, scope)))].sort((a, b) => a - b);
+}
+
+function tooMany(ids: readonly number[]): Problem {
+  const observed = `${endpointNames(ids)} match`;
+  return {
+    message: `only one node can be the sole voter, but ${observed}`,
+    expected: 'one node',
+    observed,
+    why: [`to recover them together, write \`recover {${ids.join(' ')}} as voters\``],
+  };
+}

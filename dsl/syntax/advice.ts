@@ -284,6 +284,12 @@ const FAULT_HABITS: readonly Habit[] = [
     because: 'separate the groups of a partition with `|`',
   },
   {
+    on: /^recover /i,
+    wrong: /(?<=\d)(?: ?,(?: ?and\b)? ?| and )/gi,
+    right: ' ',
+    because: 'separate nodes with spaces, not commas',
+  },
+  {
     on: NODE_LISTS,
     wrong: / ?,(?: ?and\b)? ?| and /gi,
     right: ' ',

@@ -74,5 +74,10 @@ export function readOnlyPeers(context: Context): Step {
 
 export function recoveries({ dice, world }: Context): Step {
   const able = world.nodes.filter(({ condition }) => condition === 'up' || condition === 'down');
-  return able.length > 0 && `recover ${dice.pick(able).id} as sole voter`;
+  if (able.length === 0) return null;
+  const voters = ids(dice.some(able));
+  const survivors =
+    voters.length === 1 ? `${voters[0]} as sole voter` : `{${voters.join(' ')}} as voters`;
+  // Without fencing, even a correct implementation ends in a split brain.
+  return `recover ${survivors}, fencing all`;
 }

@@ -1,23 +1,19 @@
 // Operators: clients that change the members and hand leadership over. Each request has an operator
 // of its own, so that several may be under way at once; and what only an operator with hands on the
-// machines can do: start a new node, give a wiped one a new identity, make a survivor the only
-// voter.
+// machines can do: start a new node, or give a wiped one a new identity.
 
 import type { Ask, MemberChange } from '../../client/index.ts';
 import {
   type AttachOutcome,
-  inspectDisk,
   NO_CONFIGURATION,
   type NodeId,
   type Output,
-  soleVoterState,
 } from '../../core/index.ts';
 import { activeConfigurations } from '../server/active-configurations.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import {
   clientEndpoint,
   endpointName,
-  endpointNames,
   isProbe,
   OPERATORS_FIRST,
   OPERATORS_MAX,
@@ -25,9 +21,7 @@ import {
 import { isMember } from '../common/majority.ts';
 import { callNode } from '../server/output-handler.ts';
 import { startNode } from '../server/server-lifecycle.ts';
-import { crash } from '../faults/nodes.ts';
 import { dropInFlight } from '../faults/messages.ts';
-import type { PropertyId } from '../common/properties.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -68,7 +62,9 @@ export function transferLeadership(world: World, target: NodeId, route: Route): 
 }
 
 function request(world: World, operator: number, ask: Ask, { through }: Route): number {
-  const to = through ?? world.leader()?.id ?? null;
+  // After a recovery, the leader that the operator remembers may be an old member.
+  const survivor = world.checker.survivor?.configuration.voters[0];
+  const to = through ?? world.currentLeader()?.id ?? survivor ?? null;
   submit(world, operator, { ask, to, redirects: through === null });
   return operator;
 }
@@ -217,74 +213,6 @@ function feeds(world: World, id: NodeId, source: NodeId): boolean {
     at = role.source;
   }
   return true;
-}
-
-/** What a recovery gave up, in words. */
-export interface RecoveryReport {
-  readonly lost: readonly string[];
-}
-
-/**
- * Makes a node the only voter of a new generation, from what is on its disk. All other nodes are
- * fenced off. Unsafe: what was committed elsewhere and never reached it is lost. Returns what may
- * be lost.
- */
-export function recover(world: World, id: NodeId): RecoveryReport {
-  const server = world.node(id);
-  if (server.core !== null) crash(world, id, 'an operator recovers it as the sole voter');
-  // No node counted on a torn tail, and nothing can follow it.
-  const verdict = inspectDisk(server.disk.read(), server.disk.syncedIndex);
-  if (verdict.ok) server.disk.format(verdict.state);
-  const lost = lossesOf(world, server);
-  world.generation += 1;
-  server.disk.wiped = false;
-  server.disk.format(soleVoterState(id, server.disk.read()));
-  for (const listener of world.on.recovered) listener.recovered(server);
-  for (const other of world.nodes) other.options.memberAfterIndex = 0;
-  server.generation = world.generation;
-  world.noteFault(id, 'recover', 'is made the sole voter of a new generation');
-  world.notes.push(
-    `unsafe: n${id} was made the sole voter in tick ${world.now}; ${lost.join('; ')}`,
-  );
-  for (const property of VOIDED_BY_RECOVERY) {
-    world.suspend(property, `an operator made n${id} the sole voter in tick ${world.now}`);
-  }
-  world.guarded(() => startNode(world, server));
-  return { lost };
-}
-
-/** Properties that can break when an operator decides what was committed. */
-const VOIDED_BY_RECOVERY: readonly PropertyId[] = ['linearizability', 'exactly-once'];
-
-/** Committed entries that the survivor does not have, and entries it has that were never committed. */
-function lossesOf(world: World, server: Server): readonly string[] {
-  const { committedIndex } = world.checker;
-  const { readableIndex: lastIndex } = server.disk;
-  const held = world.checker.heldBy(server);
-  const name = endpointName(server.id);
-  const lost: string[] = [];
-  if (held === undefined) {
-    lost.push(
-      `${name} comes from an earlier generation: what was committed since is lost, and all it holds, up to entry ${lastIndex}, counts from now on`,
-    );
-  } else if (committedIndex > held) {
-    lost.push(
-      `entries ${held + 1} to ${committedIndex} were committed, ${name} never had them, and they are lost`,
-    );
-  }
-  if (held !== undefined && lastIndex > held) {
-    lost.push(
-      `entries ${held + 1} to ${lastIndex} of ${name} were not committed, and they count from now on`,
-    );
-  }
-  if (lost.length === 0) lost.push(`${name} holds all that was committed`);
-  const others = world.nodes.filter(
-    ({ id, condition }) => id !== server.id && condition !== 'absent',
-  );
-  lost.push(
-    `${endpointNames(others.map(({ id }) => id))} are fenced off and must be wiped and added again`,
-  );
-  return lost;
 }
 
 /** Removes all operators and their messages, from a copy of a world that is checked without them. */

@@ -3,7 +3,7 @@
 
 import { Client, type Operation, type Outbox, type Patience } from '../../client/index.ts';
 import type { NodeId } from '../../core/index.ts';
-import { clientEndpoint, clientNumber, isProbe } from '../common/endpoint.ts';
+import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
@@ -57,7 +57,7 @@ export function tickClients(world: World): void {
 
 function advance(world: World, client: Client): void {
   const out: Outbox = { requests: [], ended: [] };
-  client.advance(world.now, nodesOf(world), patienceOf(world, client), out);
+  client.advance(world.now, nodesOf(world, client), patienceOf(world, client), out);
   emptyOutbox(world, client, out);
 }
 
@@ -66,7 +66,7 @@ export function deliverToClient(world: World, { from, to, request, answer }: Cli
   const client = clientOf(world, clientNumber(to));
   const out: Outbox = { requests: [], ended: [] };
   const patience = patienceOf(world, client);
-  client.receive(from, request, answer, world.now, nodesOf(world), patience, out);
+  client.receive(from, request, answer, world.now, nodesOf(world, client), patience, out);
   emptyOutbox(world, client, out);
 }
 
@@ -86,9 +86,12 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
   }
 }
 
-/** The nodes that clients may ask: all that were ever started. */
-function nodesOf(world: World): readonly NodeId[] {
-  return world.nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id);
+/** The nodes that a client may ask. Only operators and probes know which ones a recovery left out. */
+function nodesOf({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
+  const oldest = number >= OPERATORS_FIRST || isProbe(number) ? generation : 0;
+  return nodes
+    .filter((server) => server.condition !== 'absent' && server.generation >= oldest)
+    .map(({ id }) => id);
 }
 
 /** A probe is as patient as clients are by default, however soon the clients of a test give up. */

@@ -29,7 +29,7 @@ export const CAPABILITIES = {
   'lease-reads': 'serve reads by a lease',
   progress: 'say how far it has replicated to each peer',
   'read-only-peers': 'have read-only peers',
-  recovery: 'restart as the only voter',
+  recovery: 'restart survivors as a new cluster',
   'step-down': 'step down when told to',
   'transfer-to-candidates': 'transfer leadership to a node that is asking for pre-votes',
 } as const;

@@ -147,6 +147,11 @@ const TEXTS = {
     source: 'M. Herlihy, J. Wing, 1990; paper section 8; checked per key at the end of a test',
     guards: ['exactly-once'],
   },
+  'no-split-brain': {
+    statement: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
+    source:
+      'paper section 6, Figure 10 (two disjoint majorities); etcd’s guide to disaster recovery',
+  },
   assertion: {
     statement: 'The implementation never crashes or finds a contradiction in its own state.',
     source: 'the assertions of the implementation',
@@ -202,6 +207,7 @@ const ALIASES: Readonly<Record<string, PropertyId>> = {
   'commit on quorum': 'commit-durability',
   monotonicity: 'commit-and-applied-monotone',
   disruption: 'no-disruption',
+  'split brain': 'no-split-brain',
   liveness: 'convergence',
   stall: 'convergence',
 };

@@ -218,8 +218,8 @@ const CATALOGUE = {
       'wiped-server-comes-back': 'A wiped server is removed and returns as a new one.',
     },
     'this project': {
-      'recovered-by-one-server': 'An operator makes one server the sole voter of a new generation.',
-      'server-fenced-off': 'A server learns that the cluster was recovered without it, and stops.',
+      'cluster-recovered': 'An operator restarts survivors as a new generation.',
+      'server-fenced-off': 'An operator stops an old member for good during a recovery.',
     },
   },
   transfer: {

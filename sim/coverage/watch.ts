@@ -25,7 +25,7 @@ import { seePiece, seeSnapshots, seeSnapshotTaken } from './detect-snapshots.ts'
 const SITUATION_OF_FAULT = new Map<string, SituationId>([
   ['torn', 'torn-tail-cut-off'],
   ['renew', 'wiped-server-comes-back'],
-  ['recover', 'recovered-by-one-server'],
+  ['recover', 'cluster-recovered'],
 ]);
 
 type Changing<T> = { -readonly [Key in keyof T]: T[Key] };
@@ -52,7 +52,7 @@ export class CoverageWatch implements Listener, Watched {
     if (id !== undefined) this.reach(id);
   }
 
-  retired({ condition }: Server, during: 'start' | 'apply' | 'delivery'): void {
+  retired({ condition }: Server, during: 'start' | 'apply' | 'recovery'): void {
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
     else if (condition === 'fenced') this.reach('server-fenced-off');
     else if (during === 'start') this.reach('damaged-disk-refused');

@@ -27,6 +27,8 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     server.disk.fullSince = -1;
     server.disk.failsNextSync = false;
     if (server.pausedSince >= 0) resume(world, server.id);
+    // The operator has given up the nodes that a recovery left out.
+    if (server.generation < world.generation) continue;
     if (server.core === null && (server.condition === 'down' || server.disk.wiped))
       restart(world, server.id);
   }

@@ -6,6 +6,7 @@
 
 import type { Node, NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
+import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
 import { endpointNames, PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
@@ -66,7 +67,7 @@ export class Convergence {
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
     // The newest configuration on a running node may differ from the newest committed one, for
-    // instance after a recovery by a sole voter. A quorum of either is enough.
+    // instance after a recovery. A quorum of either is enough.
     const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
     if (missing !== undefined && missingQuorum(world, newestConfiguration(world)) !== undefined) {
       this.endAsImpossible(missing);
@@ -74,7 +75,16 @@ export class Convergence {
   }
 
   private get servers(): readonly Server[] {
-    return this.world.nodes.filter(({ id }) => this.among?.includes(id) ?? true);
+    const { world, among } = this;
+    return world.nodes.filter(
+      ({ id, generation }) => generation === world.generation && (among?.includes(id) ?? true),
+    );
+  }
+
+  private endAsConverged(): void {
+    const { world } = this;
+    if (world.generation > 0) probeOldClusters(world, usualTicks(world, world.nodes));
+    this.state = world.halted ? 'stalled' : 'converged';
   }
 
   private endAsImpossible(reason: string): void {
@@ -89,7 +99,7 @@ export class Convergence {
     this.world.tick();
     // A violation halts the world, so it can no longer converge. The report is about the violation.
     if (this.world.halted) this.state = 'stalled';
-    else if (this.hasConverged() && this.servesReads()) this.state = 'converged';
+    else if (this.hasConverged() && this.servesReads()) this.endAsConverged();
     else if (this.world.now >= this.deadline) this.checkStall();
     return this.state;
   }
@@ -119,7 +129,7 @@ export class Convergence {
 
   /** What is missing after a stall, in one sentence. */
   missing(): string {
-    const leader = this.world.leader();
+    const leader = this.world.currentLeader();
     if (leader === undefined) return 'there is no leader';
     if (this.target === 0) return 'a new write did not succeed';
     const waiting = this.stagedMembers(leader);
@@ -137,9 +147,8 @@ export class Convergence {
 
   private hasConverged(): boolean {
     const { world, among } = this;
-    const leader = world.leader();
-    // Nodes that a recovery left out may still have a leader, but its commits do not count.
-    if (leader?.generation !== world.generation) return false;
+    const leader = world.currentLeader();
+    if (leader === undefined) return false;
     if (this.needsOtherWrite(leader.core)) {
       this.target = 0;
       this.sequence = 0;
@@ -191,9 +200,9 @@ export class Convergence {
    */
   private hasEqualLogs(): boolean {
     const { world, target } = this;
-    const leader = world.leader()?.core;
+    const leader = world.currentLeader()?.core;
     if (leader === undefined || isJoint(leader.configuration)) return false;
-    const members = world.nodes.filter(
+    const members = this.servers.filter(
       ({ id, core, condition }) =>
         condition === 'up' && core !== null && isMember(leader.configuration, id),
     );
@@ -217,7 +226,7 @@ export class Convergence {
 
   /** Whether every read-only peer that can get the new write has it. */
   private arePeersUpToDate(): boolean {
-    return this.world.nodes.every((server) => {
+    return this.servers.every((server) => {
       const { core } = server;
       if (core?.role.kind !== 'read-only' || core.commitIndex >= this.target) return true;
       const { source, members } = core.role;
@@ -235,7 +244,7 @@ export class Convergence {
       const { source } = role;
       const server = this.world.nodes.at(source);
       // Damaged entries fail the peer's checksums, and it asks no other node for them.
-      if (server === undefined || server.damagedIndex > 0) return false;
+      if (server?.generation !== peer.generation || server.damagedIndex > 0) return false;
       if (isServing(this.world, source)) return true;
       role = server.core?.role;
     }

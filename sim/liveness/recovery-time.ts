@@ -54,7 +54,7 @@ export function longestTimeout(servers: readonly Server[]): number {
 export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
   const pending = Math.max(...servers.map((server) => pendingTicks(world, server)));
   if (pending > 0) return pending + usualTicks(world, servers);
-  const leader = world.leader()?.core;
+  const leader = world.currentLeader()?.core;
   if (leader !== undefined && leader !== null) return catchUpTicks(world, servers, leader);
   const elections = electionsNeeded(decidedPercent(world, servers));
   return Math.max(0, elections * longestTimeout(servers) - elapsed);
@@ -95,7 +95,7 @@ export function decidedPercent(world: World, servers: readonly Server[]): number
 function pendingTicks(world: World, { core, disk, options, timeoutGiven }: Server): number {
   const write = (disk.pending.at(-1)?.due ?? 0) - world.now - world.settings.diskLatency.max;
   const isLong = timeoutGiven > options.electionTimeoutTicksMax;
-  const isWaiting = isLong && core?.electionTimeout === timeoutGiven && !world.leader();
+  const isWaiting = isLong && core?.electionTimeout === timeoutGiven && !world.currentLeader();
   return Math.max(0, write, isWaiting ? timeoutGiven - core.electionElapsed : 0);
 }
 

@@ -28,7 +28,7 @@ export function unrecoverable(world: World): string | undefined {
   const isStuck = able.length === 0;
   // Without pre-vote, nodes that cannot win campaign as well. After an election, all other nodes
   // could have won it.
-  const isDecided = world.leader() !== undefined;
+  const isDecided = world.currentLeader() !== undefined;
   const candidates = live.filter(
     (server) => isDecided || able.includes(server) || !server.options.preVote,
   );
@@ -199,7 +199,7 @@ function departureOf(
 
 /** That a fault damaged an entry of the leader, so that a follower refuses it. */
 function damageReason(world: World, live: readonly Server[]): string | undefined {
-  const leader = world.leader();
+  const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
   for (const { name, appendRefused } of live) {
     if (appendRefused?.leader !== leader.id || appendRefused.reason !== 'checksum-mismatch')

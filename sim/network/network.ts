@@ -42,7 +42,7 @@ export interface Rule {
 }
 
 /** Why a packet did not arrive. `overflow`: too many were under way on its link. */
-export type LossReason = 'cut' | 'lost' | 'overflow' | 'dropped' | 'down';
+export type LossReason = 'cut' | 'lost' | 'overflow' | 'dropped' | 'down' | 'refused';
 
 /** What became of a packet that was sent: it arrives once, twice at nearly the same time, or again much later. */
 export type Sending = 'once' | 'twice' | 'replayed' | 'cut' | 'lost' | 'overflow';

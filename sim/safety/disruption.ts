@@ -133,8 +133,10 @@ export class DisruptionWatch implements Listener {
     this.forget();
   }
 
+  /** The new generation may repeat terms of the old one, which is no longer checked. */
   recovered(): void {
     this.forgetLeader();
+    this.term = 0;
   }
 
   /** A campaign that the leader asked for is no disruption. */
@@ -157,6 +159,7 @@ export class DisruptionWatch implements Listener {
   }
 
   advanced(server: Server, node: Node, before: Before): void {
+    if (server.generation !== this.world.generation) return;
     const { id, ownTicks } = server;
     const { role, currentTerm, configurationIndex } = node;
     if (id === this.leader && configurationIndex !== this.configurationIndex) {
@@ -277,9 +280,10 @@ export class DisruptionWatch implements Listener {
 
   /** Whether a node must ignore candidates, because it leads or is in contact with the leader. */
   private ignoresCandidates(
-    { id, ownTicks }: Server,
+    { id, ownTicks, generation }: Server,
     { currentTerm, options, role }: Node,
   ): boolean {
+    if (generation !== this.world.generation) return false;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY) return false;
     if (id === this.leader) return role.kind === 'leader';
     const { heardAt } = this.contacts[id];

@@ -136,7 +136,7 @@ export class History {
   committed = new CommittedLog();
   /** The configurations that were committed, oldest first, from the start of the cluster. */
   configurations: ConfigurationAt[] = [];
-  /** The configuration that the last recovery by a sole voter began with; null before. */
+  /** The configuration that the last recovery began with; null before. */
   survivor: ConfigurationAt | null = null;
   seen = new SeenEntries();
   /** By index: the digest of the state machine that applied the entry first. */
@@ -223,8 +223,8 @@ export class History {
     return index;
   }
 
-  /** After a recovery by a sole voter, only the committed entries on its disk count. */
-  recovered(server: Server): void {
+  /** After a recovery, only the committed entries on the recovered disk count. */
+  recovered(server: Server, voters: readonly NodeId[]): void {
     const { id, disk } = server;
     const { base, snapshot, term: inTerm } = disk;
     const held = this.heldBy(server);
@@ -257,7 +257,7 @@ export class History {
       const { configuration, configurationIndex: index } = snapshot;
       this.configurations.push({ index, configuration });
     }
-    this.survivor = { index: disk.lastIndex, configuration: configurationOf([id]) };
+    this.survivor = { index: disk.lastIndex, configuration: configurationOf(voters) };
     this.generation = this.world.generation;
     this.leaders = new Map();
     this.seen = new SeenEntries();

@@ -22,6 +22,10 @@ export function startNode(world: World, server: Server): void {
   forgetAskers(server);
   world.hash.add(server.id);
   world.hash.add(server.incarnation);
+  if (server.condition === 'fenced') {
+    retire(world, server, { condition: 'fenced', during: 'start', reason: server.reason });
+    return;
+  }
   if (server.disk.wiped && world.setup.unsafeRejoin !== true) {
     const reason = 'its disk was wiped, and it was not added again';
     retire(world, server, { condition: 'wiped', during: 'start', reason });
@@ -116,17 +120,20 @@ function forgetAskers(server: Server): void {
   server.reads = [];
 }
 
-/** A node hears that the cluster went on without it: it stops for good. */
+/** Stops a node that a recovery leaves out, and keeps it from starting with its old data. */
 export function fence(world: World, server: Server): void {
+  if (['absent', 'wiped', 'fenced'].includes(server.condition)) return;
   const reason = 'the cluster was recovered without it';
   if (server.core !== null) crashNode(world, server, reason);
-  retire(world, server, { condition: 'fenced', during: 'delivery', reason });
+  world.noteFault(server.id, 'fence', 'is fenced');
+  server.since = world.now;
+  retire(world, server, { condition: 'fenced', during: 'recovery', reason });
 }
 
 /** Why a node does not run until something about it changes, and what showed that. */
 interface Retirement {
   readonly condition: 'wiped' | 'corrupt' | 'fenced';
-  readonly during: 'start' | 'apply' | 'delivery';
+  readonly during: 'start' | 'apply' | 'recovery';
   readonly reason: string;
 }
 

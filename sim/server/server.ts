@@ -27,8 +27,8 @@ import { StateMachine } from './state-machine.ts';
 
 /**
  * Whether a node runs. `wiped`: it came back without its disk and stays out until it is added as a
- * new member. `corrupt`: what was durable is damaged, and it refuses to serve. `fenced`: the
- * cluster went on without it, by recovery of a single voter, and it refuses to serve. `absent`: it
+ * new member. `corrupt`: what was durable is damaged, and it refuses to serve. `fenced`: an
+ * operator stopped it during a recovery, and it does not start until it is wiped. `absent`: it
  * has never been started.
  */
 export type Condition = 'up' | 'down' | 'wiped' | 'corrupt' | 'fenced' | 'absent';
@@ -139,7 +139,7 @@ export class Server {
   unplaced: PendingProposal[] = [];
   changes: PendingChange[] = [];
   reads: PendingRead[] = [];
-  /** The generation of the cluster it belongs to: a recovery by a sole voter begins another. */
+  /** The generation of the cluster it belongs to: a recovery begins another. */
   generation = 0;
   /** What it is started with when its disk says nothing. */
   initialConfiguration: Configuration;

@@ -39,6 +39,7 @@ const LOSSES: Readonly<Partial<Record<LossReason, string>>> = {
   cut: 'the link is cut',
   dropped: 'a rule drops it',
   down: 'the node is down',
+  refused: 'a recovery has put the two nodes into different clusters',
 };
 
 /** The trace of a world. */

@@ -181,8 +181,10 @@ describe('a cluster', () => {
       reason: 'no-change',
     });
     const shorter = cluster.fork();
-    shorter.crash('all');
-    shorter.recover(0);
+    shorter.recover([0, 1], { fencing: 'all' });
+    expect(shorter.node(1).members?.voters).toEqual([0, 1]);
+    shorter.recover(0, { fencing: [1] });
+    expect(shorter.node(1).state).toBe('fenced');
     shorter.tickUntil((c) => c.leader?.id === 0);
     expect(shorter.leader?.members?.voters).toEqual([0]);
     cluster.replay(5);

@@ -26,6 +26,7 @@ const SEEN_ALONE: Readonly<Record<Exclude<PropertyId, 'assertion'>, string>> = {
   'only-voters-campaign': 'learner-campaigns',
   'one-change-at-a-time': 'concurrent-config-changes-allowed',
   'exactly-once': 'duplicate-apply-on-retry',
+  'no-split-brain': 'fence-lost-on-restart',
   linearizability: 'leader-local-read-no-quorum',
   convergence: 'commit-scan-stops-at-old-term',
 };

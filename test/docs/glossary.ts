@@ -28,7 +28,7 @@ export const STATES: Glossary<World['nodes'][number]['state']> = {
   down: 'not running; also true of the four states below',
   wiped: 'restarted without its disk; stays out until it is added again',
   corrupt: 'refuses to start because its log or snapshot is damaged',
-  fenced: 'stopped for good because the cluster was recovered without it',
+  fenced: 'stopped for good by `recover …, fencing`',
   absent: 'never started',
 };
 

@@ -26,6 +26,7 @@ const CHECKS = [
     readdirSync(folder).map((name) => `${folder}/${name}`),
   ),
   'sim/clients/client-history.ts',
+  'sim/clients/split-brain.ts',
   'sim/guard.ts',
   'dsl/run/test-run.ts',
 ];

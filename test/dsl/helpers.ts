@@ -124,6 +124,8 @@ export const RUNNING_LINES: readonly string[] = [
   'compact 0 to 10',
   'attach 5 to 2',
   'recover 1 as sole voter',
+  'recover {3 4} as voters',
+  'recover 2 as sole voter, fencing 0 1',
   'chaos leader dies every 50..80 ticks',
   'step down 0',
   'campaign 1',

@@ -8,6 +8,7 @@ import {
   faults,
   checkIsolatedQuorum,
   operators,
+  recover,
   saltOf,
   submit,
   World,
@@ -115,7 +116,7 @@ describe('not checked', () => {
     expect(reasonOf(world, [0, 1, 3])).toBe('n1 has been out since tick 20: its disk was wiped');
     expect(reasonOf(world, [0, 2, 3])).toBe('entry 1 of n2 is damaged');
     expect(reasonOf(world, [0, 3, 4, 5])).toBe('n5 was never started');
-    operators.recover(world, 3);
+    recover(world, [3]);
     expect(reasonOf(world, [0, 3, 4])).toBe(
       'n0 belongs to a cluster that was recovered without it',
     );

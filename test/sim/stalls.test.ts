@@ -9,6 +9,7 @@ import {
   explainStall,
   faults,
   operators,
+  recover,
   submit,
   World,
   type WorldSetup,
@@ -394,7 +395,7 @@ describe('convergence is not checked, and says why, when', () => {
 
   it('the old members are excluded by a recovery, and its survivor is lost', () => {
     const world = led();
-    operators.recover(world, 1);
+    recover(world, [1]);
     run(world, 60);
     expect(world.leader()?.id).toBe(1);
     faults.wipe(world, 1);
@@ -407,7 +408,7 @@ describe('convergence is not checked, and says why, when', () => {
     const world = led();
     for (const value of ['x', 'y']) write(world, value);
     run(world, 10);
-    operators.recover(world, 1);
+    recover(world, [1]);
     faults.corrupt(world, 1, 2);
     faults.crash(world, 1);
     expect(excuseOf(world)).toBe(
@@ -445,7 +446,7 @@ describe('convergence is still checked when', () => {
   it('an operator made a survivor the only voter, whatever the lost nodes had committed', () => {
     const world = led();
     for (const id of [0, 2]) faults.wipe(world, id);
-    operators.recover(world, 1);
+    recover(world, [1]);
     expect(endOf(world)).toBe('converged');
   });
 

@@ -1,0 +1,93 @@
+// The writes that were acknowledged to clients, but that the recovered cluster does not have. Old
+// members can add to them long after the recovery, so the note that lists them is kept up to date.
+
+import type { Ended } from '../../client/index.ts';
+import type { Entry, LogIndex } from '../../core/index.ts';
+import { askText } from '../common/describe-requests.ts';
+import { endpointName, isProbe, requestName } from '../common/endpoint.ts';
+import type { Listener } from '../listener.ts';
+import type { Server } from '../server/server.ts';
+import type { ApplyResult } from '../server/state-machine.ts';
+import type { World } from '../world.ts';
+
+/** By the name of a request: its index in the log of a generation. */
+type Writes = Map<string, LogIndex>;
+
+/** Must start to listen just before the first recovery. */
+export class LostWrites implements Listener {
+  private readonly world: World;
+  /** By generation. A snapshot does not say which requests it covers, but their indexes do. */
+  private readonly writes: Writes[];
+  /** By the name of a request: its description. */
+  private readonly missing: Map<string, string>;
+  private note: string;
+
+  constructor(world: World, original?: LostWrites) {
+    this.world = world;
+    this.writes = original?.writes.map((writes) => new Map(writes)) ?? [appliedWrites(world)];
+    this.missing = new Map(original?.missing);
+    this.note = original?.note ?? '';
+  }
+
+  recovered({ disk, generation }: Server): void {
+    const { snapshot, entries } = disk.read();
+    const covered = snapshot?.index ?? 0;
+    const kept = new Map([...this.writes[generation]].filter(([, index]) => index <= covered));
+    for (const { kind, request, index } of entries) {
+      const name = requestName(request);
+      if (kind === 'command' && !kept.has(name)) kept.set(name, index);
+    }
+    this.writes.push(kept);
+    this.missing.clear();
+    for (const { ended } of this.world.history.records) this.addIfLost(ended);
+    this.updateNote();
+  }
+
+  applied({ generation }: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+    if (!hadEffect) return;
+    const name = requestName(entry.request);
+    this.writes[generation].set(name, entry.index);
+    // The client has repeated the request to the recovered cluster.
+    if (generation === this.world.generation && this.missing.delete(name)) this.updateNote();
+  }
+
+  requestEnded(ended: Ended): void {
+    if (this.addIfLost(ended)) this.updateNote();
+  }
+
+  private addIfLost({ request, operation: { ask }, outcome, answeredBy, endedAt }: Ended): boolean {
+    if (ask.kind !== 'command' || outcome.status !== 'ok' || isProbe(request.client)) return false;
+    const name = requestName(request);
+    if (this.writes[this.world.generation].has(name) || this.missing.has(name)) return false;
+    const by = endpointName(answeredBy);
+    this.missing.set(name, `\`${askText(ask)}\` (${name}, by ${by} in tick ${endedAt})`);
+    return true;
+  }
+
+  private updateNote(): void {
+    const { notes } = this.world;
+    const { size } = this.missing;
+    const earlier = notes.indexOf(this.note);
+    if (earlier >= 0) notes.splice(earlier, 1);
+    const count = size === 1 ? '1 write was' : `${size} writes were`;
+    this.note =
+      size === 0
+        ? 'the recovered cluster has every acknowledged write'
+        : `${count} acknowledged and lost: ${[...this.missing.values()].join(', ')}`;
+    notes.push(this.note);
+  }
+
+  copy(world: World): LostWrites {
+    return new LostWrites(world, this);
+  }
+}
+
+function appliedWrites({ checker }: World): Writes {
+  const writes: Writes = new Map();
+  for (const [client, indexes] of checker.effects) {
+    indexes.forEach((index, sequence) => {
+      if (index !== undefined) writes.set(requestName({ client, sequence }), index);
+    });
+  }
+  return writes;
+}
