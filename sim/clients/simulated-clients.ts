@@ -6,13 +6,15 @@ import type { NodeId } from '../../core/index.ts';
 import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
+import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
 /** Ticks a client waits before it asks again when a node could not do it just now. */
 const PAUSE = 2;
 
-/** A probe asks again as clients do by default, and gives up when the check is over. */
-const PROBE_PATIENCE: Patience = { timeout: 500, retry: 20, pause: PAUSE };
+/** A probe asks again after this many ticks, or after the messages and disk writes of a request. */
+const PROBE_RETRY = 20;
+const REQUEST_TRIPS = 4;
 
 /** The client with a number; made on first use. */
 export function clientOf(world: World, number: number): Client {
@@ -86,16 +88,23 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
   }
 }
 
-/** The nodes that a client may ask. Only operators and probes know which ones a recovery left out. */
+/**
+ * The nodes that a client may ask: all that were ever started. Operators skip those that a recovery
+ * left out. Probes also skip stopped nodes, because waiting for each would use up the check's time.
+ */
 function nodesOf({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
-  const oldest = number >= OPERATORS_FIRST || isProbe(number) ? generation : 0;
-  return nodes
-    .filter((server) => server.condition !== 'absent' && server.generation >= oldest)
-    .map(({ id }) => id);
+  const mayAsk = (server: Server): boolean => {
+    const isCurrent = server.generation === generation;
+    if (isProbe(number)) return isCurrent && server.isLive;
+    return server.condition !== 'absent' && (isCurrent || number < OPERATORS_FIRST);
+  };
+  return nodes.filter(mayAsk).map(({ id }) => id);
 }
 
-/** A probe is as patient as clients are by default, however soon the clients of a test give up. */
-function patienceOf({ settings }: World, { number }: Client): Patience {
-  if (isProbe(number)) return PROBE_PATIENCE;
-  return { timeout: settings.clientTimeout, retry: settings.clientRetry, pause: PAUSE };
+/** A probe never gives up, because its check has a deadline of its own. */
+function patienceOf({ settings, network }: World, { number }: Client): Patience {
+  const { clientTimeout, clientRetry, diskLatency } = settings;
+  if (!isProbe(number)) return { timeout: clientTimeout, retry: clientRetry, pause: PAUSE };
+  const retry = Math.max(PROBE_RETRY, REQUEST_TRIPS * (network.latency.max + diskLatency.max));
+  return { timeout: Infinity, retry, pause: PAUSE };
 }

@@ -15,7 +15,13 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
-import { longestTimeout, remainingTicks, tripTicks, usualTicks } from './recovery-time.ts';
+import {
+  longestTimeout,
+  pendingTicks,
+  remainingTicks,
+  tripTicks,
+  usualTicks,
+} from './recovery-time.ts';
 import { unrecoverable } from './unrecoverable.ts';
 
 /**
@@ -63,7 +69,7 @@ export class Convergence {
     this.among = among;
     this.startedAt = world.now;
     this.longestTimeout = longestTimeout(this.servers);
-    this.deadline = world.now + usualTicks(world, this.servers);
+    this.deadline = world.now + pendingTicks(world, this.servers) + usualTicks(world, this.servers);
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
     // The newest configuration on a running node may differ from the newest committed one, for

@@ -27,9 +27,6 @@ const TERMS_MAX = 10;
 /** A follower may need the snapshot in transit, a newer one, and an earlier leader's. */
 const SNAPSHOTS = 3;
 
-/** With a `batchSizeMax` up to this, batches may hold fewer entries than `batchEntriesMax`. */
-const SMALL_BATCH_SIZE = 1000;
-
 /** Ticks that a message, and the write that follows it, take at most by the settings. */
 export function tripTicks({ network, settings }: World): number {
   return network.latency.max + settings.diskLatency.max;
@@ -52,7 +49,7 @@ export function longestTimeout(servers: readonly Server[]): number {
  * the entries that they lack.
  */
 export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
-  const pending = Math.max(...servers.map((server) => pendingTicks(world, server)));
+  const pending = pendingTicks(world, servers);
   if (pending > 0) return pending + usualTicks(world, servers);
   const leader = world.currentLeader()?.core;
   if (leader !== undefined && leader !== null) return catchUpTicks(world, servers, leader);
@@ -91,8 +88,12 @@ export function decidedPercent(world: World, servers: readonly Server[]): number
   return Math.trunc((100 * decided) / ELECTIONS_DRAWN);
 }
 
-/** Ticks until a slow write or a long timeout from earlier settings has ended. */
-function pendingTicks(world: World, { core, disk, options, timeoutGiven }: Server): number {
+/** Ticks until all slow writes and long timeouts from earlier settings have ended. */
+export function pendingTicks(world: World, servers: readonly Server[]): number {
+  return Math.max(...servers.map((server) => pendingTicksOf(world, server)));
+}
+
+function pendingTicksOf(world: World, { core, disk, options, timeoutGiven }: Server): number {
   const write = (disk.pending.at(-1)?.due ?? 0) - world.now - world.settings.diskLatency.max;
   const isLong = timeoutGiven > options.electionTimeoutTicksMax;
   const isWaiting = isLong && core?.electionTimeout === timeoutGiven && !world.currentLeader();
@@ -126,7 +127,6 @@ function catchUpTicks(world: World, servers: readonly Server[], leader: Node): n
 /** The number of entries that always fit in one batch. */
 function batchEntries({ log, options }: Node): number {
   const { batchEntriesMax, batchSizeMax } = options;
-  if (batchSizeMax > SMALL_BATCH_SIZE) return batchEntriesMax;
   const largest = log
     .entriesFrom(log.baseIndex + 1)
     .reduce((most, entry) => Math.max(most, entrySize(entry)), 1);

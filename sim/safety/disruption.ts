@@ -177,6 +177,8 @@ export class DisruptionWatch implements Listener {
       this.forget();
     }
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
+      // It may grant a pre-vote before this tick ends.
+      loseContact(this.contacts[id]);
       // A leader that was removed must step down, so that another can be elected.
       if (mayVote(node.configuration, id)) this.checkStepDown(server, node);
       else this.forgetLeader();
