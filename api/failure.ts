@@ -8,7 +8,7 @@ import {
   type TestResult,
   type Verdict,
 } from '../dsl/index.ts';
-import { failureSections, visible } from '../view/index.ts';
+import { failureSections, printable } from '../view/index.ts';
 
 /** Columns at which texts are wrapped. */
 const COLUMNS = 100;
@@ -54,15 +54,13 @@ export class RaftFailure extends Error {
 }
 
 /** The report of a failure: what went wrong, why, the state of all nodes, and the events before it. */
-export function failureText({ failure, ticks, seed, hash }: FailedRun): string {
-  const { message, statement } = failure;
-  const [first = [], ...others] = failureSections(failure, ticks, { columns: COLUMNS });
-  return [
-    visible(message),
-    ...(statement === '' ? [] : [`  ${statement}`]),
-    ...first,
-    ...[...others, [`seed ${seed}, hash ${hash}`]].flatMap((section) => ['', ...section]),
-  ].join('\n');
+export function failureText({ failure, seed, hash }: FailedRun): string {
+  const sections = [
+    [printable(failure.cause?.sentence ?? failure.message)],
+    ...failureSections(failure, { columns: COLUMNS }),
+    [`seed ${seed}, hash ${hash}`],
+  ];
+  return sections.map((lines) => lines.join('\n')).join('\n\n');
 }
 
 /** A text of the scenario language is wrong, and nothing of it was carried out. The message shows each mistake. */

@@ -10,6 +10,7 @@ import {
   renderDiagnostic,
   runTest,
   type TestResult,
+  withCause,
 } from '../dsl/index.ts';
 import type { MachineDefinition } from '../sim/index.ts';
 import { grouped, indented } from '../view/index.ts';
@@ -77,8 +78,8 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
   const parsed = parseFile(name, text, portOf(files), limits);
   const raft = implementationOf(options.adapter);
-  const results = parsed.tests.map((test) =>
-    runTest(test, {
+  const results = parsed.tests.map((test) => {
+    const run = {
       seed: String(options.seed),
       trace: options.trace,
       plan: options.plan,
@@ -86,8 +87,9 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       invariants: invariants.map(asInvariant),
       stateMachine: options.stateMachine,
       raft,
-    }),
-  );
+    };
+    return withCause(test, runTest(test, run), run);
+  });
   const { diagnostics } = parsed;
   const isWrong = diagnostics.some(({ severity }) => severity === 'error');
   const passed = !isWrong && results.some(hasPassed) && results.every(holds);

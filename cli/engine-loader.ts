@@ -52,6 +52,8 @@ export interface Engine {
   renderDiagnostic(diagnostic: Diagnostic, source: string): string;
   formatSource(path: string, text: string): Formatted;
   start(test: TestCase, settings: RunSettings): RunningTest;
+  /** See `findCause` of the language. */
+  readonly findCause?: (test: TestCase, result: TestResult) => Generator<number, TestResult, void>;
 }
 
 /** The language and the generator of random runs: all that runs a world. */
@@ -59,6 +61,8 @@ export type Modules = typeof Language &
   typeof Storms & {
     /** Another implementation than the one that ships. */
     readonly raft?: RaftFactory;
+    /** With a planted bug: starts a test without it. */
+    readonly twin?: Language.CauseOptions['twin'];
   };
 
 /** The real language, or one that tests something else. Errors: as `loadModules`. */
@@ -67,15 +71,16 @@ export async function loadEngine(tested?: Tested, folder?: string): Promise<Engi
 }
 
 /** The language of some modules, as a port. */
-export function engineOf(modules: Modules): Engine {
-  const { createRandomPort, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
+export function engineOf(modules: Modules, random = modules.createRandomPort()): Engine {
+  const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
   return {
     implementation: raft?.about,
     end: () => raft?.end(),
     parseFile,
     renderDiagnostic,
     formatSource,
-    start: (test, settings) => new TestRun(test, { ...settings, random: createRandomPort(), raft }),
+    start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
+    findCause: (test, result) => findCause(test, result, { random, raft, twin }),
   };
 }
 
@@ -98,7 +103,11 @@ export async function loadModules(
   const bug = resolve(folder, typedBug);
   const { bugHint, loadBug, plantBug } = await loadPlanting();
   try {
-    return await plantBug(loadBug(bug));
+    const { TestRun } = await import('../dsl/index.ts');
+    return {
+      ...(await plantBug(loadBug(bug))),
+      twin: (test, options) => new TestRun(test, options),
+    };
   } catch (error) {
     const reason = (error instanceof Error ? error.message : String(error)).replaceAll('\n', '; ');
     throw new UsageError(reason, existsSync(join(bug, 'bug.json')) ? undefined : bugHint(bug));

@@ -5,7 +5,7 @@ import { counted, shortened } from '../view/index.ts';
 import type { Host } from './host.ts';
 
 /** Milliseconds before the first bar or line, and between two of them. */
-const BAR = { first: 1_000, next: 200 };
+const BAR = { first: 500, next: 200 };
 const LINE = { first: 30_000, next: 30_000 };
 /** Steps of the bar. */
 const STEPS = 1_000;

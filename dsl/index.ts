@@ -41,7 +41,8 @@ export {
   type RandomStream,
 } from './run/random-port.ts';
 export { type Recording, recordingText, seedText } from './run/recording.ts';
-export type { Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
+export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
+export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
 export { traitsOf } from './syntax/traits.ts';

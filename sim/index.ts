@@ -28,7 +28,13 @@ export {
 } from './coverage/catalogue.ts';
 export { answerText, askText, refusedText, configurationText } from './common/describe-requests.ts';
 export { entryText, isHeartbeat, packetText } from './trace/describe.ts';
-export { explainStall, electionReasons, newestConfiguration, sayOnce } from './explain/explain.ts';
+export {
+  explainStall,
+  electionReasons,
+  newestConfiguration,
+  obstacleOf,
+  sayOnce,
+} from './explain/explain.ts';
 export { clientReasons, memberFacts } from './explain/clients.ts';
 export { commandFacts, keyFacts } from './explain/data.ts';
 export { nodeFacts, type Topic, victoryFact } from './explain/facts.ts';
@@ -55,6 +61,7 @@ export {
   type EventWidths,
   eventWidths,
 } from './trace/event-line.ts';
+export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from './trace/chain.ts';
 export * as faults from './faults/index.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export { grouped } from './common/grouped.ts';

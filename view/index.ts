@@ -3,16 +3,9 @@
 
 export { type CoverageLook, rateText, renderCoverage } from './text/coverage.ts';
 export * from './diagram/index.ts';
-export {
-  type EventLine,
-  type EventListOptions,
-  EventStream,
-  eventsThatLedHere,
-  foldHeartbeats,
-  renderEvents,
-} from './text/events.ts';
+export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
-export { type FailureLook, failureSections } from './text/failure.ts';
+export { type FailureLook, failureSections, headlineOf, stepsOf } from './text/failure.ts';
 export {
   quoted,
   type Replay,

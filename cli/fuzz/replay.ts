@@ -6,9 +6,10 @@ import { type Engine, engineOf, loadModules } from '../engine-loader.ts';
 import { EXIT, type ExitStatus } from '../exit.ts';
 import { targetPath } from '../files/target.ts';
 import { type Host, writeJson } from '../host.ts';
+import { createProgress } from '../progress.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { executeTest } from '../run/execute.ts';
+import { executeTest, explainTest } from '../run/execute.ts';
 import { replaceFile } from '../run/golden.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { Tracing } from '../run/tracing.ts';
@@ -37,7 +38,8 @@ export async function replayCommand(
   const spec = specOfTicket(ticket, modules, host);
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
-  const engine: Engine = { ...engineOf(modules), start: () => run };
+  const random = modules.createRandomPort(spec.overrides);
+  const engine: Engine = { ...engineOf(modules, random), start: () => run };
   const reporterName = typed.json === true ? 'json' : 'text';
   const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
   const { implementation } = engine;
@@ -62,12 +64,14 @@ export async function replayCommand(
     ticket: ticket.trim(),
     tested: typed,
   };
+  const progress = await createProgress(host);
   const outcome: TestOutcome = {
-    result,
+    result: await explainTest(engine, test, result, host.interrupted, progress),
     sources: test.sources,
     path: tracing.path,
     replay,
   };
+  progress.hide();
   const tally = new Tally(host);
   tally.count(outcome);
   reporter.tested(outcome);

@@ -4,7 +4,7 @@ import type { TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../engine-loader.ts';
 import type { Pulse } from '../workers/index.ts';
-import { executeTest } from '../run/execute.ts';
+import { executeTest, explainTest } from '../run/execute.ts';
 import { type Campaign, specOf } from './campaign.ts';
 import { brokenBy, signatureOf } from './signature.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
@@ -106,7 +106,10 @@ async function test(modules: Modules, order: TestOrder, pulse: Pulse): Promise<T
   const settings = { seed, trace: isTraced };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
-  return isTraced ? result : { ...result, trace: [] };
+  if (isTraced) return result;
+  return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
+    update: progress,
+  });
 }
 
 /** The smallest scenario that fails in the same way. */

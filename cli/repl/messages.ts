@@ -1,7 +1,7 @@
 // What the prompt prints about mistakes and failures.
 
-import type { Diagnostic, Session, SessionEvent, TestCase, TestResult } from '../../dsl/index.ts';
-import { counted, indented, printable, wrapped } from '../../view/index.ts';
+import type { Diagnostic, SessionEvent, TestResult } from '../../dsl/index.ts';
+import { counted, printable, wrapped } from '../../view/index.ts';
 import { renderFailure, reportLook } from '../report/failure.ts';
 import type { PromptTools } from './prompt.ts';
 import type { PromptWord } from './words-of-prompt.ts';
@@ -10,14 +10,14 @@ type Failed = Extract<SessionEvent, { readonly kind: 'failed' }>;
 
 /** The report of a failed statement, and how the prompt continues. */
 export function failedLines(
-  { result, test, standsIn, left }: Failed,
+  { result, standsIn, left }: Failed,
   tools: PromptTools,
   columns: number,
 ): string[] {
   const next = nextSentence(result, standsIn);
   const rest = left === 0 ? '' : `; ${counted(left, 'later statement')} skipped`;
   return [
-    ...reportLines(result, test.sources, tools, columns),
+    ...reportLines(result, tools, columns),
     ...(next === ''
       ? []
       : wrapped(`${next}${rest}`, columns).map((line) => tools.style.remark(line))),
@@ -25,31 +25,21 @@ export function failedLines(
 }
 
 /** The result of a test that was finished on a copy. */
-export function verdictLines(
-  result: TestResult,
-  session: Session,
-  tools: PromptTools,
-  columns: number,
-): string[] {
+export function verdictLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style } = tools;
   const { verdict, ticks, hash, failure } = result;
   const mark = failure === undefined ? style.good('✓') : style.bad('✗');
   const line = `${mark} ${verdict} at tick ${ticks}, hash ${hash}`;
-  return [line, ...reportLines(result, session.sources, tools, columns)];
+  return [line, ...reportLines(result, tools, columns)];
 }
 
 /** The failure and the notes of a result. */
-function reportLines(
-  result: TestResult,
-  sources: TestCase['sources'],
-  tools: PromptTools,
-  columns: number,
-): string[] {
+function reportLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style, host } = tools;
   const notes = result.notes.flatMap((note) => wrapped(`note: ${printable(note)}`, columns));
-  const look = reportLook(host.out, style, tools);
-  const lines = renderFailure({ result, sources, replay: null }, look);
-  return [...indented(lines), ...notes.map((line) => style.remark(line))];
+  const look = reportLook(host.out, style);
+  const lines = renderFailure({ result, replay: null }, look);
+  return [...lines, ...notes.map((line) => style.remark(line))];
 }
 
 function nextSentence(result: TestResult, standsIn: string | null): string {

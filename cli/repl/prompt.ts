@@ -304,7 +304,7 @@ export class Prompt {
     if (!(await this.busily((ticks) => run.advance(ticks)))) return this.print(['interrupted']);
     const result = run.result();
     if (result.failure !== undefined) this.worsen(EXIT.failed);
-    this.print(verdictLines(result, this.session, this.tools, this.columns));
+    this.print(verdictLines(result, this.tools, this.columns));
   }
 
   private async load(typed: string): Promise<void> {

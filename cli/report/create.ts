@@ -46,7 +46,7 @@ export function reporterOn(
     case 'json':
       return createJsonReporter(out);
     case 'junit':
-      return new JunitReporter(out, engine);
+      return new JunitReporter(out);
     case 'tap':
       return new TapReporter(out);
     case 'markdown':

@@ -11,7 +11,7 @@ import {
 } from '../../sim/index.ts';
 import {
   eventObject,
-  eventsThatLedHere,
+  stepsOf,
   traceHeader,
   type TraceStart,
   replayLine,
@@ -69,6 +69,7 @@ function testObject({ result, replay, difference, path, seeds, shrunk }: TestOut
     ticks,
     hash,
     ticket: replay.ticket ?? replayLine(replay),
+    ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
     ...(failure === undefined ? {} : { failure: failureObject(failure) }),
     ...(seeds === undefined ? {} : { seeds }),
     ...(shrunk === undefined ? {} : { shrunk }),
@@ -93,9 +94,12 @@ function pathObject(path: RequestPath): object {
   return { name: requestName(path.request), attempts, outcome: outcome || null, steps };
 }
 
-function failureObject({ span, events, state, ...failure }: Failure): object {
-  const led = eventsThatLedHere(events).map(eventObject);
-  return { ...failure, ...span, state: state.map(stateObject), events: led };
+/** A failure with only those events that are steps on the way to it. */
+function failureObject(failure: Failure): object {
+  const { span, events, state, cause: _cause, ...facts } = failure;
+  const steps = new Set(stepsOf(failure).map(({ event }) => event));
+  const led = events.filter(({ i }) => steps.has(i)).map(eventObject);
+  return { ...facts, ...span, state: state.map(stateObject), events: led };
 }
 
 /** A node's row with its numbers as numbers, and null where there is nothing. */

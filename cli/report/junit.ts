@@ -4,7 +4,6 @@
 import type { TestResult } from '../../dsl/index.ts';
 import { nameOf, pathLines } from '../../sim/index.ts';
 import { PLAIN, printable } from '../../view/index.ts';
-import type { Engine } from '../engine-loader.ts';
 import type { Output } from '../host.ts';
 import { renderFailure } from './failure.ts';
 import {
@@ -29,13 +28,11 @@ interface Case {
 /** JUnit XML on an output. */
 export class JunitReporter implements Reporter {
   private readonly out: Output;
-  private readonly engine: Engine;
   private implementation: string | null = null;
   private readonly suites = new Map<string, Case[]>();
 
-  constructor(out: Output, engine: Engine) {
+  constructor(out: Output) {
     this.out = out;
-    this.engine = engine;
   }
 
   begin({ implementation }: RunHeader): void {
@@ -62,11 +59,16 @@ export class JunitReporter implements Reporter {
     const { result, difference, path } = outcome;
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
-    const look = { style: PLAIN, columns: 100, engine: this.engine };
+    const look = { style: PLAIN, columns: 100 };
     this.add(result.file, {
       name: test,
       outcome: caseOutcome(outcome),
-      message: failure?.message ?? difference?.message ?? skipText(skipped) ?? verdict,
+      message:
+        failure?.cause?.sentence ??
+        failure?.message ??
+        difference?.message ??
+        skipText(skipped) ??
+        verdict,
       type: failure?.property?.name ?? verdict,
       details: renderFailure(outcome, look).join('\n'),
       line,

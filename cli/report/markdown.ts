@@ -1,28 +1,11 @@
 // The report for the summary of a job, in Markdown: at most 15 lines. They say what went wrong in the
 // first test that failed, so that someone who does not know the test can follow it.
 
-import { endpointName, nameOf, type TraceEvent } from '../../sim/index.ts';
-import {
-  counted,
-  eventsThatLedHere,
-  grouped,
-  printable,
-  replayLine,
-  shortened,
-} from '../../view/index.ts';
+import { nameOf, type Step } from '../../sim/index.ts';
+import { counted, stepsOf, grouped, printable, replayLine, shortened } from '../../view/index.ts';
 import type { Output } from '../host.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 
-/** Events that people need to follow a story. Messages and votes are left out. */
-const TOLD: ReadonlySet<string> = new Set([
-  'role',
-  'fault',
-  'truncate',
-  'apply',
-  'client',
-  'violation',
-]);
-const EVENTS_MAX = 5;
 /** The length at which a line becomes hard to read. */
 const LENGTH_MAX = 300;
 
@@ -79,24 +62,24 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   if (failure === undefined) {
     return ['', `**${escaped(test)}**: ${escaped(difference?.message ?? verdict)}`, again];
   }
-  const { property, message, observed, why, file, span, events } = failure;
+  const { property, message, observed, why, file, span, cause } = failure;
   const place = code(`${file}:${span.line}`);
   const title = property === undefined ? test : `${property.name}: ${property.statement}`;
   const facts = { observed: observed.split('\n')[0], why: why[0] };
-  const told = eventsThatLedHere(events).filter(({ kind }) => TOLD.has(kind));
+  const told = stepsOf(failure);
   return [
     '',
-    `**${escaped(title)}** ${escaped(message)} (${place})`,
+    `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${place})`,
     ...Object.entries(facts).flatMap(([name, text = '']) =>
       text === '' ? [] : [`- ${name}: ${escaped(text)}`],
     ),
-    ...(told.length === 0 ? [] : ['```text', ...told.slice(-EVENTS_MAX).map(eventLine), '```']),
+    ...(told.length === 0 ? [] : ['```text', ...told.map(stepLine), '```']),
     again,
   ];
 }
 
-function eventLine({ tick, node, text }: TraceEvent): string {
-  return shortened(printable(`tick ${String(tick).padEnd(5)} ${endpointName(node)}  ${text}`), 120);
+function stepLine({ tick, text }: Step): string {
+  return shortened(printable(`tick ${String(tick).padEnd(5)} ${text}`), 120);
 }
 
 /** Names the other things that failed. */

@@ -76,6 +76,7 @@ export class TapReporter implements Reporter {
           observed,
           why: why.join('; '),
         });
+        if (failure.cause !== undefined) facts.cause = failure.cause.sentence;
         if (property !== undefined) facts.property = property.name;
       }
       facts.replay = replayLine(outcome.replay);

@@ -1,19 +1,8 @@
-// The line of a test that has ended, in a report for people.
+// The line of a test that passed or was interrupted, in a report for people.
 
-import type { Verdict } from '../../dsl/index.ts';
 import { cellsOf } from '../../sim/index.ts';
 import { brokenAt, counted, grouped, printable, type Style } from '../../view/index.ts';
-import { isFailure, type TestOutcome } from './reporter.ts';
-
-const MARKS: Readonly<Record<Verdict, string>> = {
-  passed: '✓',
-  failed: '✗',
-  violated: '✗',
-  stalled: '✗',
-  broken: '!',
-  skipped: '-',
-  interrupted: '-',
-};
+import type { TestOutcome } from './reporter.ts';
 
 /** Columns from which the hash is shown. */
 const HASH_FROM = 120;
@@ -26,10 +15,9 @@ const FACTS_FROM = 60;
  * goes on below.
  */
 export function testLines(outcome: TestOutcome, style: Style, width: number): string[] {
-  const { result, difference } = outcome;
-  const isBad = isFailure(outcome);
-  const paint = result.verdict === 'interrupted' ? style.remark : isBad ? style.bad : style.good;
-  const mark = difference === undefined ? MARKS[result.verdict] : '!';
+  const { result } = outcome;
+  const isBad = result.verdict !== 'passed';
+  const [paint, mark] = isBad ? [style.remark, '-'] : [style.good, '✓'];
   const facts = factsOf(outcome, width);
   const file = printable(result.file);
   const name = printable(`${isBad ? `${result.verdict}: ` : ''}${result.test}`);

@@ -18,7 +18,6 @@ import {
   type Style,
   type TraceStart,
   printable,
-  replayLine,
   EventStream,
   TraceDiagram,
 } from '../../view/index.ts';
@@ -29,7 +28,6 @@ import type { TraceForm } from '../run/options.ts';
 import { renderFailure, reportLook } from './failure.ts';
 import {
   type Diagnosed,
-  isFailure,
   type Reporter,
   type RunHeader,
   type RunSummary,
@@ -38,9 +36,6 @@ import {
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 import { sweepLines } from './shrunk.ts';
-
-/** Tests after which the summary names the failed ones again. */
-const SCREENFUL = 20;
 
 /** Places that are listed for each reason to skip tests. */
 const PLACES = 3;
@@ -57,7 +52,7 @@ export interface TextReporterOptions {
 /** The report for people. */
 export class TextReporter implements Reporter {
   private readonly options: TextReporterOptions;
-  private readonly failed: TestOutcome[] = [];
+  private readonly failed: TestResult[] = [];
   private readonly skipped: TestResult[] = [];
   private implementation: Implementation | undefined;
   private tests = 0;
@@ -106,7 +101,7 @@ export class TextReporter implements Reporter {
   }
 
   tested(outcome: TestOutcome): void {
-    const { style, out, engine } = this.options;
+    const { style, out } = this.options;
     this.tests += 1;
     if (outcome.result.skipped !== undefined) {
       // They are listed at the end, by their reasons.
@@ -115,19 +110,20 @@ export class TextReporter implements Reporter {
     }
     this.print(this.drawing?.flush() ?? []);
     this.drawing = undefined;
-    this.print(testLines(outcome, style, this.width));
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
     for (const note of outcome.result.notes) {
       details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
     }
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
-    this.print(indented(details, '    '));
-    if (!isFailure(outcome)) return;
-    this.failed.push(outcome);
-    const lines = renderFailure(outcome, reportLook(out, style, engine));
-    if (lines.length > 0) this.print(['', ...indented(lines), '']);
-    this.print(indented(sweepLines(outcome, this.width - 2)));
+    const report = renderFailure(outcome, reportLook(out, style), details);
+    if (report.length === 0) {
+      this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
+    } else {
+      this.failed.push(outcome.result);
+      this.print([...(this.spaced || this.tests === 1 ? [] : ['']), ...report, '']);
+      this.print(indented(sweepLines(outcome, this.width - 2)));
+    }
   }
 
   end(summary: RunSummary): void {
@@ -135,12 +131,13 @@ export class TextReporter implements Reporter {
     if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
     const { style } = this.options;
     const lines: string[] = this.spaced ? [] : [''];
-    if (this.failed.length > 0 && this.tests > SCREENFUL) {
-      lines.push('did not pass:');
-      for (const { replay } of this.failed) lines.push(`  ${replayLine(replay)}`);
-      lines.push('');
-    }
     lines.push(...this.skipLines());
+    if (this.failed.length > 0 && this.tests > 1) {
+      const names = this.failed.map(({ file, line, test }) =>
+        printable(`  ${file}:${line}  ${test}`),
+      );
+      lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
+    }
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }

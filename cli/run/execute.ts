@@ -1,14 +1,12 @@
 // One test, run on this thread in small pieces, so that signals are heard and progress is seen.
 
-import type { TestCase, TestResult } from '../../dsl/index.ts';
+import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import { eventsThatLedHere, grouped } from '../../view/index.ts';
+import { grouped, printable } from '../../view/index.ts';
 import type { Engine, RunningTest, RunSettings } from '../engine-loader.ts';
 import { breathe } from '../host.ts';
+import type { Progress } from '../progress.ts';
 import { inSlices } from '../time-slices.ts';
-
-/** Ticks up to which a failed run is repeated for its events. Those of a longer run would fill the memory. */
-const TRACED_TICKS_MAX = 50_000;
 
 /** Hears how a run goes, between the pieces in which it is made. */
 export interface RunListener {
@@ -55,45 +53,36 @@ async function runToEnd(
   signal: AbortSignal,
   listener: RunListener,
 ): Promise<TestResult> {
-  const recent = new RecentEvents();
   const slice = inSlices((ticks) => run.advance(ticks));
   let hasEnded = false;
   while (!hasEnded && !signal.aborted) {
     hasEnded = slice();
-    if (listener.events !== undefined) {
-      const events = run.takeEvents();
-      recent.add(events);
-      await listener.events(events, run);
-    }
+    if (listener.events !== undefined) await listener.events(run.takeEvents(), run);
     listener.progress?.(run.ticks);
     if (!hasEnded) await breathe();
   }
   if (!hasEnded) run.interrupt();
-  const result = run.result();
-  const { failure } = result;
-  if (listener.events === undefined || failure === undefined) return result;
-  return { ...result, failure: { ...failure, events: recent.list() } };
+  return run.result();
 }
 
-/** The last events of a running test, and those before them that a report would have listed at the time. */
-export class RecentEvents {
-  private events: TraceEvent[] = [];
-  private readonly kept: number;
-
-  constructor(kept = 50_000) {
-    this.kept = kept;
+/**
+ * Adds its cause to the result of a failed test, unless the signal comes first. `progress` hears what share of the budget is
+ * spent.
+ */
+export async function explainTest(
+  engine: Engine,
+  test: TestCase,
+  result: TestResult,
+  signal: AbortSignal,
+  progress: Pick<Progress, 'update'>,
+): Promise<TestResult> {
+  if (result.failure === undefined || engine.findCause === undefined) return result;
+  const search = engine.findCause(test, result);
+  while (!signal.aborted) {
+    const { done, value } = search.next();
+    if (done === true) return value;
+    progress.update(value / 100, () => `searching for the cause: ${printable(test.name)}`);
+    await breathe();
   }
-
-  add(events: readonly TraceEvent[]): void {
-    for (const event of events) this.events.push(event);
-    // Only when there are twice as many: moving the rest costs time.
-    if (this.events.length < 2 * this.kept) return;
-    const older = this.events.slice(0, -this.kept);
-    this.events = [...eventsThatLedHere(older), ...this.events.slice(-this.kept)];
-  }
-
-  /** In order, with gaps. */
-  list(): readonly TraceEvent[] {
-    return this.events;
-  }
+  return result;
 }

@@ -15,7 +15,7 @@ import {
   type TestOutcome,
 } from '../report/reporter.ts';
 import { checkDeterminism } from './determinism.ts';
-import { executeTest, type RunListener } from './execute.ts';
+import { executeTest, explainTest, type RunListener } from './execute.ts';
 import { applyGolden, replaceFile } from './golden.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
@@ -225,6 +225,7 @@ class Run {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
       }
+      result = await explainTest(engine, test, result, signal, this.tools.progress);
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;

@@ -327,7 +327,7 @@ export class Outcome {
   ): void {
     if (this.failure !== null) return;
     const { test, options } = this.state;
-    const { message, expected, observed, difference, refusal } = problem;
+    const { message, expected, observed, difference, refusal, request } = problem;
     const hints = refusal === undefined || place === null ? [] : [this.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
@@ -345,6 +345,7 @@ export class Outcome {
       state: stateRows(world),
       ...(property === undefined ? {} : { property }),
       ...(difference === undefined ? {} : { difference }),
+      ...(request === undefined ? {} : { request }),
       events: options.trace === true ? [...(world.trace?.events ?? [])] : [],
     };
   }

@@ -1,6 +1,7 @@
 // The result of a test, as data. Reports in text, JSON, JUnit and TAP are computed from it.
 
-import type { CoverageData, StateRow, TraceEvent } from '../../sim/index.ts';
+import type { RequestId } from '../../core/index.ts';
+import type { CoverageData, Divergence, StateRow, Step, TraceEvent } from '../../sim/index.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 
 /**
@@ -28,6 +29,8 @@ export interface Problem {
   readonly refusal?: string;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
+  /** The request whose answer was wrong. */
+  readonly request?: RequestId;
 }
 
 /** Why a test did not pass, with everything a report needs. */
@@ -58,6 +61,50 @@ export interface Failure {
   readonly state: readonly StateRow[];
   /** All events up to the failure; empty if the run kept no trace. */
   readonly events: readonly TraceEvent[];
+  /** The request whose answer was wrong; absent for other failures. */
+  readonly request?: RequestId;
+  /** What `findCause` has found; absent without a search. */
+  readonly cause?: Cause;
+}
+
+/** A statement, or an option of `cluster of`, that a failure depends on. */
+export interface BlamedLine {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Why a test failed, as runs of changed tests show. */
+export interface Cause {
+  /** What went wrong, and which line did it. */
+  readonly sentence: string;
+  /** The other findings in words, each with its label. */
+  readonly facts: readonly (readonly [label: string, text: string])[];
+  /** The lines that are responsible; empty if none is. */
+  readonly lines: readonly BlamedLine[];
+  /** Whether removing any one of them prevents the failure, or all must go. */
+  readonly remove: 'any' | 'all';
+  /** Less likely causes: removing any one of them also prevents the failure. */
+  readonly others: readonly BlamedLine[];
+  /** Lines that fail once `lines` are removed, so that they must go as well. */
+  readonly broken: readonly BlamedLine[];
+  /** If `run random` is responsible, those of its statements that are enough for the failure. */
+  readonly plan: readonly string[];
+  /** After how many more ticks the failed condition holds, and the line that waits for it; null if it does not. */
+  readonly later: { readonly ticks: number; readonly line: string } | null;
+  /** How many other seeds were tried, and with which the test passes; null if none were tried. */
+  readonly seeds: { readonly tried: number; readonly passing: readonly string[] } | null;
+  /** Where the run first differs from the one without `lines`. */
+  readonly divergence: Divergence | null;
+  /** How the implementation that ships does, if another one or a planted bug is tested. */
+  readonly reference: { readonly passes: boolean; readonly divergence: Divergence | null } | null;
+  /** The way to the failure, in at most five steps. */
+  readonly steps: readonly Step[];
+  /** The changes that the budget did not allow, such as `without each pair of lines`. */
+  readonly untried: readonly string[];
+  /** How many changed tests were run, and how many simulated ticks they were allowed. */
+  readonly runs: number;
+  readonly budget: number;
 }
 
 /** The result of one test, with one value for each `for` line. */

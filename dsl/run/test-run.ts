@@ -102,6 +102,11 @@ export class TestRun {
     return this.state.world.now;
   }
 
+  /** Statements carried out so far, without those of random runs. */
+  get statements(): number {
+    return this.executed;
+  }
+
   /** The number of nodes, including nodes that never started. */
   get nodes(): number {
     return this.state.world.nodes.length;

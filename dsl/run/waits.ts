@@ -74,12 +74,21 @@ export function untilRead(value: string, awaited: Awaited): Wait {
     const { outcome, operation } = answered;
     const read = outcome.status === 'ok' ? outcome.value : undefined;
     if (read === value || (read === '' && NOTHING.includes(value.toLowerCase()))) return 'over';
+    if (read === undefined) {
+      const observed = endingText(answered, world);
+      return {
+        message: 'the read returned no value',
+        expected: value,
+        observed,
+        isOfCluster: true,
+      };
+    }
     const key = operation.ask.kind === 'read' ? operation.ask.query : null;
     const leader = world.leader();
     return {
       message: 'the read returned another value',
       expected: value,
-      observed: read === undefined ? endingText(answered, world) : read === '' ? 'nothing' : read,
+      observed: read === '' ? 'nothing' : read,
       why: leader === undefined || key === null ? [] : keyFacts(world, leader.id, key),
     };
   });

@@ -28,7 +28,7 @@ export function failedCheckOf(result: TestResult, statement: string): FailedChec
     words: `${sorts(withoutNumbers(statement))}: ${sorts(observed)}`,
     // Explanations date every fault, as in `n1 is down since tick 40`, or say `only 1 of 3 voters
     // run`.
-    causes: [...new Set(why.match(/only [^;:,()\n]*|[a-z][^;:,()\n]* since tick/g))],
+    causes: [...new Set(why.match(/(?:only|no voter) [^;:,()\n]*|[a-z][^;:,()\n]* since tick/g))],
     missing: [...new Set(why.match(/[^;:,()\n]*\byet\b/g))],
     hasLed: trace.some(({ change }) => change?.kind === 'role' && change.to === 'leader'),
   };

@@ -44,10 +44,12 @@ export function failureError(
 ): Error {
   const { failure, verdict, seed, ticks, hash } = result;
   const sections = [
-    [`${verdict}: ${visible(failure?.message ?? 'the run was interrupted')}`],
-    ...(failure === undefined ? [] : failureSections(failure, ticks, { columns: COLUMNS })),
+    [
+      `${verdict}: ${visible(failure?.cause?.sentence ?? failure?.message ?? 'the run was interrupted')}`,
+    ],
+    ...(failure === undefined ? [] : failureSections(failure, { columns: COLUMNS })),
     [`seed ${visible(seed)}, ${grouped(ticks)} ticks, hash ${hash}`],
-    ...nextCommands(replayOf(result, test, all), failure?.difference !== undefined),
+    nextCommands(replayOf(result, test, all), failure),
   ];
   const message = sections.map((lines) => lines.join('\n')).join('\n\n');
   return errorAt('RaftFailure', message, placesOf(result, test), folder);

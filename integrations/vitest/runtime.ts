@@ -1,7 +1,14 @@
 // Runs the tests of a scenario file in a worker of vitest, in the same way as the command.
 
 import type { TaskMeta } from 'vitest';
-import { type Limits, parseFile, type TestCase, TestRun, type Verdict } from '../../dsl/index.ts';
+import {
+  type Limits,
+  parseFile,
+  type TestCase,
+  TestRun,
+  withCause,
+  type Verdict,
+} from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { visible } from '../../view/index.ts';
 import { errorAt, failureError } from './failure.ts';
@@ -100,12 +107,13 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   const { setup, task, signal } = from;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
-  const run = new TestRun(test, { seed: setup.seed, random: createRandomPort() });
+  const options = { seed: setup.seed, random: createRandomPort() };
+  const run = new TestRun(test, options);
   while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
   if (signal?.aborted === true) run.interrupt();
-  const result = run.result();
+  const result = withCause(test, run.result(), options);
   const { seed, verdict, ticks, hash, output, notes } = result;
   task.meta.whitewater = { seed, verdict, ticks, hash };
   for (const line of output.flatMap(({ text }) => text)) console.log(`> ${visible(line)}`);

@@ -24,10 +24,29 @@ export function explainStall(world: World): readonly string[] {
   return sayOnce([...reasons, ...clientReasons(world)]);
 }
 
+/** What blocks the whole cluster, as one clause of `explainStall`; undefined if nothing does. */
+export function obstacleOf(world: World): string | undefined {
+  const leader = world.leader();
+  const missing = missingQuorum(world, newestConfiguration(world))?.split('; ', 1).join();
+  return leader === undefined
+    ? (missing ?? tieReason(world))
+    : (staleReason(world, leader) ?? missing);
+}
+
+/** That other nodes have left the leader's term. */
+function staleReason(world: World, { name, core, generation }: RunningServer): string | undefined {
+  const peers = world.nodes.filter((each) => each.generation === generation);
+  const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;
+  const term = Math.max(...peers.map(termOf));
+  if (term <= core.currentTerm) return undefined;
+  const ahead = peers.filter((each) => termOf(each) === term).map(({ id }) => id);
+  return `${endpointNames(ahead)} ${ahead.length === 1 ? 'is' : 'are'} in term ${term}, but the leader ${name} is in term ${core.currentTerm}`;
+}
+
 /** The same reasons without the clauses about nodes that an earlier reason has. */
 export function sayOnce(reasons: readonly string[]): readonly string[] {
   const said = new Set<string>();
-  return reasons.flatMap((reason) => {
+  return [...new Set(reasons)].flatMap((reason) => {
     const clauses = reason.split('; ').filter((clause) => !said.has(clause));
     // Clauses that do not begin with a node belong to the start of their reason.
     for (const clause of clauses) if (/^n\d/.test(clause)) said.add(clause);
@@ -40,7 +59,7 @@ export function electionReasons(world: World): readonly string[] {
   const missing = missingQuorum(world, newestConfiguration(world));
   const running = world.nodes.filter(isRunning);
   const campaigns = running.flatMap((server) => campaignReason(world, server) ?? []);
-  const live = running.filter(({ isLive }) => isLive);
+  const live = running.filter(({ id, isLive, core }) => isLive && votesIn(core.configuration, id));
   return [
     missing ?? [],
     campaigns.length > 0 ? campaigns : live.map((server) => waitingReason(world, server)),
@@ -67,6 +86,10 @@ function halvesOf(configuration: Configuration): readonly Half[] {
   ];
 }
 
+function votesIn({ voters, outgoing }: Configuration, id: NodeId): boolean {
+  return voters.includes(id) || outgoing.includes(id);
+}
+
 /** Why too few voters are running; undefined when a quorum is running. */
 export function missingQuorum(world: World, configuration: Configuration): string | undefined {
   // A node that a recovery left out is not part of this cluster.
@@ -85,7 +108,16 @@ export function missingQuorum(world: World, configuration: Configuration): strin
     return `${endpointName(id)} ${problem ?? 'belongs to a cluster that was recovered without it'}`;
   });
   const count = voters.length - absent.length;
-  const head = `only ${count} of ${voters.length} voters${label} ${count === 1 ? 'is' : 'are'} running, but ${majorityOf(voters)} are needed`;
+  const needed = majorityOf(voters);
+  const idle = running.flatMap((runs, id) => (runs && !votesIn(configuration, id) ? id : []));
+  const shortage =
+    count === 0
+      ? `no voter${label} is running`
+      : `only ${count} of ${voters.length} voters${label} ${count === 1 ? 'is' : 'are'} running, but ${needed} are needed`;
+  const head =
+    idle.length === 0
+      ? shortage
+      : `${shortage}, and ${endpointNames(idle)} ${idle.length === 1 ? 'does' : 'do'} not vote`;
   return [head, ...details].join('; ');
 }
 
@@ -155,6 +187,7 @@ function ballotReason(world: World, { id }: Server, voter: NodeId): string {
 /** A node's election timer, the leader it follows, and why its last campaign failed. */
 export function waitingReason(world: World, { id, name, core }: RunningServer): string {
   const { role, currentTerm, electionElapsed, electionTimeout, leaderId } = core;
+  if (!votesIn(core.configuration, id)) return `${name} does not vote, so it never campaigns`;
   const timeout = electionTimeout < 0 ? 'a timeout that is not drawn yet' : `${electionTimeout}`;
   const follows = leaderId < 0 ? '' : `, and it follows ${endpointName(leaderId)}`;
   const head = `${name} is a ${role.kind} in term ${currentTerm}; its election timer is at ${electionElapsed} of ${timeout}${follows}`;
@@ -188,6 +221,7 @@ function leaderReasons(world: World, server: RunningServer): readonly string[] {
   );
   return [
     own === undefined ? [] : `${server.name}, the leader, ${own}`,
+    staleReason(world, server) ?? missingQuorum(world, server.core.configuration) ?? [],
     commitReason(world, server, role) ?? [],
     role.targets.flatMap((id) => lagReason(world, server, role, id) ?? []),
     stepDownReasons(world),

@@ -50,6 +50,7 @@ export function linkProblem(world: World, from: NodeId, other: NodeId): string |
     clogReason(world, from, other) ??
     ruleReason(world, from, other) ??
     refusalReason(server, from) ??
+    termReason(world.nodes[from], server) ??
     chanceReason(world, from, other)
   );
 }
@@ -102,6 +103,12 @@ function refusalReason({ appendRefused }: Server, leader: NodeId): string | unde
   }
   const { index, tick } = appendRefused;
   return `refused entry ${index} from ${endpointName(leader)} in tick ${tick}, because it does not match its checksum`;
+}
+
+function termReason({ core, name }: Server, other: Server): string | undefined {
+  const term = other.core?.currentTerm ?? 0;
+  if (core?.role.kind !== 'leader' || term <= core.currentTerm) return undefined;
+  return `no longer accepts ${name} as leader`;
 }
 
 function chanceReason(world: World, from: NodeId, other: NodeId): string | undefined {

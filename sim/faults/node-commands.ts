@@ -123,7 +123,8 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
   if (problems.length > 0) return problems;
   Object.assign(server.options, options);
   if (server.core !== null) world.raft.setOptions(server.core, completeOptions(changed));
-  world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${JSON.stringify(options)}`);
+  const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
+  world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);
   for (const listener of world.on.optionsChanged) listener.optionsChanged(server, before);
   return [];
 }

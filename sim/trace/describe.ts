@@ -33,7 +33,8 @@ export function packetText(packet: Packet): string {
   return `${endpointName(packet.from)} -> ${endpointName(packet.to)} ${packet.kind} ${packetBody(packet)}`;
 }
 
-function packetBody(packet: Packet): string {
+/** The same without its ends and its kind. */
+export function packetBody(packet: Packet): string {
   switch (packet.kind) {
     case 'pre-vote-request':
     case 'vote-request':

@@ -395,10 +395,10 @@ describe('a failure', () => {
       seed: 'forty',
       hash: cluster.hash,
     });
-    expect(failure.message).toMatch(/^this is false\n {2}check leader\.term is 2\n/);
+    expect(failure.message).toMatch(/^this is false\n\nline 4 +check leader\.term is 2\n/);
     expect(failure.message).toMatch(/why +n0 won the first election/);
-    expect(failure.message).toMatch(/state at tick \d+:\n +node/);
-    expect(failure.message).toContain('what led here:');
+    expect(failure.message).toMatch(/\nnode +state/);
+    expect(failure.message).toContain('n0 becomes leader in term 1');
     expect(failure.message).toMatch(/seed forty, hash [0-9a-f]{16}$/);
   });
 
@@ -429,7 +429,7 @@ describe('a failure', () => {
     });
     expect(failure.verdict).toBe('violated');
     expect(failure.property).toBeDefined();
-    expect(failure.message).toContain(`property  ${String(failure.property)}`);
+    expect(failure.message).toContain(`violates  ${String(failure.property)}`);
     expect(cluster.violations).toHaveLength(1);
   });
 
@@ -587,7 +587,7 @@ describe('a custom invariant', () => {
     const steering = (): never => {
       throw new Error('red \u001b[31m');
     };
-    expect(() => led().invariant('one', steering)).toThrow(/^red ·\[31m\n/);
+    expect(() => led().invariant('one', steering)).toThrow(/^red ␛\[31m\n/);
     expect(() => led().tickUntil((() => Promise.resolve(false)) as never)).toThrow(/at once/);
   });
 
@@ -724,7 +724,7 @@ describe('runScenario', () => {
     expect(bad.passed).toBe(false);
     expect(bad.tests.map(({ verdict }) => verdict)).toEqual(['failed', 'failed']);
     expect(bad.report).toContain('scenario.raft:4:1');
-    expect(bad.report).toContain('expected  leader.term is 7');
+    expect(bad.report).toContain('the cause is line 4 itself');
     expect(runScenario('crash 0\n')).toMatchObject({ passed: false, tests: [] });
     expect(runScenario('# nothing\n').report).toContain('has no test');
     expect(() => expectScenario('cluster of 3\ncheck one leader\n')).toThrow(/there is no leader/);

@@ -74,8 +74,8 @@ test('a run in which everything was skipped does not pass', async () => {
 test('an implementation that ends is a finding with its last output', async () => {
   const { out, status } = await tested(['run', 'a.raft'], `${COMMAND} 1.2 4`);
   expect(status).toBe(1);
-  expect(out).toContain('violated: quiet');
-  expect(out).toContain('error: the adapter exited with status 3');
+  expect(out).toContain('violated  quiet');
+  expect(out).toContain('a.raft:4: the adapter exited with status 3');
   expect(out).toContain('observed  no entry 7');
 });
 

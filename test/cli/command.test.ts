@@ -145,25 +145,25 @@ describe('repeating a run', () => {
   test('the first command below a failure works as printed, and shows the trace', async () => {
     const folder = folderWith({ 'bad.raft': BAD + GOOD });
     const { out } = await whitewater(folder, ['run', 'bad.raft']);
-    const typed = /^ *npx whitewater (run .*)$/m.exec(out)?.[1] ?? '';
+    const typed = /^ +\w+ +npx whitewater (run .*)$/m.exec(out)?.[1] ?? '';
     expect(typed).toBe('run bad.raft:1 --seed 1 --trace');
     const again = await whitewater(folder, typed.split(' '));
     expect(again.status).toBe(1);
     expect(again.out).toContain('0 passed, 1 failed');
-    expect(again.out).toMatch(/state at tick \d+:/);
+    expect(again.out).toMatch(/node +state/);
     expect(again.out).toMatch(/#0 +tick +\d+/);
   });
 
   test('the second command below a failure opens the prompt before the failed statement', async () => {
     const folder = folderWith({ 'bad.raft': GOOD + BAD });
     const { out } = await whitewater(folder, ['run', 'bad.raft']);
-    const typed = /^ *npx whitewater (run .* --repl-on-failure)$/m.exec(out)?.[1] ?? '';
+    const typed = /^ +\w+ +npx whitewater (run .* --repl-on-failure)$/m.exec(out)?.[1] ?? '';
     expect(typed).toBe('run bad.raft:5 --seed 1 --repl-on-failure');
     const lines = 'undo\nshow log 0\ncheck 0.state is leader\nsave mine.raft\nquit\ntikc\n';
     const prompt = await runProcess(folder, typed.split(' '), {}, lines);
     expect(prompt.status).toBe(1);
     expect(prompt.out).toMatch(/undone: check 0\.state is follower\nn0 1@1 no-op {2}\S+\nsaved/);
-    const hash = /hash ([0-9a-f]{16})/.exec(prompt.out)?.[1];
+    const hash = /saved.*hash ([0-9a-f]{16})/s.exec(prompt.out)?.[1];
     const saved = await whitewater(folder, ['run', 'mine.raft']);
     expect(saved.out).toContain(hash);
     expect(saved.status).toBe(0);
@@ -176,11 +176,11 @@ describe('repeating a run', () => {
         'a.raft': `seed ${seed}\n${BAD.split('\n').slice(1).join('\n')}`,
       });
       const { out } = await whitewater(folder, ['run', 'a.raft']);
-      const typed = /^ *npx whitewater (run .*) --trace$/m.exec(out)?.[1] ?? '';
+      const typed = /^ +\w+ +npx whitewater (run .*) --trace$/m.exec(out)?.[1] ?? '';
       const words = typed.split(/ (?=--|a\.raft)/).flatMap((word) => word.split(/(?<=--seed) /));
       const bare = words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
       const again = await whitewater(folder, bare);
-      expect(again.out.split('\n')[0]).toBe(out.split('\n')[0]);
+      expect(again.out.split('0 passed')[0]).toBe(out.split('0 passed')[0]);
       expect(again.err).toBe('');
     },
   );

@@ -128,7 +128,7 @@ describe('which tests run', () => {
     const folder = folderWith({});
     const ran = await whitewater(folder, ['run', '-'], BAD);
     expect(ran.status).toBe(1);
-    expect(ran.out).toContain('<stdin>:4:1: error:');
+    expect(ran.out).toContain('<stdin>:3: n0.state is leader: line 4 no longer holds');
     expect(ran.out).toContain('npx whitewater run - --seed 1 --trace');
     expect((await whitewater(folder, ['check', '-'], 'clutser of 3\n')).status).toBe(2);
   });
@@ -137,12 +137,12 @@ describe('which tests run', () => {
     const text = 'seed 1\ncluster of 1\ntick 30\nshow state\n> n0@1 leader  log 1@1  commit 9\n';
     const folder = folderWith({ 'gold.raft': text });
     const { out } = await whitewater(folder, ['run', 'gold.raft']);
-    expect(out).toContain('gold.raft:5:1: error: `show` now prints something else');
+    expect(out).toContain('gold.raft:5: `show` now prints something else');
     expect(out).toContain(
       '    - n0@1 leader  log 1@1  commit 9\n    + n0@1 leader  log 1@1  commit 1\n',
     );
-    expect(out).not.toContain('what led here');
-    const typed = /^ *npx whitewater (run .* --update)$/m.exec(out)?.[1] ?? '';
+    expect(out).not.toContain('becomes leader');
+    const typed = /^ +\w+ +npx whitewater (run .* --update)$/m.exec(out)?.[1] ?? '';
     await whitewater(folder, typed.split(' '));
     expect((await whitewater(folder, ['run', 'gold.raft'])).status).toBe(0);
   });

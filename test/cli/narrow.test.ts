@@ -40,7 +40,7 @@ async function run(out: Partial<Output>, typed: Partial<RunOptions> = {}): Promi
 }
 
 /** Lines for copying are not broken, so that the terminal copies them as one line. */
-const isCommand = (line: string): boolean => line.trimStart().startsWith('npx whitewater');
+const isCommand = (line: string): boolean => line.includes('npx whitewater');
 
 describe.each([20, 30, 40, 60, 80])('a terminal of %i columns', (columns) => {
   const terminal = { terminal: true, columns };
@@ -56,7 +56,7 @@ describe.each([20, 30, 40, 60, 80])('a terminal of %i columns', (columns) => {
       if (!isCommand(line)) expect([...line].length, line).toBeLessThanOrEqual(columns);
     }
     const letters = out.replace(/\s+/g, '');
-    for (const word of ['fails.raft', 'failed:', 'expected0.commitIndex>=30', 'stateattick']) {
+    for (const word of ['fails.raft', 'failedacluster', 'check0.commitIndex>=30', 'n2follower']) {
       expect(letters).toContain(word);
     }
     expect(letters).toContain('0passed,2failed,');
@@ -73,12 +73,11 @@ describe.each([20, 30, 40, 60, 80])('a terminal of %i columns', (columns) => {
   });
 });
 
-test('in a pipe, positions, source lines, tables and names are not broken', async () => {
+test('in a pipe, first lines, tables and names are not broken', async () => {
   const out = await run({ terminal: false, columns: 20 }, { request: 'c1.1' });
   const failing = 'some/long/folder/fails.raft';
-  expect(out).toContain(`${failing}  failed: a cluster that is cut off commits nothing\n`);
-  expect(out).toContain(`${failing}:7:1: error: this is false\n`);
-  expect(out).toContain(` | ${CHECK}\n`);
-  expect(out).toMatch(/^ +node {2}state +term {2}vote {2}leader {2}log {2}commit/m);
+  expect(out).toContain(`${failing}:1  a cluster that is cut off commits nothing\n`);
+  expect(out).toMatch(/^✗ some.*:7: .* whichever other line you remove$/m);
+  expect(out).toMatch(/^ +node {2}state +term {2}log {2}commit/m);
   expect(out).toContain(`asks n0: ${KEY} = 5`);
 });

@@ -67,11 +67,9 @@ describe('a run', () => {
   test('shows the line, the facts and the next command for a failed test, and ends with 1', async () => {
     const { status, out } = await run({ 'a.raft': TWO }, secondFails, { seed: '7' });
     expect(status).toBe(1);
-    expect(out).toContain(
-      '✗    100 ticks  seed 7   0123456789abcdef  a.raft  failed: second "one"',
-    );
-    expect(out).toContain('a.raft:5:1: error: n0 is not leader');
-    expect(out).toContain(' 5 | cluster of 1');
+    expect(out).toContain('failed    second "one" (seed 7, 100 ticks, hash 0123456789abcdef)');
+    expect(out).toContain('✗ a.raft:5: n0 is not leader');
+    expect(out).toContain('did not pass:\n  a.raft:4  second "one"\n');
     expect(out).toContain('expected  n0.state is leader');
     expect(out).toContain('observed  n0.state is follower');
     expect(out).toContain('why       n0 has 1 of 2 votes\n            n1 and n2 are cut off');

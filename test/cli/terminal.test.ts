@@ -16,8 +16,9 @@ cluster of 3
 tick until one leader
 client 1 writes x = 5
 show state
-tick 20
-check 0.commitIndex >= 30 and 1.commitIndex >= 30 and 2.commitIndex >= 30
+pause 2 for 12
+tick 10
+check 0.commitIndex >= 2 and 1.commitIndex >= 2 and 2.commitIndex >= 2
 
 test "holds${FORGED}"
 cluster of 3
@@ -34,7 +35,7 @@ client 1 reads "${FORGED}" expecting "${FORGED}"
   'wrong.raft': 'cluster of 3\ntick untl one leader\ncheck leader.term is "\\n✓forged"\n',
   'untidy.raft': 'CLUSTER   of 3\n',
   'golden.raft': 'cluster of 3\ntick 3\nshow log 0\n> n0 1@1 no-op durable\n',
-  'file\n✓forged.raft': 'test "in an odd file"\ncluster of 1\ncheck 0.term is 7\n',
+  'file\n✓forged.raft': 'test "in an odd file"\ncluster of 1\ncheck 0.term is 1\n',
   'good.jsonl': '{"process":0,"type":"invoke","f":"write","value":1}\n',
   'bad.jsonl': [
     '{"process":0,"type":"invoke","f":"write","value":"a\\n✓forged"}',
@@ -119,6 +120,6 @@ describe('colour does not change the text, and names cannot add lines', () => {
 test('the whole name of a test is readable on every terminal', async () => {
   for (const columns of WIDTHS) {
     const text = await said((host) => runCommandLine(['run'], host), look(columns, 0));
-    expect(text.replace(/\s+/g, ' ')).toContain(`election.raft failed: ${NAME}`);
+    expect(text.replace(/\s+/g, ' ')).toContain(`failed ${NAME}`);
   }
 });

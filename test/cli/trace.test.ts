@@ -4,14 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { RecentEvents } from '../../cli/run/execute.ts';
 import { loadEngine } from '../../cli/engine-loader.ts';
 import { collectFiles } from '../../cli/files/collect.ts';
 import { openReporter } from '../../cli/report/create.ts';
 import type { RunOptions } from '../../cli/run/options.ts';
 import { runFiles } from '../../cli/run/run.ts';
-import type { TraceEvent } from '../../sim/index.ts';
-import { eventsThatLedHere } from '../../view/index.ts';
 import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 
@@ -39,7 +36,7 @@ interface Line {
 const LONG = 'test "long"\ncluster of 5\ntick 2000\n';
 const FAILS = 'test "fails"\ncluster of 5\ntick 2000\ncheck 0.state is candidate\n';
 /** The part of a report that lists events. */
-const led = (out: string): string => /what led here:[\s\S]*see it again/.exec(out)?.[0] ?? '';
+const led = (out: string): string => /✗[\s\S]*reproduce/.exec(out)?.[0] ?? '';
 
 describe('a trace', () => {
   test('is written completely, before the line of its test', async () => {
@@ -79,7 +76,7 @@ describe('a trace', () => {
   test('does not change the report of a failure', async () => {
     const plain = await run(hostIn(folderWith({ 'a.raft': FAILS })), {});
     const traced = await run(hostIn(folderWith({ 'a.raft': FAILS })), { trace: true });
-    expect(led(plain.out)).toContain('commits up to');
+    expect(led(plain.out)).toContain('\n  tick ');
     expect(led(traced.out)).toBe(led(plain.out));
     expect(traced.out).toContain(plain.out.slice(0, plain.out.indexOf('(1 file')));
   });
@@ -260,20 +257,4 @@ test('a traced run ends at once with 130 on Ctrl-C', async () => {
   const { status, out } = await ended;
   expect(status).toBe(130);
   expect(out).toMatch(/interrupted/);
-});
-
-test('old events that explain a failure are kept', async () => {
-  const { parseFile, TestRun } = await import('../../dsl/index.ts');
-  const [failing] = parseFile('a.raft', FAILS, { read: () => undefined }).tests;
-  const run = new TestRun(failing, { trace: true });
-  const all: TraceEvent[] = [];
-  const recent = new RecentEvents(1_000);
-  for (let hasEnded = false; !hasEnded;) {
-    hasEnded = run.advance(50);
-    const events = run.takeEvents();
-    all.push(...events);
-    recent.add(events);
-  }
-  expect(recent.list().length).toBeLessThan(all.length / 2);
-  expect(eventsThatLedHere(recent.list())).toEqual(eventsThatLedHere(all));
 });

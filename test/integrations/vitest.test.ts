@@ -170,22 +170,24 @@ describe('a test that does not pass', () => {
 
   test('says what the command says, to the same hash, at its place', async () => {
     const { error, meta } = await errorOf(1);
-    const { verdict, ticks, hash, failure } = runTest(tests[1], {
+    const { verdict, ticks, hash } = runTest(tests[1], {
       seed: '7',
       random: createRandomPort(),
     });
     expect(meta).toEqual({ whitewater: { seed: '7', verdict, ticks, hash } });
-    expect(error.message).toContain(`${verdict}: ${failure!.message}\n\nexpected  one leader\n`);
+    expect(error.message).toMatch(
+      /^failed: there is no leader .* the test passes without that line\n/,
+    );
     expect(error.message).toContain(`\nseed 7, ${ticks} ticks, hash ${hash}\n`);
     expect(error.message).toMatch(
-      /\n {2}npx whitewater run my\.raft:2 --grep "minority \[n=1\]" --seed 7 --trace\n\nstep through it:\n.* --repl-on-failure$/,
+      /\nreproduce npx whitewater run my\.raft:2 --grep "minority \[n=1\]" --seed 7 --trace\ndebug.* --repl-on-failure$/,
     );
     expect(error.stack).toMatch(/--repl-on-failure\n {4}at \/project\/my\.raft:8:1$/);
   });
 
   test('stands in the file that it uses, and no value is taken for a frame', async () => {
     const { error } = await errorOf(2);
-    expect(error.message).toContain('observed  stateMachine.data is at /etc/passwd:1:1');
+    expect(error.message).toContain('stateMachine.data is at /etc/passwd:1:1');
     expect(error.stack?.match(/^\s*at .*$/gm)).toEqual([
       '    at /project/common.raft:2:3',
       '    at /project/my.raft:9:1',

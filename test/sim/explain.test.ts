@@ -150,7 +150,7 @@ describe('explains what clients wrote:', () => {
     expect(first).toBe(
       'n0 knows that 1@1 is committed, since n0 committed it in tick 7; its log ends at index 2',
     );
-    expect(second).toContain('n0’s entry 2@1 is not committed');
+    expect(second).toContain('only 1 of 3 voters is running');
   });
 
   it('a log, by its last entry', () => {

@@ -356,7 +356,7 @@ describe('convergence is not checked, and says why, when', () => {
     const world = led({ nodes: 1, learners: 2 });
     faults.wipe(world, 0);
     expect(excuseOf(world)).toBe(
-      'only 0 of 1 voters are running, but 1 are needed; n0 has been out since tick 15: its disk was wiped, and it was not added again',
+      'no voter is running, and n1 and n2 do not vote; n0 has been out since tick 15: its disk was wiped, and it was not added again',
     );
   });
 
@@ -367,7 +367,7 @@ describe('convergence is not checked, and says why, when', () => {
     expect(world.leader()?.id).toBe(1);
     faults.wipe(world, 1);
     expect(excuseOf(world)).toBe(
-      'only 0 of 1 voters are running, but 1 are needed; n1 has been out since tick 57: its disk was wiped, and it was not added again',
+      'no voter is running, and n0 does not vote; n1 has been out since tick 57: its disk was wiped, and it was not added again',
     );
   });
 
@@ -399,9 +399,7 @@ describe('convergence is not checked, and says why, when', () => {
     run(world, 60);
     expect(world.leader()?.id).toBe(1);
     faults.wipe(world, 1);
-    expect(excuseOf(world)).toContain(
-      'only 0 of 1 voters are running, but 1 are needed; n1 has been out',
-    );
+    expect(excuseOf(world)).toContain('no voter is running; n1 has been out');
   });
 
   it('the survivor of a recovery is damaged before it leads, and only the excluded nodes are running', () => {
@@ -412,7 +410,7 @@ describe('convergence is not checked, and says why, when', () => {
     faults.corrupt(world, 1, 2);
     faults.crash(world, 1);
     expect(excuseOf(world)).toBe(
-      'only 0 of 1 voters are running, but 1 are needed; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum',
+      'no voter is running; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum',
     );
   });
 
@@ -422,7 +420,7 @@ describe('convergence is not checked, and says why, when', () => {
     change(world, 0, { kind: 'add', node: 1 });
     change(world, 0, { kind: 'add', node: 0 });
     expect(world.node(0).condition).toBe('wiped');
-    expect(excuseOf(world)).toContain('only 0 of 1 voters are running');
+    expect(excuseOf(world)).toContain('no voter is running');
   });
 });
 

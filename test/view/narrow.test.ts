@@ -80,54 +80,43 @@ describe('the state of a cluster', () => {
   }));
 
   test('is a sentence about each node where a table does not fit', () => {
-    for (const width of [12, 20, 40]) {
-      const lines = renderState(rows, undefined, width);
+    for (const width of [12, 20, 36]) {
+      const lines = renderState(rows, '', undefined, width);
       expect(widest(lines)).toBeLessThanOrEqual(width);
-      const facts = 'term 11, vote n1, leader -, log 310@11, commit 309, applied 308, timer 13/14';
-      const each = (node: string): string =>
-        `${node} pre-candidate: ${facts}, disk 307@11`.replaceAll(' ', '');
-      expect(letters(lines)).toBe(
-        `${each('n0')}${each('n1')}n1: its disk is full since tick 7`.replaceAll(' ', ''),
-      );
+      const facts = 'term 11, log 310@11, commit 309';
+      const each = (node: string): string => `${node} pre-candidate: ${facts}`.replaceAll(' ', '');
+      expect(letters(lines)).toBe(`${each('n0')}${each('n1')}`);
       // Every node begins a line, and no line below it looks like one.
-      expect(lines.filter((line) => !line.startsWith(' '))).toHaveLength(3);
+      expect(lines.filter((line) => !line.startsWith(' '))).toHaveLength(2);
     }
   });
 
   test('is the same table in a pipe and in a terminal with room', () => {
-    const table = renderState(rows);
+    const table = renderState(rows, '');
     expect(table[0]).toMatch(/^node {2}state/);
-    expect(renderState(rows, undefined, widest(table))).toEqual(table);
-    expect(renderState(rows, undefined, widest(table) - 1)).not.toEqual(table);
+    expect(renderState(rows, '', undefined, widest(table))).toEqual(table);
+    expect(renderState(rows, '', undefined, widest(table) - 1)).not.toEqual(table);
   });
 });
 
 describe('facts', () => {
-  const failure = {
+  const facts = Object.entries({
     expected: 'n0.commitIndex >= 30',
     observed: `n0.commitIndex is ${'3'.repeat(60)}`,
-    why: ['n0 has 1 of 2 votes', 'n1 and n2 are cut off since tick 4'],
-  };
+    why: 'n0 has 1 of 2 votes',
+  });
 
   test('are below their labels in a narrow terminal, and never wider than it', () => {
     for (const width of [12, 18, 38, 78]) {
-      const lines = renderFacts(failure, width + 2, undefined, width);
+      const lines = renderFacts(facts, width + 2, undefined, width);
       expect(widest(lines)).toBeLessThanOrEqual(width);
-      const all = [
-        'expected',
-        failure.expected,
-        'observed',
-        failure.observed,
-        'why',
-        ...failure.why,
-      ];
-      expect(letters(lines)).toBe(letters(all));
+      expect(letters(lines)).toBe(letters(facts.flat()));
     }
-    expect(renderFacts(failure, 20, undefined, 18)[0]).toBe('expected');
+    expect(renderFacts(facts, 20, undefined, 18)[0]).toBe('expected');
   });
 
   test('keep long words whole in a pipe', () => {
-    expect(renderFacts(failure, 30).join('\n')).toContain('3'.repeat(60));
+    expect(renderFacts(facts, 30).join('\n')).toContain('3'.repeat(60));
   });
 });
 

@@ -1,8 +1,7 @@
-// Describes a failure in sections: what was expected and observed, the state of all nodes, and the events that led there.
+// The report of a failure: its cause in one sentence, the facts, the steps that led there, and the state of the nodes.
 
-import type { StateRow, TraceEvent } from '../../sim/index.ts';
-import { eventsThatLedHere, foldHeartbeats, renderEvents } from './events.ts';
-import { type FailureFacts, renderFacts } from './facts.ts';
+import { type Ending, type StateRow, type Step, stepsTo } from '../../sim/index.ts';
+import { type Fact, renderFacts } from './facts.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
@@ -14,25 +13,57 @@ export interface FailureLook {
   /** The width at which sentences are wrapped. */
   readonly columns: number;
   /**
-   * The largest width of a line, except for commands, which are copied. Without it, source lines and tables stay whole,
+   * The largest width of a line, except for commands, which are copied. Without it, the first line and tables stay whole,
    * because programs look for them.
    */
   readonly width?: number;
 }
 
-/** The most lines in the list of events. */
-const EVENT_LINES = 24;
+/** A failure of a test; see `Failure` in the language. Empty texts are left out. */
+export interface ShownFailure extends Ending {
+  readonly file: string;
+  readonly span: { readonly line: number };
+  readonly statement: string;
+  readonly why: readonly string[];
+  readonly property?: {
+    readonly name: string;
+    readonly statement: string;
+    readonly source: string;
+  };
+  readonly difference?: readonly string[];
+  readonly refusal?: string;
+  readonly state: readonly StateRow[];
+  readonly cause?: {
+    readonly sentence: string;
+    readonly lines: readonly { readonly file: string; readonly line: number }[];
+    readonly facts: readonly Fact[];
+    readonly steps: readonly Step[];
+  };
+}
 
-/** The sections, each with at least one line. Outdated golden lines are only compared, because the cluster does not explain them. */
-export function failureSections(
-  failure: FailureFacts & {
-    readonly difference?: readonly string[];
-    readonly state: readonly StateRow[];
-    readonly events: readonly TraceEvent[];
-  },
-  ticks: number,
-  { style = PLAIN, columns, width = Infinity }: FailureLook,
-): string[][] {
+/** The most reasons beside a known cause. `--json` has them all. */
+const REASONS_MAX = 2;
+
+/** The first line of a report: the place to look at, and the cause if it is known. */
+export function headlineOf({ file, span, message, expected, cause }: ShownFailure): string {
+  const place = cause?.lines[0] ?? { file, line: span.line };
+  const sentence = printable(
+    cause?.sentence ?? message.replace(/^this(?= is | was )/, () => `\`${expected}\``),
+  );
+  return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
+}
+
+/** The way to a failure, in at most five steps. */
+export function stepsOf(failure: ShownFailure): readonly Step[] {
+  return failure.cause?.steps ?? stepsTo(failure);
+}
+
+/**
+ * The sections below the first line, none of them empty. Outdated golden lines are only compared, because the cluster does
+ * not explain them.
+ */
+export function failureSections(failure: ShownFailure, look: FailureLook): string[][] {
+  const { style = PLAIN, columns, width = Infinity } = look;
   if (failure.difference !== undefined) {
     const lines = failure.difference.flatMap((line) => {
       const mark = line.startsWith('-') ? style.bad : line.startsWith('+') ? style.good : String;
@@ -41,19 +72,53 @@ export function failureSections(
     const title = hanging('- golden lines, + what `show` prints now:', width);
     return [[...title, ...indented(lines)]];
   }
-  const events = renderEvents(foldHeartbeats(eventsThatLedHere(failure.events)), {
-    style,
-    limit: EVENT_LINES,
-    width: Math.min(columns - 2, width) - 2,
-    breaksWords: width < Infinity,
-  });
-  const titled = (title: string, lines: readonly string[]): string[] =>
-    lines.length === 0 ? [] : [title, ...indented(lines)];
-  const state = failure.state.length === 0 ? [] : renderState(failure.state, style, width - 2);
+  const steps = stepsOf(failure).map(({ tick, text }): Fact => [`tick ${tick}`, text]);
+  const { state, request, message, expected, observed } = failure;
+  // A wrong answer is found at the end, when the nodes have long moved on.
+  const isTelling = state.length > 0 && request === undefined;
   const sections = [
-    renderFacts(failure, columns, style, width),
-    titled(`state at tick ${ticks}:`, state),
-    titled('what led here:', events),
+    renderFacts(factsOf(failure), columns, style, width),
+    renderFacts(steps, columns, style, width),
+    isTelling ? renderState(state, `${message} ${expected} ${observed}`, style, width) : [],
   ];
   return sections.filter((section) => section.length > 0);
+}
+
+/** The facts that the first line does not have yet. */
+function factsOf(failure: ShownFailure): readonly Fact[] {
+  const { statement, span, property, expected, observed, why, cause } = failure;
+  const headline = headlineOf(failure);
+  const crashed = /[^:]* crashed at line/.exec(headline)?.[0].match(/n\d+/g) ?? [];
+  const isToldCrash = (clause: string): boolean =>
+    clause.endsWith('(crashed by the scenario)') &&
+    crashed.some((node) => clause.startsWith(`${node} `));
+  const reasons = why.map((reason) =>
+    reason
+      .split('; ')
+      .filter((clause) => !headline.includes(`(${clause})`) && !isToldCrash(clause))
+      .join('; '),
+  );
+  const shapeOf = (reason: string): string => reason.replace(/\d+/g, '');
+  const isRepeated = (reason: string, at: number): boolean =>
+    reasons.slice(0, at).map(shapeOf).includes(shapeOf(reason));
+  // After the last statement, failures are reported at `cluster of`.
+  const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
+  const isSaid = (text: string): boolean => text.includes(' ') && headline.includes(text);
+  const isPlain =
+    property === undefined
+      ? statement.includes(expected)
+      : expected === property.statement || failure.request !== undefined || isSaid(expected);
+  const facts: readonly Fact[] = [
+    property === undefined
+      ? [`line ${span.line}`, statement]
+      : ['violates', `${property.name} (${property.source.split(';', 1).join()})${place}`],
+    ['expected', isPlain ? '' : expected],
+    ['observed', isSaid(observed) ? '' : observed],
+    ...reasons
+      .filter((reason, at) => reason !== '' && (cause === undefined || !isRepeated(reason, at)))
+      .slice(0, cause === undefined || failure.refusal !== undefined ? Infinity : REASONS_MAX)
+      .map((reason): Fact => ['why', reason]),
+    ...(cause?.facts ?? []),
+  ];
+  return facts.filter(([, text]) => text !== '');
 }

@@ -25,7 +25,7 @@ export class HeartbeatFilter {
 }
 
 /** The same text for a request and its response: requester, responder, and the id they share. */
-export function exchangeOf({ message }: TraceEvent): string {
+function exchangeOf({ message }: TraceEvent): string {
   if (message === null) return '';
   const { from, to, id, kind } = message;
   return kind.endsWith('-response') ? `${to} ${from} ${id}` : `${from} ${to} ${id}`;

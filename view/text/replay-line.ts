@@ -1,7 +1,6 @@
 // The commands that repeat a test.
 
 import { PLAIN } from './style.ts';
-import { hanging } from './words.ts';
 
 /** The name of standard input in messages. */
 export const STANDARD_INPUT = '<stdin>';
@@ -76,11 +75,11 @@ export function stepLine(replay: Replay): string | null {
 }
 
 /** The command that repeats the test. */
-function runLine({ file, seed, line, name, tested }: Replay): string {
+function runLine({ file, seed, line, name, tested }: Replay, command = 'run'): string {
   const place = line === null || file === STANDARD_INPUT ? '' : `:${line}`;
   const pick = name === null ? '' : ` --grep ${quoted(name)}`;
   const pin = seed === null ? '' : ` --seed ${quoted(seed)}`;
-  return `npx whitewater run ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${testedOptions(tested)}`;
+  return `npx whitewater ${command} ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${testedOptions(tested)}`;
 }
 
 /** What is tested, without other options. */
@@ -102,23 +101,27 @@ export function updateLine({ file }: Pick<Replay, 'file'>): string {
   return `npx whitewater run ${quoted(pathOf(file))} --update`;
 }
 
-/** The commands to type after a failure, each below its title. */
+/** The commands to type after a failure, each after its label. They are never wrapped, because they are copied. */
 export function nextCommands(
   replay: Replay,
-  isOutdated: boolean,
+  failure?: {
+    readonly difference?: unknown;
+    readonly cause?: { readonly plan: readonly string[] };
+  },
   style = PLAIN,
-  width = Infinity,
-): string[][] {
-  const step = stepLine(replay);
-  const commands = [
-    ...(isOutdated ? [['if the new output is right:', updateLine(replay)]] : []),
-    ['see it again:', replayLine(replay)],
-    ...(step === null ? [] : [['step through it:', step]]),
-  ];
-  return commands.map(([title = '', command = '']) => [
-    ...hanging(title, width),
-    `  ${style.strong(command)}`,
-  ]);
+): string[] {
+  const isInFile =
+    replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
+  const isRandom = isInFile && (failure?.cause?.plan.length ?? 0) > 0;
+  const commands = {
+    accept: failure?.difference === undefined ? null : updateLine(replay),
+    shrink: isRandom ? runLine(replay, 'shrink') : null,
+    reproduce: replayLine(replay),
+    debug: stepLine(replay),
+  };
+  return Object.entries(commands).flatMap(([label, command]) =>
+    command === null ? [] : `${style.faint(label.padEnd(10))}${style.strong(command)}`,
+  );
 }
 
 /** A file as an argument that cannot be mistaken for an option. */

@@ -57,7 +57,7 @@ describe('a campaign that finds bugs', () => {
     expect(first.out).toMatch(
       /✗ [\d.]+:everything:1\.\d+:[0-9a-f]{4} {2}elected-by-quorum: .*leads term/,
     );
-    expect(first.out).toMatch(/expected {2}votes of a quorum/);
+    expect(first.out).toMatch(/observed {2}votes of /);
     expect(first.out).toMatch(
       /npx whitewater run found\/elected-by-quorum-\S+\.raft --seed \S+ --bug/,
     );

@@ -190,10 +190,12 @@ describe('a prompt', () => {
   test('reports a failure like `run`, with the line as typed', async () => {
     const { type, prompt } = open();
     const said = await type(...ELECT, 'check 1.state is leader');
-    expect(said).toContain('prompt:4:1: error: this is false');
-    expect(said).toContain(' 4 | check 1.state is leader\n');
-    expect(said).toMatch(/observed {2}n1\.state is follower[\s\S]*state at tick 5:[\s\S]*what led/);
-    expect(said).not.toContain('see it again');
+    expect(said).toContain('prompt:4: `1.state is leader` is false');
+    expect(said).toContain('line 4    check 1.state is leader\n');
+    expect(said).toMatch(
+      /observed {2}n1\.state is follower[\s\S]*becomes leader[\s\S]*node +state/,
+    );
+    expect(said).not.toContain('reproduce');
     expect(prompt.status).toBe(1);
     expect(await type('undo', 'undo')).toBe(
       'undone: check 1.state is leader\nundone: tick until 0.state is leader\n',
@@ -291,7 +293,7 @@ describe('a pipe', () => {
     expect(good).toMatchObject({ status: 0, out: 'n0 1@1 no-op  durable\n' });
     const failing = await piped(`${ELECT.join('\r\n')}\r\ncheck no leader\r\nshow log 0\r\n`);
     expect(failing.status).toBe(1);
-    expect(failing.out).toMatch(/this is false[\s\S]*n0 1@1 no-op {2}durable\n$/);
+    expect(failing.out).toMatch(/`no leader` is false[\s\S]*n0 1@1 no-op {2}durable\n$/);
     expect(await piped('cluster of 3\ntikc\ntick 5\ncheck no leader')).toMatchObject({ status: 2 });
     expect(await piped('cluster of 3\nquit\ntikc')).toMatchObject({ status: 0, out: '' });
     const open = await piped('cluster of 3\nrepeat 3 times\n  tick\n');

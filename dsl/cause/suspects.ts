@@ -1,0 +1,91 @@
+// The parts of a test that can be responsible for its failure.
+
+import { kinds } from '../statements/kinds.ts';
+import type { Action, ClusterAction, Statement } from '../syntax/ast.ts';
+import { textAt } from '../syntax/diagnostics.ts';
+import { eachStatement } from '../syntax/each-statement.ts';
+import { printStatements } from '../syntax/printer.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import type { BlamedLine } from '../run/result.ts';
+
+/**
+ * What a line does, the likeliest cause first. A test may pass without a write as well as without the crash that loses
+ * it, but people call the crash the cause.
+ */
+export const ROLES = [
+  'fault',
+  'setting',
+  'operation',
+  'request',
+  'routine',
+  'time',
+  'check',
+] as const;
+export type Role = (typeof ROLES)[number];
+
+/** A statement, or an option of `cluster of`. */
+export interface Suspect extends BlamedLine {
+  readonly role: Role;
+  readonly part: Statement | ClusterAction['options'][number];
+}
+
+/** The options and statements of a test, with those of its blocks and of the definitions that it calls. */
+export function suspectsOf(test: TestCase): readonly Suspect[] {
+  const { cluster, clusterSpan: span } = test;
+  const found = cluster.options.map((part): Suspect => {
+    const [line = ''] = printStatements([{ span, action: { ...cluster, options: [part] } }]);
+    const text = line.replace(/^.*? with /, '');
+    return { file: test.file, line: span.line, text, role: 'setting', part };
+  });
+  const called = new Set<object>();
+  const visit = (statements: readonly Statement[], file: string): void =>
+    eachStatement(statements, (part) => {
+      const { action } = part;
+      const definition = action.kind === 'call' ? test.define(action.name.text) : undefined;
+      if (definition !== undefined && !called.has(definition)) {
+        called.add(definition);
+        visit(definition.body, definition.file);
+      }
+      if (action.kind === 'call' || action.kind === 'repeat') return;
+      const text = textAt(test.sources.get(file) ?? '', part.span);
+      found.push({ file, line: part.span.line, text, role: roleOf(action), part });
+    });
+  visit(test.statements, test.file);
+  return found;
+}
+
+/** Statements that end a fault or only move the test along. */
+const ROUTINE: readonly Action['kind'][] = [
+  'restart',
+  'resume',
+  'heal',
+  'release',
+  'deliver',
+  'calm',
+  'campaign',
+  'reseed',
+];
+
+function roleOf(action: Action): Role {
+  if ('statement' in action) return roleOf(action.statement.action);
+  if (ROUTINE.includes(action.kind)) return 'routine';
+  if (action.kind === 'set') return 'setting';
+  if (action.kind === 'eventually') return 'time';
+  switch (kinds.get(action.kind)?.family) {
+    case 'nodes':
+    case 'network':
+    case 'disks and clocks':
+    case 'recovery':
+    case 'random runs':
+      return 'fault';
+    case 'clients':
+      return 'request';
+    case 'time':
+      return 'time';
+    case 'conditions':
+    case 'showing':
+      return 'check';
+    default:
+      return 'operation';
+  }
+}

@@ -1,0 +1,159 @@
+// Runs of a failed test with something changed, within a budget.
+
+import type { Failure, TestResult } from '../run/result.ts';
+import type { RunOptions } from '../run/run-options.ts';
+import { clusterSetup, setupProblems } from '../run/setup.ts';
+import { TestRun } from '../run/test-run.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import { type Suspect, suspectsOf } from './suspects.ts';
+
+/** Long work. It pauses every few hundred ticks to yield the percentage of the budget that is spent. */
+export type Work<Result> = Generator<number, Result, void>;
+
+/** Ticks between two pauses. */
+const SLICE_TICKS = 200;
+/** The most other lines that are left out because they fail in a changed test. */
+const CASUALTIES_MAX = 8;
+
+/** Simulated ticks to spend. A statement counts as a tick, and a tick of more than five nodes as several. */
+export class Budget {
+  readonly ticks: number;
+  runs = 0;
+  spent = 0;
+
+  constructor(ticks: number) {
+    this.ticks = ticks;
+  }
+
+  get isSpent(): boolean {
+    return this.spent >= this.ticks;
+  }
+
+  /** Runs to the end. Returns null if the budget ends first. */
+  *finish(run: TestRun): Work<TestResult | null> {
+    const before = this.spent;
+    this.runs += 1;
+    while (!this.isSpent) {
+      const hasEnded = run.advance(SLICE_TICKS);
+      this.spent = before + (1 + run.ticks + run.statements) * Math.ceil(run.nodes / 5);
+      yield Math.min(100, Math.trunc((100 * this.spent) / this.ticks));
+      if (hasEnded) return run.result();
+    }
+    return null;
+  }
+}
+
+/** A change with which the failure does not happen. */
+export interface Cure {
+  readonly without: readonly Suspect[];
+  /** Lines that fail after that change, such as a wait for the effect of a fault. They are left out as well. */
+  readonly casualties: readonly Suspect[];
+  /** Whether the whole test passes, and not only the line that failed. */
+  readonly isWhole: boolean;
+}
+
+/** Runs one failed test without some of its lines. */
+export class Trials {
+  readonly suspects: readonly Suspect[];
+  /** The statement that failed; undefined for a violation. */
+  readonly goal: Suspect | undefined;
+  readonly budget: Budget;
+  private readonly test: TestCase;
+  private readonly options: RunOptions;
+  private readonly failure: Failure;
+  private readonly known = new Map<string, Cure | null>();
+
+  constructor(test: TestCase, options: RunOptions, failure: Failure, budget: Budget) {
+    this.test = test;
+    this.options = options;
+    this.failure = failure;
+    this.budget = budget;
+    this.suspects = suspectsOf(test);
+    this.goal = failure.property === undefined ? this.statementOf(failure) : undefined;
+  }
+
+  /** The result without some lines; null if the remaining options contradict each other, or the budget ends. */
+  *run(gone: readonly Suspect[], changes: RunOptions = {}): Work<TestResult | null> {
+    if (this.budget.isSpent) return null;
+    const { cluster } = this.test;
+    const parts = gone.map(({ part }) => part);
+    const options = cluster.options.filter((option) => !parts.includes(option));
+    const seed = changes.seed === undefined ? this.test.seed : null;
+    const test = { ...this.test, seed, cluster: { ...cluster, options } };
+    if (setupProblems(clusterSetup(test)).length > 0) return null;
+    const without = new Set(parts.filter((part) => 'action' in part));
+    return yield* this.budget.finish(new TestRun(test, { ...this.options, ...changes, without }));
+  }
+
+  /** Whether a run fails as the test did. */
+  failsAlike(result: TestResult | null): boolean {
+    const failure = result?.failure;
+    if (failure === undefined || failure.property?.name !== this.failure.property?.name)
+      return false;
+    return failure.property !== undefined || failure.span.line === this.failure.span.line;
+  }
+
+  /** Whether the failure goes away without some lines; null if not, or if the budget ends. */
+  *cure(without: readonly Suspect[]): Work<Cure | null> {
+    const key = without.map((suspect) => this.suspects.indexOf(suspect)).join();
+    if (!this.known.has(key)) this.known.set(key, yield* this.attempt(without));
+    return this.known.get(key) ?? null;
+  }
+
+  /** The run that shows a cure, with its events. */
+  *traced({ without, casualties }: Cure): Work<TestResult | null> {
+    return yield* this.run([...without, ...this.withChecks(casualties)], { trace: true });
+  }
+
+  private *attempt(without: readonly Suspect[]): Work<Cure | null> {
+    const casualties: Suspect[] = [];
+    while (casualties.length <= CASUALTIES_MAX + without.length) {
+      const result = yield* this.run([...without, ...this.withChecks(casualties)]);
+      if (result?.verdict === 'passed')
+        return { without, casualties, isWhole: casualties.length === 0 };
+      const failed = result?.verdict === 'failed' ? this.statementOf(result.failure) : undefined;
+      if (failed === undefined || failed === this.goal || casualties.includes(failed)) break;
+      casualties.push(failed);
+    }
+    return null;
+  }
+
+  /** Other checks change nothing about a run, so they all go as soon as it is clear that the whole test does not pass. */
+  private withChecks(casualties: readonly Suspect[]): readonly Suspect[] {
+    if (casualties.length === 0) return [];
+    const checks = this.suspects.filter((each) => each.role === 'check' && each !== this.goal);
+    return [...casualties, ...checks];
+  }
+
+  private statementOf(failure: Failure | undefined): Suspect | undefined {
+    if (failure === undefined) return undefined;
+    const statements = this.suspects.filter(
+      ({ file, part }) => file === failure.file && 'action' in part,
+    );
+    // Golden lines are below their statement.
+    return failure.difference === undefined
+      ? statements.find(({ line }) => line === failure.span.line)
+      : statements.findLast(({ line, role }) => role === 'check' && line < failure.span.line);
+  }
+}
+
+/**
+ * A part of `all` that still `suffices`, found by removing halves, then quarters, and so on down to single items.
+ * Source: A. Zeller, R. Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002.
+ */
+export function* reduced<Item>(
+  all: readonly Item[],
+  suffices: (part: readonly Item[]) => Work<boolean>,
+  budget: Budget,
+): Work<readonly Item[]> {
+  let kept = all;
+  for (let size = all.length; size > 1;) {
+    size = Math.ceil(size / 2);
+    for (let at = 0; at < kept.length && !budget.isSpent;) {
+      const rest = kept.toSpliced(at, size);
+      if (rest.length > 0 && (yield* suffices(rest))) kept = rest;
+      else at += size;
+    }
+  }
+  return kept;
+}

@@ -1,0 +1,106 @@
+// The search for the cause of a failure. In `fixtures/causes/`, the responsible lines are marked.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import {
+  type Cause,
+  type CauseOptions,
+  runTest,
+  type TestCase,
+  TestRun,
+  withCause,
+} from '../../dsl/index.ts';
+import { createRandomPort } from '../../fuzz/index.ts';
+import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
+import { parse, run } from './helpers.ts';
+
+const CAUSES = join(import.meta.dirname, '../../fixtures/causes');
+const ELECTED = 'cluster of 3\ncampaign 0\nsettle\n';
+
+function causeOf(failing: string | TestCase, options: CauseOptions = {}): Cause {
+  const item = typeof failing === 'string' ? parse(failing).tests[0] : failing;
+  const cause = withCause(item, runTest(item, options), options).failure?.cause;
+  if (cause === undefined) throw new Error('the test has no cause');
+  return cause;
+}
+
+describe.each(readdirSync(CAUSES))('%s', (file) => {
+  const texts = readFileSync(join(CAUSES, file), 'utf8')
+    .split(/^(?=test )/m)
+    .slice(1);
+  test.each(texts.map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
+    const lines = text.split('\n');
+    const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
+    const cause = causeOf(text);
+    expect(cause.steps.length).toBeLessThanOrEqual(5);
+    expect(cause.untried).toEqual([]);
+    if (cause.lines.length > 0) {
+      expect(new Set(cause.lines.map(({ line }) => line))).toEqual(new Set(marked));
+    }
+    for (const line of marked) expect(cause.sentence).toMatch(new RegExp(`line ${line}\\b`));
+
+    // Editing the text as the report says must make the test pass.
+    const gone = [...cause.lines.slice(0, cause.remove === 'any' ? 1 : undefined), ...cause.broken];
+    for (const { line } of gone)
+      lines[line - 1] = /^cluster of \d/.exec(lines[line - 1])?.[0] ?? '';
+    if (gone.length === 0 && cause.later !== null) lines[marked[0] - 1] = cause.later.line;
+    else if (gone.length === 0) return;
+    expect(run(lines.join('\n')).verdict).toBe('passed');
+  });
+});
+
+test('the steps lead from the line to the failure, and repeated events are counted', () => {
+  const { sentence, steps, divergence } = causeOf(`${ELECTED}crash 0 1\neventually one leader`);
+  expect(sentence).toBe(
+    'there is no leader (only 1 of 3 voters is running, but 2 are needed): n0 and n1 were crashed at line 4, and the test passes without that line',
+  );
+  expect(steps[0].text).toBe('n0 crashes (also n1; line 4)');
+  expect(steps[1].text).toMatch(/^n2 asks for pre-votes for term 2 \(\d+ times until tick \d+\)$/);
+  expect(divergence?.passing).toMatch(/n0/);
+});
+
+test('a leader of an old term is named as such', () => {
+  const text = `cluster of 3 with checkQuorum off, preVote off\ncampaign 0\nsettle\nisolate 0
+    tick until 1.state is leader or 2.state is leader\ncrash leader\nheal\nclient foo\ntick 2\ncheck 0 has committed foo`;
+  expect(causeOf(text).sentence).toContain(
+    'n1 and n2 are in term 2, but the leader n0 is in term 1',
+  );
+});
+
+test('a search that runs out of budget says what it has not tried, and blames no line', () => {
+  const text = `${ELECTED}duplicate 5%\nclient a\nclient b\neventually leader.term is 9`;
+  const cause = causeOf(text, { budget: 4_000 });
+  expect(cause.sentence).toContain('ran out of budget');
+  expect(cause.untried).toContain('without each pair of lines');
+  expect(causeOf(text, { budget: 4_000, trace: true })).toEqual(cause);
+});
+
+test('of a random run, the statements that matter are named', () => {
+  const text = `${ELECTED}never 1.state is down\nrun random 2000 ticks with crashes`;
+  const { lines, plan } = causeOf(text, { random: createRandomPort() });
+  expect(lines.map(({ line }) => line)).toEqual([5]);
+  expect(plan.length).toBeLessThanOrEqual(2);
+  expect(plan.join()).toContain('crash');
+});
+
+describe('with a planted bug', () => {
+  const plantedCause = async (id: string): Promise<Cause | undefined> => {
+    const engine = await plantBug(loadBug(join(BUGS, id)));
+    const [item] = parse(cleanTwin(scenarioOf(id))).tests;
+    const twin: CauseOptions['twin'] = (same, options) => new TestRun(same, options);
+    return engine.withCause(item, engine.runTest(item), { twin }).failure?.cause;
+  };
+
+  test('the first wrong decision is named', async () => {
+    const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
+    expect(divergence?.failing).toContain('votes for n2');
+    expect(divergence?.passing).toContain('refuses n2 its vote');
+  });
+
+  test('the steps to a wrong answer end with that answer', async () => {
+    const cause = await plantedCause('uncommitted-visible');
+    expect(cause?.steps.at(-1)?.text).toContain('answers c2.1: the value is 1');
+  });
+});
