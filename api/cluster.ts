@@ -303,6 +303,11 @@ export class Cluster extends Verbs {
     return this.session.currentRun.seed;
   }
 
+  /** Notes, including those about statements that have had no effect so far, and requests whose outcome is unknown. */
+  override get notes(): readonly string[] {
+    return this.session.currentRun.result().notes;
+  }
+
   /** Whether a violation has stopped it for good. */
   get hasStopped(): boolean {
     return this.stopped !== null;

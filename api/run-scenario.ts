@@ -9,6 +9,7 @@ import {
   parseFile,
   renderDiagnostic,
   runTest,
+  strictResult,
   type TestResult,
   withCause,
 } from '../dsl/index.ts';
@@ -31,6 +32,8 @@ export interface ScenarioOptions {
   readonly trace?: boolean;
   /** Skips statements that cannot be carried out, as a `plan` line does. Default false. */
   readonly plan?: boolean;
+  /** Fails on lines without effect and checks that cannot fail, as `run --strict` does. Default false. */
+  readonly strict?: boolean;
   /** Custom invariants, which are checked after every event. */
   readonly invariants?: readonly ClusterInvariant[];
   /** A custom state machine, from `defineStateMachine`. Linearizability is not checked then. */
@@ -46,6 +49,7 @@ const DEFAULTS = {
   files: {},
   trace: false,
   plan: false,
+  strict: false,
   invariants: [],
   stateMachine: undefined,
   limits: {},
@@ -88,7 +92,13 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       stateMachine: options.stateMachine,
       raft,
     };
-    return withCause(test, runTest(test, run), run);
+    const result = withCause(test, runTest(test, run), run);
+    if (!options.strict) return result;
+    const reruns = strictResult(test, parsed.tests, result, run);
+    for (;;) {
+      const { value } = reruns.next();
+      if (value !== undefined) return value;
+    }
   });
   const { diagnostics } = parsed;
   const isWrong = diagnostics.some(({ severity }) => severity === 'error');

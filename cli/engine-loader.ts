@@ -54,6 +54,12 @@ export interface Engine {
   start(test: TestCase, settings: RunSettings): RunningTest;
   /** See `findCause` of the language. */
   readonly findCause?: (test: TestCase, result: TestResult) => Generator<number, TestResult, void>;
+  /** See `strictResult` of the language. */
+  strictResult(
+    test: TestCase,
+    all: readonly TestCase[],
+    result: TestResult,
+  ): Generator<undefined, TestResult>;
 }
 
 /** The language and the generator of random runs: all that runs a world. */
@@ -81,6 +87,7 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
     formatSource,
     start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
     findCause: (test, result) => findCause(test, result, { random, raft, twin }),
+strictResult: (test, all, result) => modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
   };
 }
 

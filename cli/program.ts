@@ -219,6 +219,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
     .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
+    .option('--strict', 'fail on lines without effect and checks that cannot fail')
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(
       new Option('--repl-on-failure', 'open a prompt at the first failure').conflicts([

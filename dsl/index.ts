@@ -52,3 +52,4 @@ export { chunksOf, describesTest } from './session/pieces.ts';
 export { complete, type Completion, type Surroundings } from './syntax/completion.ts';
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { runTest, TestRun } from './run/test-run.ts';
+export { strictResult } from './doubts/strict.ts';

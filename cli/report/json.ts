@@ -79,6 +79,9 @@ function testObject({ result, replay, difference, path, seeds, shrunk }: TestOut
     ...(result.output.length === 0 ? {} : { output: result.output }),
     ...(result.unshown.length === 0 ? {} : { unshown: result.unshown }),
     ...(result.golden.length === 0 ? {} : { golden: result.golden }),
+    ...(result.doubts && {
+      doubts: result.doubts.map(({ span, ...doubt }) => ({ ...doubt, ...span })),
+    }),
     ...(result.notes.length === 0 ? {} : { notes: result.notes }),
   };
 }

@@ -21,6 +21,7 @@ import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.
 import type { RunOptions } from './options.ts';
 import type { Progress } from '../progress.ts';
 import type { SecondRun } from './second-run.ts';
+import { finishReruns } from './strict.ts';
 import { Tally } from './tally.ts';
 import { Tracing } from './tracing.ts';
 import { sweep } from './sweep.ts';
@@ -189,19 +190,22 @@ class Run {
   private async runSeeds(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
     const { seeds } = this.options;
     const { progress, shrink } = this.tools;
-    if (seeds === undefined) return this.runTest(test, loaded);
+    const { tests } = loaded.parsed;
+    if (seeds === undefined) return this.strictly(await this.runTest(test, loaded), test, tests);
     const runWith = async (seed: number): Promise<TestOutcome> => {
       this.settings = { ...this.settings, seed: String(seed) };
       const outcome = await this.runTest(test, loaded);
       if (outcome.result.verdict === 'skipped') return outcome;
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
-      return outcome;
+      // The reruns try other seeds themselves, so once is enough.
+      const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
+      return isExamined ? this.strictly(outcome, test, tests) : outcome;
     };
     if (test.seed !== null) return runWith(seeds.first);
     const outcome = await sweep(seeds, runWith);
     const { failure, seed } = outcome.result;
-    if (failure === undefined || this.interrupted) return outcome;
+    if (failure === undefined || failure.doubt !== undefined || this.interrupted) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.(test, seed) };
   }
@@ -234,6 +238,32 @@ class Run {
     const replay = replayOf(result, test, parsed.tests, this.options);
     tracing.end(result);
     return { result, replay, sources: parsed.sources, path: tracing.path, difference };
+  }
+
+  /** With `--strict`, examines a pass. */
+  private async strictly(
+    outcome: TestOutcome,
+    test: TestCase,
+    all: readonly TestCase[],
+  ): Promise<TestOutcome> {
+    const { result, replay } = outcome;
+    if (!this.options.strict || result.verdict !== 'passed') return outcome;
+    const { engine, host, progress } = this.tools;
+    const show = (): void =>
+      progress.update(
+        this.done / this.files.length,
+        () => `${printable(test.name)}, leaving out lines`,
+      );
+    const strict = await finishReruns(
+      engine.strictResult(test, all, result),
+      host.interrupted,
+      show,
+    );
+    return {
+      ...outcome,
+      result: strict ?? { ...result, verdict: 'interrupted' },
+      replay: { ...replay, isStrict: true },
+    };
   }
 
   /** Hears the events of a running test if they are wanted, and otherwise how far it is. */

@@ -107,12 +107,22 @@ export const bounded = term({
     ...plural,
   ],
   holds(term, { scope }) {
-    const { bound, limit } = term;
-    const sign = SIGNS[bound.kind === 'at' ? bound.end : bound.kind];
-    const wanted = limit.kind === 'one' ? 1 : numberOf(limit.amount, scope);
-    return compares('number', counted(term, scope).length, sign, wanted);
+    return isWithin(counted(term, scope).length, term, scope);
   },
 });
+
+interface Bound {
+  readonly bound:
+    | { readonly kind: 'at'; readonly end: 'least' | 'most' }
+    | { readonly kind: 'more' | 'fewer' | 'exactly' };
+  readonly limit: { readonly kind: 'one' } | { readonly kind: 'number'; readonly amount: Operand };
+}
+
+/** Whether a number of nodes meets a bound such as `at least 3`. */
+export function isWithin(nodes: number, { bound, limit }: Bound, scope: Scope): boolean {
+  const sign = SIGNS[bound.kind === 'at' ? bound.end : bound.kind];
+  return compares('number', nodes, sign, limit.kind === 'one' ? 1 : numberOf(limit.amount, scope));
+}
 
 function singular(noun: string): string {
   const lower = noun.toLowerCase();

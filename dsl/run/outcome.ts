@@ -17,11 +17,13 @@ import {
   type Violation,
   type World,
 } from '../../sim/index.ts';
-import type { GoldenLine, Statement } from '../syntax/ast.ts';
+import { noteOf } from '../doubts/doubt.ts';
+import { Doubts } from '../doubts/doubts.ts';
+import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
-import { errorOf, PendingRequests, refusalOf } from './pending.ts';
+import { Operations } from './operations.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Verdict } from './result.ts';
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
@@ -40,18 +42,19 @@ export class Outcome {
   hasEnded = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
-  /** The last statement that did more than wait, check or show. */
-  lastAction: Statement | null = null;
+  doubts: Doubts;
+  operations: Operations;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
-  private pending = new PendingRequests();
 
   constructor(state: RunState) {
     this.state = state;
+    this.doubts = new Doubts(state);
+    this.operations = new Operations(state, this.doubts);
   }
 
   copyFor(state: RunState): Outcome {
@@ -62,8 +65,8 @@ export class Outcome {
     copy.output = [...this.output];
     copy.golden = [...this.golden];
     copy.lastRequest = this.lastRequest;
-    copy.pending = this.pending.copy();
-    copy.lastAction = this.lastAction;
+    copy.doubts = this.doubts.copyFor(state);
+    copy.operations = this.operations.copyFor(state, copy.doubts);
     copy.skipped = this.skipped;
     return copy;
   }
@@ -185,38 +188,19 @@ export class Outcome {
     place: Place,
     sequence = clientOf(this.state.world, client).newestSequence,
   ): void {
-    const { world, isPlan } = this.state;
-    if (!isPlan && place.isGenerated !== true) this.pending.add(world, client, sequence, place);
+    this.operations.add(client, sequence, place);
     this.lastRequest = { client, sequence, place, before: this.lastRequest };
   }
 
-  /** Ends the test if a request was refused since the last call, unless its statement allows that. */
+  /** Ends the test if a request was refused since the last call, unless the test allows that. */
   checkAnswers(): void {
-    const { world } = this.state;
-    if (this.pending.isEmpty || this.hasEnded || world.halted) return;
-    this.pending.takeEnded(world, (asked, ended) => {
-      const { place } = asked;
-      const error = errorOf(ended, asked, world);
-      if (error === undefined || place.allowed?.includes(error) === true) return;
-      if (ended.outcome.status !== 'unknown') this.fail('failed', place, refusalOf(ended, error));
-    });
-  }
-
-  /** The line to write if a statement is meant to be refused with an error. */
-  private hintFor(error: string, place: Place): string {
-    const { action, span } = place.statement;
-    const operation = this.textOf('statement' in action ? action.statement.span : span, place);
-    const allowed = action.kind === 'allowError' ? action.errors.map(({ text }) => text) : [];
-    const rest = `error ${[...allowed, error].join(', ')}: ${operation.replace(/ expecting \S+$/i, '')}`;
-    // Nothing can wait between two events.
-    if (allowed.length > 0 || place.isInside === true)
-      return `if that is intended, write \`allow ${rest}\``;
-    if (this.lastAction === place.statement) return `if that is intended, write \`expect ${rest}\``;
-    return `if that is intended, write \`allow ${rest}\`; \`expect error ${error}\` would make the next lines wait`;
+    if (this.operations.isIdle || this.hasEnded || this.state.world.halted) return;
+    this.operations.check((place, problem) => this.fail('failed', place, problem));
   }
 
   /** The last check of a test: whether the answers of all clients fit together. */
   checkHistory(): void {
+    this.operations.end();
     checkClientHistory(this.state.world);
     if (this.state.world.halted) this.reportViolation();
     else this.end();
@@ -270,6 +254,7 @@ export class Outcome {
 
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
+    const doubts = this.verdict === 'passed' ? this.doubts.list() : [];
     return {
       file: test.file,
       test: test.name,
@@ -285,7 +270,8 @@ export class Outcome {
       output: this.output,
       golden: this.golden,
       unshown: this.unshown(),
-      notes: [...world.notes],
+      ...(doubts.length === 0 ? {} : { doubts }),
+      notes: [...world.notes, ...doubts.map((doubt) => noteOf(doubt, test))],
     };
   }
 
@@ -328,7 +314,7 @@ export class Outcome {
     if (this.failure !== null) return;
     const { test, options } = this.state;
     const { message, expected, observed, difference, refusal, request } = problem;
-    const hints = refusal === undefined || place === null ? [] : [this.hintFor(refusal, place)];
+    const hints = refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     const why = problem.why ?? (problem.isOfCluster === true ? explainStall(world) : []);

@@ -2,6 +2,7 @@
 
 import type { RequestId } from '../../core/index.ts';
 import type { CoverageData, Divergence, StateRow, Step, TraceEvent } from '../../sim/index.ts';
+import type { Doubt } from '../doubts/doubt.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 
 /**
@@ -57,6 +58,8 @@ export interface Failure {
   readonly difference?: readonly string[];
   /** The error of a refused operation, as `expect error` names it; absent for other failures. */
   readonly refusal?: string;
+  /** The kind of doubt that failed a strict run; absent for other failures. */
+  readonly doubt?: Doubt['kind'];
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
   /** All events up to the failure; empty if the run kept no trace. */
@@ -133,6 +136,8 @@ export interface TestResult {
   readonly golden: readonly GoldenUpdate[];
   /** Lines of `show`s with golden lines that a failing test did not reach, so they cannot be updated. */
   readonly unshown: readonly number[];
+  /** Lines that tested less than they appear to, which `notes` has as text. Absent if there are none, or something else failed. */
+  readonly doubts?: readonly Doubt[];
   /** Notes for every report, such as properties that cannot be checked because of a fault. */
   readonly notes: readonly string[];
 }

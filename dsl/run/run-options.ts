@@ -2,6 +2,7 @@
 
 import type { MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
+import type { Place } from './frames.ts';
 import type { RandomPort } from './random-port.ts';
 
 /** A custom invariant. It is checked after every event until the end of the test, the final recovery included. */
@@ -29,6 +30,8 @@ export interface RunOptions {
   readonly plan?: boolean;
   /** Statements of the test, or of the definitions that it calls, to leave out. No other random draw changes. */
   readonly without?: ReadonlySet<Statement>;
+  /** Called before each statement that is carried out, except generated ones. */
+  readonly onStatement?: (place: Place) => void;
   /** Generates the statements of `run random`. Without it, such a line ends the test. */
   readonly random?: RandomPort;
   /** The Raft implementation that all nodes run. Without it, they run the core that ships. */

@@ -141,7 +141,7 @@ export class TestRun {
     return { seed: this.seed, statements: this.recorded };
   }
 
-  /** The result of the test. Only after it has ended. */
+  /** The result of the test. Its verdict is final only after it has ended. */
   result(): TestResult {
     return this.outcome.result(this.seed);
   }
@@ -298,8 +298,11 @@ export class TestRun {
     if (options.record === true && where === 'here' && !isBlock(statement.action)) {
       this.recorded.push(withValues(statement, variables));
     }
+    if (place.isGenerated !== true) options.onStatement?.(place);
+    const examine = this.outcome.doubts.begin(place, this.watcher.schedule);
     const answer = this.perform(statement, place);
     if (typeof answer === 'object') this.outcome.failOrSkip(place, answer);
+    else examine?.();
   }
 
   /** Carries out a statement at a place. Returns the client that gets the answer, or a problem. */
@@ -319,7 +322,7 @@ export class TestRun {
       perform: (statement, allowed = []) => this.perform(statement, { ...place, allowed }),
     };
     const kind = kinds.get(action.kind);
-    if (!PASSIVE.has(kind?.family)) outcome.lastAction = place.statement;
+    if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
     const lack =
       mayBeSkipped === true ? lackForStatement(action, state.world.raft.about) : undefined;
@@ -369,6 +372,7 @@ export class TestRun {
 
   private finishStatements(): void {
     const { world, test } = this.state;
+    this.outcome.doubts.end();
     this.watcher.end();
     if (this.hasEnded) return;
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();

@@ -327,6 +327,20 @@ export class Network {
     return this.cuts.get(linkKey(from, to));
   }
 
+  /** Its settings and faults as plain data, to see whether a statement has changed them. */
+  get settings(): unknown {
+    const links = [[...this.cuts.keys()], [...this.delays], [...this.ownChances], this.clogs.count];
+    return [
+      this.latency,
+      this.chances,
+      this.delay,
+      this.queue,
+      links,
+      this.rules.length,
+      this.held.length,
+    ];
+  }
+
   /** Whether any link is cut. */
   get hasCuts(): boolean {
     return this.cuts.size > 0;

@@ -13,6 +13,7 @@ import {
   formatSource,
   parseFile,
   renderDiagnostic,
+  strictResult,
   type TestCase,
   type TestResult,
 } from '../../dsl/index.ts';
@@ -124,6 +125,7 @@ export function engineWith(story: Story, advance?: () => boolean): Engine {
     parseFile,
     renderDiagnostic,
     formatSource,
+    strictResult: (test, all, result) => strictResult(test, all, result, {}),
     start: (test, settings) => new StoryRun(test, settings, story, advance),
   };
 }

@@ -55,6 +55,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['run', '--trace'],
   ['run', '--trace-form', 'lines'],
   ['run', '--request', 'c1.1'],
+  ['run', '--strict'],
   ['run', '--grep', 'nothing\n✓forged'],
   ['run', '--bail', '--seed', 'odd\n✓forged'],
   ['run', 'none\n✓forged.raft'],

@@ -25,6 +25,8 @@ export interface Replay {
   /** Its name, if the line does not identify it because `for` lines make several tests of it. */
   readonly name: string | null;
   readonly tested?: Tested | undefined;
+  /** Whether its result is that of a strict run. */
+  readonly isStrict?: boolean;
   /** The ticket of a random run, which has no file. */
   readonly ticket?: string;
 }
@@ -75,11 +77,12 @@ export function stepLine(replay: Replay): string | null {
 }
 
 /** The command that repeats the test. */
-function runLine({ file, seed, line, name, tested }: Replay, command = 'run'): string {
+function runLine({ file, seed, line, name, tested, isStrict }: Replay, command = 'run'): string {
   const place = line === null || file === STANDARD_INPUT ? '' : `:${line}`;
   const pick = name === null ? '' : ` --grep ${quoted(name)}`;
   const pin = seed === null ? '' : ` --seed ${quoted(seed)}`;
-  return `npx whitewater ${command} ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${testedOptions(tested)}`;
+  const strict = isStrict === true ? ' --strict' : '';
+  return `npx whitewater ${command} ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
 }
 
 /** What is tested, without other options. */

@@ -1,0 +1,84 @@
+// What statements are meant to change. Comparing it before and after a statement shows whether that did anything.
+
+import type { Server, World } from '../../sim/index.ts';
+import { nodeProperty } from '../conditions/properties.ts';
+import { numberOf, type Scope } from '../run/scope.ts';
+import type { Action } from '../syntax/ast.ts';
+
+/** A part of the world as plain data, and why a statement would leave it unchanged. */
+type Target = readonly [read: (world: World) => unknown, reason: string];
+
+const network = (world: World): unknown => [world.network.settings, world.shuffle === null];
+const nodes = (world: World): unknown =>
+  world.nodes.map(({ condition, pausedSince, crashesBeforeSync, clock, disk }) => [
+    [condition, pausedSince, crashesBeforeSync],
+    [clock.ratePercent, Math.max(clock.stoppedUntil, world.now)],
+    [disk.latency, disk.fullSince, disk.failsNextSync],
+  ]);
+const settings = (world: World): unknown => [
+  network(world),
+  world.settings,
+  world.nodes.map(({ options }) => options),
+];
+const progress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];
+const logs = (world: World): unknown => world.nodes.map(({ core }) => core?.log.baseIndex);
+const nothing = (): null => null;
+
+const CUT: Target = [network, 'no link was left to cut'];
+const NETWORK: Target = [network, 'the network already behaved this way'];
+const DISK: Target = [nodes, 'the disk already behaved this way'];
+const CLOCK: Target = [nodes, 'the clock already behaved this way'];
+
+/** Statements that are not listed fail if they can do nothing, or are found by a strict run. */
+const TARGETS: Partial<Record<Action['kind'], Target>> = {
+  partition: CUT,
+  isolate: CUT,
+  cut: CUT,
+  lose: NETWORK,
+  duplicate: NETWORK,
+  reorder: NETWORK,
+  replay: NETWORK,
+  delay: NETWORK,
+  shuffle: NETWORK,
+  diskSlow: DISK,
+  diskFails: DISK,
+  diskFull: DISK,
+  diskWorks: DISK,
+  clockRuns: CLOCK,
+  clockStops: CLOCK,
+  heal: [network, 'none of these links was cut'],
+  release: [network, 'no `hold` was in effect'],
+  calm: [(world) => [network(world), nodes(world), world.chaos], 'there was no fault to end'],
+  wipe: [nodes, 'the disk was already wiped'],
+  compact: [logs, 'these entries were already dropped'],
+  settle: [progress, 'there was nothing to deliver or to write'],
+  reseed: [({ seed }) => seed, 'that was already the seed'],
+};
+
+/** What a statement that is about to run should change; undefined if that is not known. */
+export function targetOf(action: Action, scope: Scope): Target | undefined {
+  switch (action.kind) {
+    case 'tick':
+    case 'tickNode':
+    case 'repeat':
+      return action.count !== null && numberOf(action.count, scope) === 0
+        ? [nothing, 'its count is 0']
+        : undefined;
+    case 'tickTo':
+      return numberOf(action.time, scope) === scope.world.now
+        ? [nothing, 'that tick was already reached']
+        : undefined;
+    case 'set':
+      // The timer may have drawn the same value by chance.
+      if (nodeProperty(action.target.names[0]?.text ?? '')?.name === 'leaderTimeout')
+        return undefined;
+      return [settings, 'it already had this value'];
+    default:
+      return TARGETS[action.kind];
+  }
+}
+
+/** Whether a node has a fault that waits for its next write. */
+export function awaitsWrite({ crashesBeforeSync, disk }: Server): boolean {
+  return crashesBeforeSync || disk.failsNextSync;
+}

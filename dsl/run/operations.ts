@@ -1,0 +1,148 @@
+// What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a doubt.
+
+import type { Ended } from '../../client/index.ts';
+import type { NodeId } from '../../core/index.ts';
+import { endpointName, refusedText } from '../../sim/index.ts';
+import type { Doubts } from '../doubts/doubts.ts';
+import type { Condition, Statement, Term } from '../syntax/ast.ts';
+import { textAt } from '../syntax/diagnostics.ts';
+import { reachable } from '../syntax/each-statement.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import type { Place } from './frames.ts';
+import { errorOf, PendingRequests, refusalOf } from './pending.ts';
+import type { Problem } from './result.ts';
+import type { RunState } from './run.ts';
+import { numberOf, textOf } from './scope.ts';
+
+/** Follows the requests of one run, except those of plans and random runs. */
+export class Operations {
+  /** The last statement that did more than wait, check or show. */
+  lastAction: Statement | null = null;
+  private readonly state: RunState;
+  private readonly doubts: Doubts;
+  private pending = new PendingRequests();
+  /** Transfers that have begun, and whose target has not led since. */
+  private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
+
+  constructor(state: RunState, doubts: Doubts) {
+    this.state = state;
+    this.doubts = doubts;
+  }
+
+  copyFor(state: RunState, doubts: Doubts): Operations {
+    const copy = new Operations(state, doubts);
+    copy.lastAction = this.lastAction;
+    copy.pending = this.pending.copy();
+    copy.transfers = this.transfers;
+    return copy;
+  }
+
+  /** Whether no operation is in progress. */
+  get isIdle(): boolean {
+    return this.pending.isEmpty && this.transfers.length === 0;
+  }
+
+  /** Adds a request that a statement has just made. */
+  add(client: number, sequence: number, place: Place): void {
+    const { world, isPlan } = this.state;
+    if (!isPlan && place.isGenerated !== true) this.pending.add(world, client, sequence, place);
+  }
+
+  /** Examines the requests that have ended since the last call. */
+  check(fail: (place: Place, problem: Problem) => void): void {
+    const { world } = this.state;
+    this.pending.takeEnded(world, (asked, ended) => {
+      const { place } = asked;
+      const { ask } = ended.operation;
+      const error = errorOf(ended, asked, world);
+      if (error === undefined && ask.kind === 'transfer')
+        this.transfers = [...this.transfers, { target: ask.target, place }];
+      if (error === undefined || this.allows(place, ended.request.client, error)) return;
+      if (ended.outcome.status === 'unknown') this.doubt(place, error, whyUnknown(ended, error));
+      else fail(place, refusalOf(ended, error));
+    });
+    this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
+  }
+
+  /** Notes the operations that are still in progress at the end of the test. */
+  end(): void {
+    for (const { place, client } of this.pending.list()) {
+      if (!this.allows(place, client, 'timed-out'))
+        this.doubt(place, 'timed-out', 'it had no answer when the test ended');
+    }
+    const isAbort = (term: Term): boolean =>
+      term.kind === 'event' && term.name.text.toLowerCase() === 'transfer-aborted';
+    for (const { target, place } of this.transfers) {
+      if (
+        place.allowed?.includes('timed-out') === true ||
+        requiredTerms(this.state.test).some(isAbort)
+      )
+        continue;
+      this.doubt(
+        place,
+        'timed-out',
+        `the transfer began, but ${endpointName(target)} had not taken over when the test ended`,
+      );
+    }
+  }
+
+  /** The line to write if a statement is meant to be refused with an error. */
+  hintFor(error: string, place: Place): string {
+    // Nothing can wait between two events.
+    const canWait = place.statement.action.kind !== 'allowError' && place.isInside !== true;
+    if (canWait && this.lastAction === place.statement) return this.hint('expect', error, place);
+    const hint = this.hint('allow', error, place);
+    return canWait ? `${hint}; \`expect error ${error}\` would make the next lines wait` : hint;
+  }
+
+  private hint(verb: 'allow' | 'expect', error: string, { statement, file }: Place): string {
+    const { action } = statement;
+    const { span } = 'statement' in action ? action.statement : statement;
+    const text = textAt(this.state.test.sources.get(file) ?? '', span);
+    const operation = action.kind === 'clientReads' ? text.replace(/\s+expecting\s.*$/i, '') : text;
+    const allowed = action.kind === 'allowError' ? action.errors.map(({ text }) => text) : [];
+    return `if that is intended, write \`${verb} error ${[...allowed, error].join(', ')}: ${operation}\``;
+  }
+
+  private doubt(place: Place, error: string, reason: string): void {
+    this.doubts.addUnknown(place, reason, () => this.hint('allow', error, place));
+  }
+
+  /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
+  private allows(place: Place, client: number, error: string): boolean {
+    if (place.allowed?.includes(error) === true) return true;
+    return requiredTerms(this.state.test).some((term) => {
+      if (
+        term.kind !== 'client' ||
+        (term.number === null ? 0 : numberOf(term.number, place)) !== client
+      )
+        return false;
+      const { asked } = term;
+      if (asked.kind === 'got') return textOf(asked.answer, place).toLowerCase() === error;
+      return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
+    });
+  }
+}
+
+const required = new WeakMap<TestCase, readonly Term[]>();
+
+/** The terms about clients and events that the checks and waits of a test want to be true. */
+function requiredTerms(test: TestCase): readonly Term[] {
+  const affirmed = (condition: Condition): readonly Term[] => {
+    if ('terms' in condition) return condition.terms.flatMap(affirmed);
+    return condition.kind === 'client' || condition.kind === 'event' ? [condition] : [];
+  };
+  const terms =
+    required.get(test) ??
+    reachable(test.statements, test.define).flatMap(({ action }) =>
+      action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
+    );
+  required.set(test, terms);
+  return terms;
+}
+
+function whyUnknown({ endedAt, refusal }: Ended, error: string): string {
+  const last =
+    refusal === null || refusal.reason === error ? '' : ` (last refusal: ${refusedText(refusal)})`;
+  return `it ended with ${error} at tick ${endedAt}${last}`;
+}

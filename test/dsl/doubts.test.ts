@@ -1,0 +1,143 @@
+// A test passes only if its operations were carried out, and its report names the lines that tested nothing.
+
+import { describe, expect, it } from 'vitest';
+import { runScenario, type ScenarioOptions } from '../../index.ts';
+import type { TestResult } from '../../dsl/index.ts';
+
+const LED = 'cluster of 3 with 1 learners; campaign 0; settle';
+
+/** Runs lines that are separated by semicolons, in a cluster that n0 leads unless they make their own. */
+function run(lines: string, options: ScenarioOptions = {}): TestResult {
+  const text = lines.includes('cluster of') ? lines : `${LED}; ${lines}`;
+  const { tests, report } = runScenario(text.replaceAll('; ', '\n'), options);
+  const [first] = tests;
+  if (first === undefined) throw new Error(report);
+  return first;
+}
+
+/** The statement in angle brackets, and all lines without the brackets. */
+function marked(lines: string): [statement: string, lines: string] {
+  return [/«(.*)»/.exec(lines)?.[1] ?? '', lines.replaceAll(/[«»]/g, '')];
+}
+
+const lineIn = (hint = ''): string => /write `(.*?)`/.exec(hint)?.[1] ?? '';
+
+describe('a refused operation', () => {
+  it.each([
+    ['change-in-progress', 'add 4; «add 5»; tick 20'],
+    ['change-in-progress', 'add 4; «add 5»'],
+    ['change-in-progress', 'wipe 2; add 4; «add 2»; tick 50'],
+    ['no-change', 'cluster of 3; «add 1»; tick 50'],
+    ['no-change', 'when 0.commitIndex is 2: «promote 1»; client a; tick 20'],
+    ['no-change', 'after 3 ticks: «add 1»; tick 20'],
+    ['no-change', '«allow error timed-out: add 1»'],
+    ['no-change', '«expect error not-leader: add 1»'],
+    ['not-a-voter', '«transfer leadership to 3»; settle'],
+    ['not-leader', '«client 1 sends a to 1 without redirects»; tick 5'],
+    ['cas-mismatch', 'client 1 writes x = 1; «client 1 cas x from 2 to 3»; tick 20'],
+    ['cas-mismatch', 'expect error cas-mismatch: client 1 cas x from 2 to 3; «client 1 retries»'],
+    ['superseded', 'isolate 0; «client 1 sends a to 0 without redirects»; tick 60; heal; tick 20'],
+    ['not-a-voter', '«campaign 3»'],
+    ['leads-already', '«campaign 0»'],
+    ['not-leader', '«step down 1»'],
+    ['no-change', 'snapshot 0; «snapshot 0»'],
+    ['refused', '«compact 0 to 9»'],
+    ['refused', '«attach 1 to 0»'],
+  ])('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
+    const [statement, lines] = marked(text);
+    const { failure } = run(lines);
+    expect(failure).toMatchObject({ statement, refusal });
+    expect(run(text.replace(/«.*»/, lineIn(failure?.why.at(-1)))).failure?.message).toBeUndefined();
+    if (!statement.startsWith('expect')) expect(run(lines, { plan: true }).verdict).toBe('passed');
+  });
+});
+
+it.each([
+  'partition 0 1 2 3',
+  'partition all',
+  'cut 0 -> leader',
+  'heal candidates',
+  'drop all from candidates',
+  'expect error no-change: snapshot 0',
+])('`%s` fails', (statement) => {
+  expect(run(statement).failure).toMatchObject({ statement });
+});
+
+describe('a doubt', () => {
+  it.each([
+    ['unknown-outcome', '«add 4 through 0»; tick 1; crash 0; tick 50'],
+    ['unknown-outcome', 'crash 1 2; «client a»; tick 600'],
+    ['unknown-outcome', '«client a»; no convergence'],
+    ['unknown-outcome', 'crash 1; «transfer leadership to 1»; tick 50'],
+    ['no-effect', '«heal»'],
+    ['no-effect', '«calm»'],
+    ['no-effect', '«release»'],
+    ['no-effect', '«settle»'],
+    ['no-effect', '«tick 0»'],
+    ['no-effect', '«lose 0%»'],
+    ['no-effect', '«disk 1 works»'],
+    ['no-effect', '«set all.preVote to on»'],
+    ['no-effect', 'isolate 1; «cut 0 -> 1»; tick 5'],
+    ['no-effect', 'isolate 1 for 5; tick 10; «heal»'],
+    ['no-effect', 'compact 0 to 1; «compact 0 to 1»'],
+    ['no-effect', '«drop all vote-request»; tick 20'],
+    ['no-effect', '«hold vote-request for 5»; tick 20'],
+    ['no-effect', '«crash 1 before next sync»; tick 20'],
+    ['no-effect', '«when 1.state is leader: crash 1»; tick 20'],
+    ['no-effect', '«whenever 1.state is leader: crash 1»; tick 20'],
+    ['no-effect', 'repeat 3 times; «heal»; tick; end'],
+    ['already-true', '«eventually one leader»'],
+    ['cannot-fail', '«check all.term >= 0»'],
+    ['cannot-fail', '«check 0.term is 0.term»'],
+    ['cannot-fail', '«check at most 4 leaders»'],
+    ['cannot-fail', '«check 1.state is leader or 1.state is not leader»'],
+    ['cannot-fail', 'client foo; «never 1 has fooo»; tick 9'],
+    ['cannot-fail', 'client a; tick until 1 has a; «check 1 has a»'],
+    ['cannot-fail', 'tick 9; «always one leader»'],
+  ])('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
+    const [statement, lines] = marked(text);
+    const result = run(lines);
+    expect(result).toMatchObject({ verdict: 'passed', doubts: [{ kind, statement }] });
+    expect(result.notes.join()).toContain(
+      `line ${result.doubts?.[0]?.span.line ?? 0}: \`${statement}\``,
+    );
+    expect(run(`seed 1; ${LED}; ${lines}`, { strict: true }).verdict).toBe('failed');
+    expect(run(lines, { plan: true, strict: true }).doubts).toBeUndefined();
+    const better = lineIn(result.doubts?.[0]?.hint) || `${statement} # keep: on purpose`;
+    expect(run(text.replace(/«.*»/, better))).toMatchObject({ verdict: 'passed', notes: [] });
+  });
+
+  it.each([
+    ['no-effect', '«cut 1 <-> 2»; tick 20'],
+    ['no-effect', 'tick 5; «isolate 0»'],
+    ['no-effect', 'crash 0; «tick 2»; eventually one leader'],
+    ['cannot-fail', '«never leader.term > 1000»; crash 0; tick 50'],
+    ['cannot-fail', 'tick 5; «check 1.state is not down»'],
+    ['cannot-fail', 'cluster of 3; «never learners.state is leader»; tick 50'],
+  ])('of kind %s is found by reruns: %s', (kind, text) => {
+    const [statement, lines] = marked(text);
+    expect(run(lines).notes).toEqual([]);
+    expect(run(lines, { strict: true })).toMatchObject({
+      failure: { statement },
+      doubts: [{ kind }],
+    });
+  });
+
+  it.each([
+    'always 3.state is follower; never all.term > 3; isolate 1; tick 50',
+    'crash 0; tick 2; check no leader; eventually one leader',
+    'repeat 2 times; heal; tick 5; isolate 1; tick 5; end',
+    'drop next append-request; tick 5',
+    'crash 1 before next sync; client a; tick 5',
+    'isolate 1 for 5; isolate 2; tick 20',
+    'wipe 2; add 2; tick 50',
+    'transfer leadership to 1; settle',
+    'client 1 sends a to 1 without redirects; eventually client 1 got not-leader',
+    'for $loss in 0 50; cluster of 3; lose $loss%; tick 50',
+    'cluster of 3; set 2.leaderTimeout to 100; eventually one leader',
+    'run random 100 ticks; eventually one leader',
+  ])('is not raised about a good test: %s', (lines) => {
+    const { verdict, doubts } = run(lines, { strict: true });
+    expect([verdict, doubts]).toEqual(['passed', undefined]);
+  });
+});
