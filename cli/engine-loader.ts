@@ -87,7 +87,8 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
     formatSource,
     start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
     findCause: (test, result) => findCause(test, result, { random, raft, twin }),
-strictResult: (test, all, result) => modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
+    strictResult: (test, all, result) =>
+      modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
   };
 }
 

@@ -314,7 +314,8 @@ export class Outcome {
     if (this.failure !== null) return;
     const { test, options } = this.state;
     const { message, expected, observed, difference, refusal, request } = problem;
-    const hints = refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
+    const hints =
+      refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     const why = problem.why ?? (problem.isOfCluster === true ? explainStall(world) : []);
