@@ -282,9 +282,15 @@ export abstract class Verbs extends ClusterView {
     this.statement(`disk ${node} works`);
   }
 
-  /** Damages an entry of a node's log. */
-  corrupt(node: NodeSelector, index: number): void {
-    this.statement(`corrupt ${node} entry ${index}`);
+  /** Damages a node's entry with this index, or its snapshot, term or vote. */
+  corrupt(
+    node: NodeSelector,
+    record: number | 'snapshot' | 'term' | 'vote',
+    options: { readonly with?: 'zeros' | 'stale data' } = {},
+  ): void {
+    const what = typeof record === 'number' ? `entry ${record}` : record;
+    const how = options.with === undefined ? '' : ` with ${options.with}`;
+    this.statement(`corrupt ${node} ${what}${how}`);
   }
 
   /** Sets the speed of a node's clock, in percent. */

@@ -119,9 +119,9 @@ const REPLAY_HELP = `
 A campaign prints a ticket for each run that fails.
 
 Examples:
-  whitewater replay 0.4.0:everything:1.6:84e9
-  whitewater replay 0.4.0:everything:1.6:84e9 --trace
-  whitewater replay 0.4.0:everything:1.6:84e9 --save found.raft`;
+  whitewater replay 0.5.0:everything:1.6:66fc
+  whitewater replay 0.5.0:everything:1.6:66fc --trace
+  whitewater replay 0.5.0:everything:1.6:66fc --save found.raft`;
 
 const SHRINK_HELP = `
 The result fails for the same reason, with nothing left that could be removed.

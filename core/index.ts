@@ -123,7 +123,13 @@ export {
 } from './quorum.ts';
 export { attach, type AttachOutcome, staleTicks } from './read-only.ts';
 export { readIndex, type ReadManner, type ReadStart } from './reads.ts';
-export { type DiskVerdict, inspectDisk, recoveredState } from './recovery.ts';
+export {
+  type DiskVerdict,
+  inspectDisk,
+  recoveredState,
+  type SyncedChecksums,
+  termAndVoteChecksum,
+} from './recovery.ts';
 export { type SessionCheck, SessionTable } from './sessions.ts';
 export { dataChecksumOf, isIntact, type PartialSnapshot, type Snapshot } from './snapshot.ts';
 export { compactLog, takeSnapshot } from './snapshot-taking.ts';

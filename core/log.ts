@@ -191,11 +191,14 @@ export class Log {
     return candidate;
   }
 
-  /** The first index whose checksum does not follow from the one before it. 0 if all do. */
+  /** The first index whose entry does not follow from the one before it. 0 if all do. */
   firstCorruptIndex(): LogIndex {
     let previous = this.baseChecksum;
+    let index = this.baseIndex;
     for (const entry of this.entries) {
-      if (entry.checksum !== checksumAfter(previous, entry)) return entry.index;
+      index += 1;
+      // The checksum of zeros is zero, so a zeroed first entry shows only by its index.
+      if (entry.index !== index || entry.checksum !== checksumAfter(previous, entry)) return index;
       previous = entry.checksum;
     }
     return 0;

@@ -37,7 +37,7 @@ export function dataChecksumOf(data: string): number {
   return mixText(0, data);
 }
 
-/** Whether a snapshot's data matches its checksum. */
+/** Whether a snapshot's data matches its checksum. Zeros would, but no snapshot ends at index 0. */
 export function isIntact(snapshot: Snapshot): boolean {
-  return dataChecksumOf(snapshot.data) === snapshot.dataChecksum;
+  return snapshot.index > 0 && dataChecksumOf(snapshot.data) === snapshot.dataChecksum;
 }

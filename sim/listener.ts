@@ -13,6 +13,7 @@ import type {
   Output,
   Snapshot,
   Term,
+  TimeoutNow,
   VoteRequest,
 } from '../core/index.ts';
 import type { Endpoint } from './common/endpoint.ts';
@@ -55,7 +56,7 @@ export interface Events {
   /** A packet leaves its sender. */
   sent(packet: Packet): void;
   /** A leader tells another node to campaign in its place. */
-  handedOver(): void;
+  handedOver(order: TimeoutNow): void;
   /** The network does not simply let a packet arrive. */
   diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void;
   /** A packet waits where it should arrive. */

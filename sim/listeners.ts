@@ -4,6 +4,7 @@ import { ClientHistory } from './clients/client-history.ts';
 import { CoverageWatch } from './coverage/watch.ts';
 import type { Listener } from './listener.ts';
 import { LeadershipWatch } from './liveness/leadership-watch.ts';
+import { PromotionWatch } from './liveness/promotion-watch.ts';
 import { SafetyChecker } from './safety/checker.ts';
 import { DisruptionWatch } from './safety/disruption.ts';
 import { LeaseWatch } from './safety/lease-assumptions.ts';
@@ -21,6 +22,7 @@ export function createListeners(world: World, { coverage, trace, off = [] }: Wor
     trace: trace === true ? new Tracer(world) : null,
     checker: new SafetyChecker(world, off),
     leadership: new LeadershipWatch(world),
+    promotions: new PromotionWatch(world),
   };
 }
 

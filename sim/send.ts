@@ -7,7 +7,8 @@ import type { World } from './world.ts';
 export function send(world: World, packet: Packet): void {
   if (packet.id === 0 && packet.kind !== 'timeout-now') packet.id = world.nextMessageId();
   const { cause, now, on } = world;
-  if (packet.kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver();
+  if (packet.kind === 'timeout-now')
+    for (const listener of on.handedOver) listener.handedOver(packet);
   for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
   const sending = world.network.send(packet, world.cause, now);
   if (sending !== 'once') {

@@ -52,7 +52,7 @@ export const FAULT_HELP = {
   'failing-syncs': 'Makes the next write to a disk fail.',
   'full-disks': 'Fills up a disk.',
   wipes: 'Erases a disk.',
-  corruptions: 'Damages an entry or a snapshot on a disk.',
+  corruptions: 'Damages an entry, a snapshot, a term or a vote on a disk.',
   'lost-entries': 'Removes the last entries from a disk, although they were durable.',
   'skewed-clocks': 'Makes a clock run too fast or too slow.',
   'stopped-clocks': 'Stops a clock for a while.',
@@ -80,6 +80,13 @@ export const FAULT_HELP = {
   'retried-reads': 'Nodes ask again for reads that are not confirmed yet.',
   'paused-leaders': 'A leader pauses in the middle of its work while the others elect a new one.',
   'sole-voters': 'A cluster shrinks to one voter, which crashes and restarts.',
+  'damaged-records':
+    'A node restarts with a changed, zeroed or stale entry, snapshot, term or vote.',
+  'near-timeouts': 'Messages are held back until just before their receiver times out.',
+  'lost-acknowledgements': 'A follower compacts its log while its acknowledgements are lost.',
+  'mid-tick-cuts': 'Links are cut between two deliveries of one tick.',
+  'busy-phases':
+    'Transfers, promotions and reads under load, with unequal latencies and no faults.',
 } as const;
 
 /** A fault or an operation, by name. */

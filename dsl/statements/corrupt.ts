@@ -1,7 +1,11 @@
-import { endpointName, faults } from '../../sim/index.ts';
-import { eachNode, noMatch } from '../run/each-node.ts';
+import { faults, type Server } from '../../sim/index.ts';
+import { noMatch } from '../run/each-node.ts';
+import type { Problem } from '../run/result.ts';
 import { nodesOf, numberOf } from '../run/scope.ts';
-import { count, node, statement } from '../syntax/index.ts';
+import { after, count, node, oneOf, optional, statement } from '../syntax/index.ts';
+
+const how = optional(after('with', oneOf('zeros', 'stale data')));
+const KINDS = { zeros: 'zeroed', 'stale data': 'stale' } as const;
 
 export const corruptEntry = statement({
   family: 'disks and clocks',
@@ -10,36 +14,81 @@ export const corruptEntry = statement({
     { nodes: node },
     'entry',
     { index: count('the index of the entry', 1, Number.MAX_SAFE_INTEGER, 'INDEX') },
+    { how },
   ],
   help: 'Damages one entry of a log, for the checksum to notice.',
+  options: {
+    'with zeros': 'zeroes it on the disk, including its checksum',
+    'with stale data': 'puts an older, valid entry in its place on the disk',
+  },
   example: 'corrupt 0 entry 3',
-  needs: () => ['damaged-memory'],
-  act: ({ nodes, index }, run) => {
+  needs: ({ how }) => (how === null ? ['damaged-memory'] : []),
+  act: ({ nodes, index, how }, run) => {
     const { world } = run;
     const ids = nodesOf(nodes, run);
     if (ids.length === 0) return noMatch(nodes, run);
     const entry = numberOf(index, run);
-    const without = ids.find((id) => !faults.corrupt(world, id, entry));
+    const without = ids.find((id) =>
+      how === null
+        ? !faults.corrupt(world, id, entry)
+        : !faults.corruptStoredEntry(world, id, entry, KINDS[how]),
+    );
+    return without === undefined ? undefined : entryProblem(world.node(without), entry);
+  },
+});
+
+export const corruptRecord = statement({
+  family: 'disks and clocks',
+  syntax: ['corrupt', { nodes: node }, { record: oneOf('snapshot', 'term', 'vote') }, { how }],
+  help: 'Damages a record on a disk. The node reads it when it restarts.',
+  options: {
+    snapshot: 'damages the snapshot',
+    term: 'damages the current term',
+    vote: 'damages the vote',
+    'with zeros': 'zeroes the record',
+    'with stale data': 'brings back the record that it replaced',
+  },
+  example: 'tick until 0.state is leader\ncorrupt 0 vote',
+  act: ({ nodes, record, how }, run) => {
+    const ids = nodesOf(nodes, run);
+    if (ids.length === 0) return noMatch(nodes, run);
+    const kind = how === null ? 'changed' : KINDS[how];
+    const without = ids.find((id) => !faults.corruptRecord(run.world, id, record, kind));
     if (without === undefined) return undefined;
-    const { core, disk } = world.node(without);
-    const last = Math.max(core?.log.lastIndex ?? 0, disk.readableIndex);
-    const name = endpointName(without);
-    const observed = last === 0 ? `${name}’s log is empty` : `${name}’s log ends at index ${last}`;
-    const first = `wait for it first: \`tick until ${without}.lastIndex >= ${entry}\``;
+    const { name } = run.world.node(without);
+    const what = kind === 'stale' ? `older ${record}` : record;
+    const observed = `${name} has written no ${what} to its disk`;
+    const line = `${record === 'snapshot' ? 'snapshot' : 'campaign'} ${without}`;
     return {
-      message: `there is no entry ${entry} to damage: ${observed}`,
-      expected: `${name} has an entry ${entry}`,
+      message: `cannot damage the ${record}: ${observed}`,
+      expected: `${name} has written ${kind === 'stale' ? 'an' : 'a'} ${what}`,
       observed,
-      why: [entry === 0 ? 'entries are numbered from 1' : first],
+      why: [`let it write a new ${record} first: \`${line}\`, then \`settle\``],
     };
   },
 });
 
-export const corruptSnapshot = statement({
-  family: 'disks and clocks',
-  syntax: ['corrupt', { nodes: node }, 'snapshot'],
-  help: 'Damages the snapshot of a node, for the checksum to notice.',
-  example: 'tick until 0.state is leader\nclient foo\ntick 10\nsnapshot 0\ncorrupt 0 snapshot',
-  act: ({ nodes }, run) =>
-    eachNode([nodes], run, 'has a snapshot', (id) => faults.corruptSnapshot(run.world, id)),
-});
+/** Why an entry could not be damaged. */
+function entryProblem({ id, name, core, disk }: Server, index: number): Problem {
+  const problem = (what: string, observed: string, hint: string): Problem => ({
+    message: `there is no ${what}: ${observed}`,
+    expected: `${name} has an ${what}`,
+    observed,
+    why: [hint],
+  });
+  if (disk.entryAt(index) !== undefined) {
+    const observed = `${name} has not overwritten an entry there`;
+    const hint = `zero it instead: \`corrupt ${id} entry ${index} with zeros\``;
+    return problem(`older entry to put at index ${index}`, observed, hint);
+  }
+  const what = `entry ${index} to damage`;
+  if (index <= disk.base.index) {
+    const hint = `damage the snapshot instead: \`corrupt ${id} snapshot\``;
+    return problem(what, `${name}’s log is compacted up to index ${disk.base.index}`, hint);
+  }
+  const last = Math.max(core?.log.lastIndex ?? 0, disk.readableIndex);
+  if (index <= last)
+    return problem(what, `it is not on ${name}’s disk`, 'complete the write first: `settle`');
+  const observed = last === 0 ? `${name}’s log is empty` : `${name}’s log ends at index ${last}`;
+  return problem(what, observed, `wait for it first: \`tick until ${id}.lastIndex >= ${index}\``);
+}

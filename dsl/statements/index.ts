@@ -20,7 +20,7 @@ export { clockRuns, clockStops } from './clock.ts';
 export { clog } from './clog.ts';
 export { cluster } from './cluster.ts';
 export { compact } from './compact.ts';
-export { corruptEntry, corruptSnapshot } from './corrupt.ts';
+export { corruptEntry, corruptRecord } from './corrupt.ts';
 export { crash } from './crash.ts';
 export { cut } from './cut.ts';
 export { define } from './define.ts';

@@ -278,6 +278,18 @@ function asVariable(name: string): string {
 
 const FAULT_HABITS: readonly Habit[] = [
   {
+    on: /^corrupt\b/i,
+    wrong: / (?:with )?(zero\w*|stale(?: data)?)$/i,
+    right: (_, how = '') => (/^z/i.test(how) ? ' with zeros' : ' with stale data'),
+    because: 'the kind of damage is `with zeros` or `with stale data`',
+  },
+  {
+    on: /^corrupt\b/i,
+    wrong: / (?:log|disk)$/i,
+    right: ' entry 1',
+    because: 'name one record: an `entry`, the `snapshot`, the `term` or the `vote`',
+  },
+  {
     on: /^partition [^|]*$/i,
     wrong: / ?(?:,|\/|\bfrom\b|\bvs\b|\bagainst\b) ?/i,
     right: ' | ',

@@ -89,6 +89,6 @@ export function canLoseDisk({ world, profile }: Context, id: NodeId): boolean {
 
 function hasLostData(world: World, id: NodeId): boolean {
   const server = world.nodes[id] as Server | undefined;
-  if (server === undefined || server.disk.wiped || server.disk.isDamaged) return true;
-  return server.disk.corruptIndex !== 0 || !['up', 'down'].includes(server.condition);
+  if (server === undefined || server.disk.wiped) return true;
+  return server.disk.damagedRecord !== undefined || !['up', 'down'].includes(server.condition);
 }

@@ -88,6 +88,11 @@ const TABLE: Readonly<Record<RandomFault, Row>> = {
   'retried-reads': ['clients', 30, 3, retriedReads],
   'paused-leaders': ['nodes', 35, 6, sequences.pausedLeaders],
   'sole-voters': ['operators', 15, 4, sequences.soleVoters],
+  'damaged-records': ['disks', 30, 6, sequences.damagedRecords],
+  'near-timeouts': ['network', 20, 4, sequences.nearTimeouts],
+  'lost-acknowledgements': ['network', 20, 4, sequences.lostAcknowledgements],
+  'mid-tick-cuts': ['network', 20, 4, sequences.midTickCuts],
+  'busy-phases': ['operators', 6, 1, sequences.busyPhases],
 };
 
 /** All kinds. */

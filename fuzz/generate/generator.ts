@@ -4,8 +4,9 @@
 import { parseStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import { drawIsolatedQuorum, saltOf, SITUATIONS, type World } from '../../sim/index.ts';
-import { type Context, present, type Step } from './context.ts';
+import { type Context, isOn, present, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
+import { busyPhases } from './fault-sequences/index.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
@@ -151,6 +152,11 @@ export class Generator implements RandomStream {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
     if (present(context).length === 0) return null;
+    // Some faults leave traces for good, so only the start of a run is certain to be healthy.
+    if (this.decisions === 1 && isOn(context, 'busy-phases')) {
+      this.onFault('busy-phases');
+      return busyPhases;
+    }
     choice.at(this.decisions);
     if (choice.chance(profile.repairPercent)) {
       const isOfNetwork = choice.chance(50);

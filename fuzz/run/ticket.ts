@@ -1,4 +1,4 @@
-// A ticket names one random run: `0.4.0:everything:4711:nodes=5:c308`. It ends in a checksum, which
+// A ticket names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped.
 
 import { RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
@@ -57,7 +57,7 @@ export function readTicket(text: string): ReadTicket {
   if (parts.length < 4) {
     return refused(
       `this is not a ticket: ${quoted(ticket)}`,
-      'copy the whole ticket from the report; it looks like 0.4.0:everything:4711:ab71',
+      'copy the whole ticket from the report; it looks like 0.5.0:everything:4711:5481',
     );
   }
   const checksum = parts.pop() ?? '';

@@ -1,7 +1,7 @@
 // An operator's last resort after a majority is lost: survivors continue as a new generation of the
 // cluster. See docs/decisions/0012-the-host-excludes-old-members.md.
 
-import { inspectDisk, type NodeId, recoveredState } from '../../core/index.ts';
+import { type NodeId, recoveredState } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import type { PropertyId } from '../common/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
@@ -26,7 +26,7 @@ export function recover(
   fencing: readonly NodeId[] = [],
 ): boolean {
   const survivors = voters.map((id) => world.node(id));
-  const intact = survivors.filter(({ disk }) => disk.corruptIndex === 0 && !disk.isDamaged);
+  const intact = survivors.filter(({ disk }) => disk.damagedRecord === undefined);
   if (intact.length === 0) return false;
   for (const id of fencing) fence(world, world.node(id));
   for (const server of survivors) stop(world, server);
@@ -52,7 +52,7 @@ export function recover(
 function stop(world: World, { id, disk }: Server): void {
   crash(world, id, 'an operator recovers it');
   // No node counted on a torn tail, and nothing can follow it.
-  const verdict = inspectDisk(disk.read(), disk.syncedIndex);
+  const verdict = disk.inspect();
   if (verdict.ok) disk.format(verdict.state);
 }
 

@@ -101,9 +101,9 @@ const TEXTS = {
   },
   'durable-promises': {
     statement:
-      'A node sends only what is on its disk: its term, its vote, and the entries that it confirms.',
+      'A node sends only what is on its disk: its term, its vote, and the entries that it confirms. It does not restart without those entries.',
     source:
-      'paper Figure 2 (persistent state), thesis section 10.2.1; checked when a message is sent',
+      'paper Figure 2 (persistent state), thesis section 10.2.1; checked when a message is sent and when a node starts',
     guards: [
       'vote-uniqueness',
       'election-safety',

@@ -11,7 +11,7 @@ import type {
   Term,
 } from '../../core/index.ts';
 import type { Before } from '../server/before.ts';
-import type { ClientRequest } from '../common/packet.ts';
+import type { ClientRequest, Packet } from '../common/packet.ts';
 import type { Server } from '../server/server.ts';
 import type { WorldView } from '../listener.ts';
 import type { SituationId } from './catalogue.ts';
@@ -61,6 +61,15 @@ export class Memory {
   /** How the leader fed the peer that an append-response is from, and where it stood. */
   flow: PeerProgress['flow'] | null = null;
   nextIndex: LogIndex = 0;
+  /** By link: when the first answer that still waits was held, and its receiver's term then. */
+  heldAnswers = new Map<number, { readonly tick: number; readonly term: Term }>();
+  /** By node: the tick in which an append-response from it last arrived. */
+  answeredAt: (number | undefined)[] = [];
+  /** The last packet that was delivered, and its tick. */
+  delivered: Packet | null = null;
+  deliveredAt = -1;
+  /** The last packet that was delivered before the latest cut, if that was in the same tick. */
+  deliveredBeforeCut: Packet | null = null;
 
   copy(): Memory {
     return Object.assign(new Memory(), structuredClone({ ...this }));

@@ -142,6 +142,11 @@ const CATALOGUE = {
       'damaged-entry-not-applied':
         'A running node reads a damaged entry and stops instead of applying it.',
     },
+    'R. Alagappan et al., FAST 2018': {
+      'zeroed-record-read': 'A node restarts, and a record on its disk is all zeros.',
+      'stale-record-read': 'A node restarts, and a record on its disk is valid but outdated.',
+      'damaged-term-or-vote-read': 'A node restarts, and its term or vote is not what it wrote.',
+    },
     'this project': {
       'damaged-entry-not-taken': 'A follower refuses an entry with a wrong checksum.',
     },
@@ -176,6 +181,8 @@ const CATALOGUE = {
       'snapshot-brings-configuration': 'A node learns about new members from a snapshot.',
     },
     'thesis section 5.1': {
+      'compaction-unacknowledged': 'A follower compacts its log while its confirmations are lost.',
+      'compacted-entries-repeated': 'A follower receives entries that it has already compacted.',
       'snapshot-of-joint-configuration': 'A snapshot is taken during a membership change.',
     },
   },
@@ -290,6 +297,22 @@ const CATALOGUE = {
       'compare-fails': 'A compare-and-set finds another value.',
     },
   },
+  load: {
+    'paper section 5.3': {
+      'commit-under-load': 'A busy cluster with unequal latencies and no faults commits an entry.',
+    },
+    'thesis section 3.10': {
+      'transfer-under-load':
+        'A busy cluster with unequal latencies and no faults transfers leadership.',
+    },
+    'thesis section 4.2.1': {
+      'promotion-under-load':
+        'A busy cluster with unequal latencies and no faults promotes a learner.',
+    },
+    'thesis section 6.4': {
+      'read-under-load': 'A busy cluster with unequal latencies and no faults confirms a read.',
+    },
+  },
   network: {
     'paper section 5.5': {
       'message-lost-by-chance': 'A message is lost at random.',
@@ -300,12 +323,16 @@ const CATALOGUE = {
       'message-duplicated': 'A message is duplicated.',
     },
     'paper section 2 (partitions)': {
+      'cut-between-deliveries':
+        'A link is cut between the deliveries of two similar messages in one tick.',
       'message-cut-off-under-way': 'A message is in flight when its link is cut.',
     },
     'thesis section 9.6': {
       'one-way-link': 'A message arrives over a link that is cut in the other direction.',
     },
     'paper section 2 (delays)': {
+      'answer-just-in-time':
+        'An answer is held for most of an election timeout, and its receiver still waits for it.',
       'message-waits-for-paused-node': 'A message waits for a node that is paused.',
     },
   },

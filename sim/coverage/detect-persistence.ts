@@ -31,6 +31,15 @@ export function seeStart({ memory, reach }: Watched, server: Server, core: Node)
   if (memory.leaderOf.get(currentTerm) === id) reach('leader-restarts-in-its-term');
 }
 
+/** A server has read its disk, whether or not its node starts. */
+export function seeDamage({ reach }: Watched, { disk }: Server): void {
+  const { entries, snapshot, termAndVote } = disk.damage;
+  if (termAndVote !== null) reach('damaged-term-or-vote-read');
+  const records: { readonly index: number }[] = entries.map(([, entry]) => entry);
+  if (snapshot !== null && snapshot.index !== disk.snapshot?.index) records.push(snapshot);
+  for (const { index } of records) reach(index === 0 ? 'zeroed-record-read' : 'stale-record-read');
+}
+
 /** A write has become durable, and what waited for it may leave. */
 export function seeWritten({ reach }: Watched, core: Node, write: PendingWrite): void {
   if (write.waiting.length > 0) reach('answer-waits-for-disk');

@@ -1,7 +1,7 @@
 // Situations of snapshots, and of read-only peers, which are fed like that as well. Source: paper
 // section 7.
 
-import type { Node, Snapshot, SnapshotRequest } from '../../core/index.ts';
+import type { AppendRequest, Node, Snapshot, SnapshotRequest } from '../../core/index.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { Call, Watched } from './call.ts';
 
@@ -60,4 +60,19 @@ export function seeSnapshotTaken({ core, reach }: Call): void {
   if (core.snapshot !== null && isJoint(core.snapshot.configuration)) {
     reach('snapshot-of-joint-configuration');
   }
+}
+
+/** A node has compacted its log: whether its last confirmation was lost. */
+export function seeCompaction({ world, core, memory, reach }: Call): void {
+  if (core.role.kind !== 'follower' || core.leaderId < 0) return;
+  const loss = world.network.lastLoss(core.id, core.leaderId);
+  if (loss?.kind === 'append-response' && loss.tick > (memory.answeredAt[core.id] ?? -1)) {
+    reach('compaction-unacknowledged');
+  }
+}
+
+/** Before entries are taken: whether they start before the log does. */
+export function seeEntries({ reach }: Watched, core: Node, request: AppendRequest): void {
+  if (request.term !== core.currentTerm || request.entries.length === 0) return;
+  if (request.prevLogIndex < core.log.baseIndex) reach('compacted-entries-repeated');
 }

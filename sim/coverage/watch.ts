@@ -16,10 +16,25 @@ import type { SituationId } from './catalogue.ts';
 import { Coverage } from './coverage.ts';
 import { seeApply, seeClientAnswer, seeEnd, seeReadRequest, seeReads } from './detect-clients.ts';
 import { seeElectionEvent, seeLateElection, seeRole } from './detect-elections.ts';
+import { seeLoad } from './detect-load.ts';
 import { seeAdoption, seeHalfVotes } from './detect-members.ts';
-import { seeCrash, seeDelivery, seeFullDisk, seeStart, seeWritten } from './detect-persistence.ts';
+import { seeArrival, seeCut, seeCutOff, seeHeld } from './detect-near-misses.ts';
+import {
+  seeCrash,
+  seeDamage,
+  seeDelivery,
+  seeFullDisk,
+  seeStart,
+  seeWritten,
+} from './detect-persistence.ts';
 import { seeAnswer, seeReplication } from './detect-replication.ts';
-import { seePiece, seeSnapshots, seeSnapshotTaken } from './detect-snapshots.ts';
+import {
+  seeCompaction,
+  seeEntries,
+  seePiece,
+  seeSnapshots,
+  seeSnapshotTaken,
+} from './detect-snapshots.ts';
 
 /** Situations that are a verb of an operator or of a disk, by the code the world notes them with. */
 const SITUATION_OF_FAULT = new Map<string, SituationId>([
@@ -50,9 +65,12 @@ export class CoverageWatch implements Listener, Watched {
   faulted(_endpoint: Endpoint, code: string): void {
     const id = SITUATION_OF_FAULT.get(code);
     if (id !== undefined) this.reach(id);
+    if (/^(cut|isolate|partition)\b/.test(code)) seeCut(this);
   }
 
-  retired({ condition }: Server, during: 'start' | 'apply' | 'recovery'): void {
+  retired(server: Server, during: 'start' | 'apply' | 'recovery'): void {
+    const { condition } = server;
+    if (during === 'start') seeDamage(this, server);
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
     else if (condition === 'fenced') this.reach('server-fenced-off');
     else if (during === 'start') this.reach('damaged-disk-refused');
@@ -68,12 +86,13 @@ export class CoverageWatch implements Listener, Watched {
     else if (sending === 'lost') this.reach('message-lost-by-chance');
   }
 
-  held(_packet: Packet, why: 'clogged' | 'rule' | 'paused'): void {
+  held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void {
     if (why === 'paused') this.reach('message-waits-for-paused-node');
+    else seeHeld(this, packet);
   }
 
-  lost(_packet: Packet, reason: LossReason): void {
-    if (reason === 'cut') this.reach('message-cut-off-under-way');
+  lost(packet: Packet, reason: LossReason): void {
+    if (reason === 'cut') seeCutOff(this, packet);
     else if (reason === 'down') this.reach('message-to-dead-node');
   }
 
@@ -81,6 +100,7 @@ export class CoverageWatch implements Listener, Watched {
     const { world } = this;
     const { to } = packet;
     seeDelivery(this, packet);
+    seeArrival(this, packet);
     const core = isClient(to) ? null : world.nodes[to].core;
     if (core !== null) {
       this.coverage.noteMessage(core.role.kind, packet.kind);
@@ -96,8 +116,9 @@ export class CoverageWatch implements Listener, Watched {
     this.message = message;
     switch (message.kind) {
       case 'append-request':
-        return;
+        return seeEntries(this, core, message);
       case 'append-response':
+        this.memory.answeredAt[message.from] = this.world.now;
         return seeAnswer(this, core, message);
       case 'snapshot-request':
         return seePiece(this, core, message);
@@ -124,6 +145,7 @@ export class CoverageWatch implements Listener, Watched {
     seeHalfVotes(call);
     seeReads(call);
     seeFullDisk(call);
+    seeLoad(call);
     const { events } = out;
     for (let offset = 0; offset < events.count; offset++) seeEvent(call, events.items[offset]);
   }
@@ -148,6 +170,7 @@ export class CoverageWatch implements Listener, Watched {
   }
 
   started(server: Server, core: Node): void {
+    seeDamage(this, server);
     seeStart(this, server, core);
   }
 
@@ -186,6 +209,8 @@ function seeEvent(call: Call, event: CoreEvent): void {
       return call.reach('peer-changes-source');
     case 'configuration-adopted':
       return seeAdoption(call, event.configuration);
+    case 'log-compacted':
+      return seeCompaction(call);
     case 'snapshot-taken':
       return seeSnapshotTaken(call);
     default:

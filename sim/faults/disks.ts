@@ -2,6 +2,7 @@
 // lost.
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
+import type { DamageKind } from '../server/damage.ts';
 import { damagedEntry } from '../server/disk.ts';
 import type { Range } from '../common/latency.ts';
 import type { World } from '../world.ts';
@@ -46,7 +47,7 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
   const entry = server.core?.log.entryAt(index) ?? stored;
   if (entry === undefined) return false;
   const damaged = damagedEntry(entry);
-  server.disk.damage(damaged);
+  server.disk.replaceDamaged(damaged);
   // A log that was cut off in memory may still be whole on the disk, until that write is durable.
   const { core } = server;
   if (core?.log.entryAt(index) !== undefined) world.raft.damageEntry(core, damaged);
@@ -54,10 +55,45 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
   return true;
 }
 
-/** Damages the snapshot on a disk. Returns false when there is none. */
-export function corruptSnapshot(world: World, id: NodeId): boolean {
-  if (!world.node(id).disk.damageSnapshot()) return false;
-  world.noteFault(id, 'corrupt-snapshot', 'its snapshot is damaged');
+const DAMAGE_TEXTS = { changed: 'damaged', zeroed: 'zeroed', stale: 'replaced by stale data' };
+
+/**
+ * Damages an entry only on the disk. Returns false when the disk has no such entry, or no stale data
+ * for it. A torn write has none, because it only appends.
+ */
+export function corruptStoredEntry(
+  world: World,
+  id: NodeId,
+  index: LogIndex,
+  kind: 'zeroed' | 'stale',
+): boolean {
+  const { disk } = world.node(id);
+  const entry = disk.entryAt(index);
+  if (entry === undefined || (kind === 'stale' && index > disk.syncedIndex)) return false;
+  if (!disk.damage.damageEntry(entry, disk.entryAt(index - 1), kind)) return false;
+  world.noteFault(id, `corrupt ${index} ${kind}`, `its entry ${index} is ${DAMAGE_TEXTS[kind]}`);
+  return true;
+}
+
+/** Damages another record on a disk. Returns false when there is none, or nothing would change. */
+export function corruptRecord(
+  world: World,
+  id: NodeId,
+  record: 'snapshot' | 'term' | 'vote',
+  kind: DamageKind,
+): boolean {
+  const { disk } = world.node(id);
+  const { damage, snapshot } = disk;
+  // Until a node has a term, it has written nothing.
+  if (disk.term === 0 && snapshot === null) return false;
+  const isDamaged = {
+    snapshot: () => snapshot !== null && damage.damageSnapshot(snapshot, kind),
+    term: () => damage.damageTerm(disk, kind),
+    vote: () => damage.damageVote(disk, kind),
+  }[record]();
+  if (!isDamaged) return false;
+  const code = `corrupt-${record}${kind === 'changed' ? '' : ` ${kind}`}`;
+  world.noteFault(id, code, `its ${record} is ${DAMAGE_TEXTS[kind]}`);
   return true;
 }
 

@@ -7,7 +7,8 @@ export { setClockRate, stopClock } from './clocks.ts';
 export { cut, heal, isolate, noteEndOfCut, partition } from './cuts.ts';
 export {
   corrupt,
-  corruptSnapshot,
+  corruptRecord,
+  corruptStoredEntry,
   failNextSync,
   fillDisk,
   loseSynced,

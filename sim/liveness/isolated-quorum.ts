@@ -98,7 +98,7 @@ function canServe(world: World, server: Server): boolean {
  * Whether a node has yet to apply a change of the members, in an implementation where it counts only
  * then. Until then, neither the node nor we know which majority it will need.
  */
-function hasUnknownChange({ raft }: World, { core, disk }: Server): boolean {
+export function hasUnknownChange({ raft }: World, { core, disk }: Server): boolean {
   if (raft.about.membersCountOn === 'append') return false;
   const applied = core?.lastApplied ?? disk.commitIndex;
   const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;
@@ -109,9 +109,8 @@ function reasonAgainst(server: Server): string {
   const { name, disk, condition } = server;
   if (condition === 'up' || condition === 'down') {
     if (disk.wiped) return `${name} lost its disk, and it was not added again`;
-    if (disk.corruptIndex > 0) return `entry ${disk.corruptIndex} of ${name} is damaged`;
+    if (disk.damagedRecord !== undefined) return `${disk.damagedRecord} of ${name} is damaged`;
     if (disk.hasLost) return `the disk of ${name} lost entries that were durable`;
-    if (disk.isDamaged) return `the snapshot on the disk of ${name} is damaged`;
     if (server.core !== null) return `${name} belongs to a cluster that was recovered without it`;
   }
   return `${name} ${nodeProblem(server) ?? 'does not run'}`;

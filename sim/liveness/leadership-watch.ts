@@ -2,13 +2,21 @@
 // when no quorum answers it (thesis 6.2). A leadership transfer succeeds if nothing fails (thesis
 // 3.10).
 
-import type { Configuration, CoreEvent, Node, NodeId, Term } from '../../core/index.ts';
+import type {
+  Configuration,
+  CoreEvent,
+  LogIndex,
+  Node,
+  NodeId,
+  Term,
+  TimeoutNow,
+} from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import type { Listener } from '../listener.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { latencyReason } from './timing-requirement.ts';
+import { hasUnknownChange } from './isolated-quorum.ts';
 
 /** What a leader's quorum check depends on. Any change gives the leader its full time again. */
 interface Leadership {
@@ -25,6 +33,11 @@ interface Transfer {
   /** The term of the old leader, and the world tick in which the transfer began. */
   readonly term: Term;
   readonly startedAt: number;
+  /**
+   * Set if the transfer is checked only from the order to campaign on: the end of the leader's log
+   * then. The leader may abort such a transfer and append more, so that the target loses.
+   */
+  readonly lastIndex?: LogIndex;
 }
 
 /** Remembers which nodes answered which leader. */
@@ -36,6 +49,8 @@ export class LeadershipWatch implements Listener {
   private answeredAt: number[][] = [];
   /** By old leader. */
   private transfers: (Transfer | undefined)[] = [];
+  /** The latest order to campaign that was the first in its term. */
+  private order: TimeoutNow | null = null;
 
   constructor(world: World) {
     this.world = world;
@@ -51,8 +66,28 @@ export class LeadershipWatch implements Listener {
     if (!this.world.raft.about.isAlwaysCurrent) this.leaderships[server.id] = undefined;
     const { target } = event;
     const transfer = { target, term: server.core.currentTerm, startedAt: this.world.now };
-    const isChecked = mustSucceed(this.world, server.core, target);
-    this.transfers[server.id] = isChecked ? transfer : undefined;
+    // The order may have left in the same call.
+    const isOrdered = this.transfers[server.id]?.target === target;
+    if (mustSucceed(this.world, server.core, target) && !this.hasRival(transfer.term, target)) {
+      this.transfers[server.id] = transfer;
+    } else if (!isOrdered) this.transfers[server.id] = undefined;
+  }
+
+  /** However long a target took to catch up, it must win once it is ordered to campaign. */
+  handedOver(order: TimeoutNow): void {
+    const { from, to: target, term } = order;
+    if (this.hasRival(term, target)) this.transfers[from] = undefined;
+    if (term <= (this.order?.term ?? 0)) return;
+    this.order = order;
+    const { core } = this.world.nodes[from];
+    if (core === null || !isUnopposed(this.world, core, target)) return;
+    const { lastIndex } = core.log;
+    this.transfers[from] ??= { target, term, startedAt: this.world.now, lastIndex };
+  }
+
+  /** Whether another node than `target` was ordered to campaign in a term. */
+  private hasRival(term: Term, target: NodeId): boolean {
+    return this.order?.term === term && this.order.to !== target;
   }
 
   tickEnded(): void {
@@ -69,16 +104,18 @@ export class LeadershipWatch implements Listener {
   }
 
   /** The old leader ends a transfer after the shortest election timeout. */
-  private checkTransfer(server: Server, { target, term, startedAt }: Transfer): void {
+  private checkTransfer(server: Server, { target, term, startedAt, lastIndex }: Transfer): void {
     const { world } = this;
     const { core, name } = world.node(target);
     // The target may already have transferred leadership to another node in the same tick.
     const hasLed = core !== null && world.checker.hasLed(target, term, core.currentTerm);
-    const { electionTimeoutTicksMin: span, electionTimeoutTicksMax: longest } = server.options;
+    const { electionTimeoutTicksMin: shortest, electionTimeoutTicksMax: longest } = server.options;
+    const span = lastIndex === undefined ? shortest : 2 * shortest;
     if (!hasLed && world.now - startedAt <= span) return;
     this.transfers[server.id] = undefined;
     // Messages lost shortly before the transfer may be missing at the target.
     if (hasLed || !isUndisturbedSince(world, startedAt - longest)) return;
+    if (lastIndex !== undefined && mayHaveAppended(world, lastIndex + 1, term)) return;
     world.reportViolation({
       property: 'convergence',
       node: target,
@@ -124,55 +161,72 @@ export class LeadershipWatch implements Listener {
     copy.leaderships = this.leaderships.slice();
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
     copy.transfers = this.transfers.slice();
+    copy.order = this.order;
     return copy;
   }
 }
 
 /**
- * Whether a transfer that begins now must succeed if nothing fails: all nodes follow the leader,
- * the target was sent the whole log, both can vote, no membership change is in progress, and there
- * is time for all messages.
+ * Whether a transfer that begins now must succeed if nothing fails: the target was sent the whole
+ * log, will not refuse a part of it, and there is time for all messages.
  */
 function mustSucceed(world: World, leader: Node, target: NodeId): boolean {
-  const { id, role, configuration, currentTerm, log, options } = leader;
-  if (role.kind !== 'leader' || isJoint(configuration)) return false;
-  const needed = 5 * world.network.latency.max + 3 * world.settings.diskLatency.max;
-  const running = world.nodes.filter(isRunning);
+  const { id, role, log, options } = leader;
+  if (role.kind !== 'leader') return false;
+  const { network, settings, nodes } = world;
+  const { min, max } = network.latencyOf(id, target);
+  return (
+    role.peers[target]?.flow === 'replicate' &&
+    role.nextIndex[target] === log.lastIndex + 1 &&
+    (min === max || nodes[target].core?.log.lastIndex === log.lastIndex) &&
+    5 * network.latencyMax + 3 * settings.diskLatency.max < options.electionTimeoutTicksMin &&
+    isUnopposed(world, leader, target)
+  );
+}
+
+/**
+ * Whether a target with the whole log must win if nothing fails: all nodes follow the leader, both
+ * can vote, no membership change is in progress, and an election takes less than any timeout.
+ */
+function isUnopposed(world: World, leader: Node, target: NodeId): boolean {
+  const { id, configuration, configurationIndex, currentTerm, options } = leader;
+  const { network, settings, raft } = world;
+  // An implementation that waits for its disk may have to finish another write first.
+  const writes = raft.about.isAlwaysCurrent ? 2 : 4;
+  const needed =
+    2 * network.latencyMax + Math.max(options.heartbeatTicks, writes * settings.diskLatency.max);
   // Any other node could campaign at any time.
   const follows = ({ core }: RunningServer): boolean =>
     core.role.kind === 'follower' &&
     core.leaderId === id &&
     core.currentTerm === currentTerm &&
     isMember(configuration, core.id);
+  const isReady = (server: RunningServer): boolean =>
+    (server.id === id || follows(server)) &&
+    needed < server.options.electionTimeoutTicksMin &&
+    !hasUnknownChange(world, server);
   return (
-    leader.configurationIndex <= leader.commitIndex &&
+    !isJoint(configuration) &&
+    configurationIndex <= leader.commitIndex &&
     mayVote(configuration, id) &&
     mayVote(configuration, target) &&
-    role.peers[target]?.flow === 'replicate' &&
-    role.nextIndex[target] === log.lastIndex + 1 &&
-    needed < options.electionTimeoutTicksMin &&
-    running.every((server) => server.id === id || follows(server)) &&
-    latencyReason(world, running) === undefined
+    world.nodes.filter(isRunning).every(isReady)
   );
 }
 
-/** Whether there has been no fault since a tick. */
+/** Whether some node has an entry of a term at an index, or may have had one before it compacted. */
+function mayHaveAppended({ nodes }: World, index: LogIndex, term: Term): boolean {
+  return nodes
+    .filter(isRunning)
+    .some(({ core: { log } }) => index < log.baseIndex || log.holds(index, term));
+}
+
+/** Whether there has been no fault since a tick. Links may differ in their latency. */
 function isUndisturbedSince(world: World, tick: number): boolean {
   return (
     world.lastFaultAt <= tick &&
     world.chaos === null &&
-    world.network.isUndisturbed &&
-    world.nodes.every(
-      ({ condition, isLive, since, disk, clock }) =>
-        condition === 'absent' ||
-        (isLive &&
-          since <= tick &&
-          disk.latency === null &&
-          disk.fullSince < 0 &&
-          !disk.failsNextSync &&
-          !disk.isSpoilt &&
-          clock.ratePercent === 100 &&
-          clock.stoppedUntil <= tick),
-    )
+    world.network.isReliable &&
+    world.nodes.every((server) => server.isHealthySince(tick))
   );
 }

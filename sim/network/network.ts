@@ -194,17 +194,17 @@ export class Network {
   /** Takes note of new settings. */
   private update(): void {
     const { min, max } = this.latency;
-    this.plainLatency = min === max && this.isWithoutChances ? min : -1;
+    this.plainLatency = min === max && this.isWithoutChances && !this.hasDelays ? min : -1;
+  }
+
+  private get hasDelays(): boolean {
+    return this.delay !== null || this.delays.size > 0;
   }
 
   private get isWithoutChances(): boolean {
     const { lose, duplicate, reorder, replay } = this.chances;
     return (
-      lose + duplicate + reorder + replay === 0 &&
-      this.queue === 0 &&
-      this.delay === null &&
-      this.delays.size === 0 &&
-      this.ownChances.size === 0
+      lose + duplicate + reorder + replay === 0 && this.queue === 0 && this.ownChances.size === 0
     );
   }
 
@@ -214,8 +214,19 @@ export class Network {
     return Math.min(...latencies.map(({ min }) => min));
   }
 
+  /** The most ticks that a packet takes on any link, unless it is reordered or held. */
+  get latencyMax(): number {
+    const latencies = [this.latency, this.delay ?? this.latency, ...this.delays.values()];
+    return Math.max(...latencies.map(({ max }) => max));
+  }
+
   /** Whether every message that is sent now arrives, once and in its time. */
   get isUndisturbed(): boolean {
+    return this.isReliable && !this.hasDelays;
+  }
+
+  /** Whether every message that is sent now arrives once, within `latencyMax`. */
+  get isReliable(): boolean {
     return (
       this.isWithoutChances &&
       this.cuts.size === 0 &&

@@ -3,8 +3,10 @@
 // crash loses the others, or tears one, which leaves a part of it after what was reported durable.
 
 import {
+  type DiskVerdict,
   type DurableState,
   type Entry,
+  inspectDisk,
   LOG_START,
   type LogBase,
   type LogIndex,
@@ -13,11 +15,13 @@ import {
   type NodeId,
   type Snapshot,
   type Term,
+  termAndVoteChecksum,
   type Write,
   type WritePosition,
 } from '../../core/index.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet } from '../common/packet.ts';
+import { Damage } from './damage.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
@@ -62,7 +66,8 @@ export class Disk {
   failsNextSync = false;
   /** Entries that were damaged, here or in the node's memory. Known by identity, since entries are shared. */
   private damagedEntries: readonly Entry[] = [];
-  private damagedSnapshot: Snapshot | null = null;
+  /** Damage that is only on the disk, so that a node meets it when it starts. */
+  damage = new Damage();
   /**
    * The first and the last index whose entries are gone although they were reported durable; 0 when
    * none are. What was written after them is there, but cannot be read without them.
@@ -97,9 +102,20 @@ export class Disk {
     return this.firstDamagedIn((index) => this.writtenAt(index));
   }
 
-  /** Whether the snapshot is a damaged one. */
-  get isDamaged(): boolean {
-    return this.snapshot !== null && this.snapshot === this.damagedSnapshot;
+  /** The first entry that was reported durable and is now damaged or lost; 0 when there is none. */
+  get brokenIndex(): LogIndex {
+    const indexes = [this.corruptIndex, this.lostFrom, ...this.damage.entries.map(([at]) => at)];
+    const first = Math.min(...indexes.filter((index) => index > 0));
+    return first <= this.syncedIndex ? first : 0;
+  }
+
+  /** A damaged record in words, such as `entry 3`; undefined when there is none. */
+  get damagedRecord(): string | undefined {
+    const { entries, snapshot, termAndVote } = this.damage;
+    const index = entries.at(0)?.[0] ?? this.corruptIndex;
+    if (index > 0) return `entry ${index}`;
+    if (snapshot !== null) return 'the snapshot';
+    return termAndVote === null ? undefined : 'the term or vote';
   }
 
   /** Whether any entry was ever damaged, here or in the node's memory. */
@@ -119,7 +135,7 @@ export class Disk {
 
   /** Whether a fault damaged it, or took away what was durable. */
   get isSpoilt(): boolean {
-    return this.corruptIndex !== 0 || this.isDamaged || this.hasLost;
+    return this.damagedRecord !== undefined || this.hasLost;
   }
 
   /** The durable entry at `index`, if there is one that can be read. */
@@ -146,7 +162,15 @@ export class Disk {
     return this.entryAt(this.readableIndex)?.term ?? this.base.term;
   }
 
-  /** Everything on it, torn or damaged as it is. */
+  /** Reads and checks everything, as a server does before it starts its node. */
+  inspect(): DiskVerdict {
+    return inspectDisk(this.damage.applyTo(this.read()), this.syncedIndex, {
+      log: (this.writtenAt(this.syncedIndex) ?? this.base).checksum,
+      termAndVote: termAndVoteChecksum(this.term, this.votedFor),
+    });
+  }
+
+  /** Everything on it, including a torn tail, but without `damage`. */
   read(): DurableState {
     const { term, votedFor, snapshot, base, entries } = this;
     const readable = entries.slice(0, this.readableIndex - base.index);
@@ -160,6 +184,7 @@ export class Disk {
     this.snapshot = state.snapshot;
     this.base = state.base;
     this.entries = state.entries.slice();
+    this.damage = new Damage();
     this.commitIndex = Math.min(this.commitIndex, this.lastIndex);
     this.lostFrom = 0;
     this.lostTo = 0;
@@ -168,11 +193,12 @@ export class Disk {
 
   /** Makes the node's present state durable at once: the path of a disk that takes no time. */
   syncNow(node: Node, write: Write): void {
+    this.damage.overwriteTermAndVote(this, node.currentTerm, node.votedFor);
     this.term = node.currentTerm;
     this.votedFor = node.votedFor;
     this.commitIndex = node.commitIndex;
     if (write.movesBase) this.moveBase(node.log.base);
-    if (write.snapshot !== null) this.snapshot = write.snapshot;
+    if (write.snapshot !== null) this.replaceSnapshot(write.snapshot);
     const { fromIndex } = write;
     if (fromIndex > 0) {
       this.cutFrom(fromIndex);
@@ -209,11 +235,12 @@ export class Disk {
   completeWrite(): PendingWrite | undefined {
     const write = this.pending.shift();
     if (write === undefined) return undefined;
+    this.damage.overwriteTermAndVote(this, write.term, write.votedFor);
     this.term = write.term;
     this.votedFor = write.votedFor;
     this.commitIndex = write.commitIndex;
     if (write.base !== null) this.moveBase(write.base);
-    if (write.snapshot !== null) this.snapshot = write.snapshot;
+    if (write.snapshot !== null) this.replaceSnapshot(write.snapshot);
     if (write.fromIndex > 0) {
       this.cutFrom(write.fromIndex);
       for (const entry of write.entries) this.entries.push(entry);
@@ -238,7 +265,7 @@ export class Disk {
   }
 
   /** Replaces an entry by a damaged one, also one that is not durable yet. */
-  damage(damaged: Entry): void {
+  replaceDamaged(damaged: Entry): void {
     const { index } = damaged;
     if (this.writtenAt(index) !== undefined) this.entries[index - this.base.index - 1] = damaged;
     this.damagedEntries = [...this.damagedEntries, damaged];
@@ -254,14 +281,6 @@ export class Disk {
     return count;
   }
 
-  /** Damages the snapshot. Returns false when there is none. */
-  damageSnapshot(): boolean {
-    if (this.snapshot === null) return false;
-    this.snapshot = { ...this.snapshot, data: `${this.snapshot.data}\u0000` };
-    this.damagedSnapshot = this.snapshot;
-    return true;
-  }
-
   /** Loses everything. */
   wipe(): void {
     // Wiped again, it loses nothing more.
@@ -269,15 +288,20 @@ export class Disk {
     this.format({ term: 0, votedFor: NOBODY, snapshot: null, base: LOG_START, entries: [] });
     this.pending = [];
     this.damagedEntries = [];
-    this.damagedSnapshot = null;
     this.wiped = true;
   }
 
   copy(): Disk {
     const copy = Object.assign(new Disk(), this);
+    copy.damage = this.damage.copy();
     copy.entries = this.entries.slice();
     copy.pending = this.pending.map((write) => ({ ...write, waiting: write.waiting.slice() }));
     return copy;
+  }
+
+  private replaceSnapshot(snapshot: Snapshot): void {
+    this.damage.overwriteSnapshot(this.snapshot);
+    this.snapshot = snapshot;
   }
 
   /** Lets the log begin elsewhere. What follows the new base stays only if the log holds it. */
@@ -285,6 +309,7 @@ export class Disk {
     const isHeld = this.writtenAt(base.index)?.term === base.term;
     this.entries = isHeld ? this.entries.slice(base.index - this.base.index) : [];
     this.base = base;
+    this.damage.keepEntries(base.index, this.lastIndex);
     if (!isHeld || this.lostTo <= base.index) this.noteLostUpTo(0);
     else if (this.hasLost) this.lostFrom = Math.max(this.lostFrom, base.index + 1);
   }
@@ -299,7 +324,11 @@ export class Disk {
 
   private cutFrom(index: LogIndex): void {
     const count = index - 1 - this.base.index;
-    if (this.entries.length > count) this.entries = this.entries.slice(0, count);
+    if (this.entries.length > count) {
+      this.damage.formerEntries = this.entries.slice(count);
+      this.damage.keepEntries(this.base.index, index - 1);
+      this.entries = this.entries.slice(0, count);
+    }
     if (this.hasLost) this.noteLostUpTo(index - 1);
   }
 }

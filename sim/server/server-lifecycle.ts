@@ -6,7 +6,6 @@ import {
   completeOptions,
   type DiskVerdict,
   type DurableState,
-  inspectDisk,
 } from '../../core/index.ts';
 import type { Boot } from '../common/raft.ts';
 import { saltOf } from '../common/random.ts';
@@ -35,8 +34,22 @@ export function startNode(world: World, server: Server): void {
     server.disk.wiped = false;
     for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(server);
   }
+  const { brokenIndex } = server.disk;
   const durable = readDisk(world, server);
+  if (durable !== undefined && brokenIndex > 0) reportBrokenStart(world, server, brokenIndex);
+  if (brokenIndex > 0 && world.halted) return;
   if (durable !== undefined) run(world, server, durable);
+}
+
+/** The check of the disk has missed damage. Other nodes may have counted on the entry. */
+function reportBrokenStart(world: World, { id, name }: Server, index: number): void {
+  world.reportViolation({
+    property: 'durable-promises',
+    node: id,
+    message: `${name} starts although entry ${index}, which it had made durable, is damaged or missing`,
+    expected: `${name} refuses to start`,
+    observed: 'its disk passes the check',
+  });
 }
 
 function run(world: World, server: Server, durable: DurableState): void {
@@ -72,7 +85,7 @@ function bootOf(world: World, server: Server): Boot {
 /** What the disk holds and may be trusted; undefined when the node must not serve, which is said then. */
 function readDisk(world: World, server: Server): DurableState | undefined {
   const { disk } = server;
-  const verdict = inspectDisk(disk.read(), disk.syncedIndex);
+  const verdict = disk.inspect();
   if (verdict.ok) {
     if (verdict.tornEntries > 0) {
       disk.format(verdict.state);
@@ -82,7 +95,7 @@ function readDisk(world: World, server: Server): DurableState | undefined {
     }
     return verdict.state;
   }
-  if (isOurFault(world, server, verdict)) return disk.read();
+  if (isOurFault(world, server, verdict)) return disk.damage.applyTo(disk.read());
   retire(world, server, { condition: 'corrupt', during: 'start', reason: damageText(verdict) });
   return undefined;
 }
@@ -91,6 +104,8 @@ function damageText(verdict: Extract<DiskVerdict, { ok: false }>): string {
   switch (verdict.reason) {
     case 'snapshot-corrupt':
       return 'the snapshot on its disk does not fit its checksum';
+    case 'term-or-vote-corrupt':
+      return 'the term and vote on its disk do not fit their checksum';
     case 'entry-corrupt':
       return `entry ${verdict.index} on its disk does not fit its checksum`;
     case 'entries-missing':

@@ -187,6 +187,22 @@ export class Server {
     return this.core !== null && this.pausedSince < 0;
   }
 
+  /** Whether it has run since a tick, with no fault of its disk or clock now, or was never started. */
+  isHealthySince(tick: number): boolean {
+    if (this.condition === 'absent') return true;
+    const { disk, clock } = this;
+    return (
+      this.isLive &&
+      this.since <= tick &&
+      disk.latency === null &&
+      disk.fullSince < 0 &&
+      !disk.failsNextSync &&
+      !disk.isSpoilt &&
+      clock.ratePercent === 100 &&
+      clock.stoppedUntil <= tick
+    );
+  }
+
   /** Index of the first damaged entry on its disk or in its memory; 0 when there is none. */
   get damagedIndex(): LogIndex {
     const { core, disk } = this;

@@ -89,11 +89,11 @@ test('an adapter that does not work is a mistake in the command', async () => {
 });
 
 test('a ticket records the implementation, and another one causes a warning', async () => {
-  const ticket = '0.4.0:clients:1:ticks=5:on=still-raft-1.1';
+  const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
   expect(refused.err).toContain('cut off or mistyped');
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } } as const;
-  const made = ticketOf('0.4.0', spec, 'still raft 1.1');
+  const made = ticketOf('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
   expect((await tested(['replay', made])).err).toContain(
     'this ticket was made with still-raft-1.1, and this is still-raft-1.2',

@@ -27,7 +27,7 @@ export const STATES: Glossary<World['nodes'][number]['state']> = {
   'read-only': 'not a member; copies committed entries from another node',
   down: 'not running; also true of the four states below',
   wiped: 'restarted without its disk; stays out until it is added again',
-  corrupt: 'refuses to start because its log or snapshot is damaged',
+  corrupt: 'refuses to start because data on its disk is damaged',
   fenced: 'stopped for good by `recover …, fencing`',
   absent: 'never started',
 };
@@ -231,6 +231,11 @@ export const NODE_REFUSALS: Refusals<ReasonOf<AttachOutcome | DiskVerdict>> = {
     meaning: 'The snapshot does not match its checksum. The node does not start.',
     next: 'Wipe the node and add it again.',
     scenarios: ['errors/a-damaged-snapshot'],
+  },
+  'term-or-vote-corrupt': {
+    meaning: 'The term and vote do not match their checksum. The node does not start.',
+    next: 'Wipe the node and add it again.',
+    scenarios: ['storage/damaged-term-or-vote'],
   },
   'entries-missing': {
     meaning: 'Entries that were reported durable are missing. The node does not start.',

@@ -104,6 +104,8 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['clog 0 1 for 5', 'clog 0 -> 1 for 5'],
   ['reconfigure to 1 2 3', 'reconfigure to {1 2 3}'],
   ['reconfigure to 1, 2 and 3', 'reconfigure to {1 2 3}'],
+  ['corrupt 1 term zeroed', 'corrupt 1 term with zeros'],
+  ['corrupt 1 log', 'corrupt 1 entry 1'],
   ['campaign 1 force', 'campaign 1 by force'],
   ['lose 10', 'lose 10%'],
   ['replay 5', 'replay 5%'],

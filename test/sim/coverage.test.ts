@@ -302,6 +302,98 @@ disk 0 slow 8..8
 client foo
 tick 12`,
   ],
+  [
+    'zeroed-record-read',
+    `cluster of 3
+${LED}
+crash 1
+corrupt 1 entry 1 with zeros
+restart 1`,
+    `cluster of 3
+${LED}
+crash 1
+corrupt 1 entry 1
+restart 1`,
+  ],
+  [
+    'stale-record-read',
+    `cluster of 3
+${LED}
+client foo
+settle
+crash 1
+corrupt 1 entry 2 with stale data
+restart 1`,
+    `cluster of 3
+${LED}
+client foo
+settle
+crash 1
+corrupt 1 entry 2 with zeros
+restart 1`,
+  ],
+  [
+    'answer-just-in-time',
+    `cluster of 3
+${LED}
+hold append-response
+tick 9
+release
+tick 2`,
+    `cluster of 3
+${LED}
+hold append-response
+tick 3
+release
+tick 2`,
+  ],
+  [
+    'compaction-unacknowledged',
+    `cluster of 3
+${LED}
+cut 2 -> 0
+tick 4
+tick 4
+compact 2 to 1`,
+    `cluster of 3
+${LED}
+cut 2 -> 0
+tick 4
+heal
+tick 4
+compact 2 to 1`,
+  ],
+  [
+    'cut-between-deliveries',
+    `cluster of 3
+${LED}
+when 1.lastIndex is 2: isolate 2
+client foo
+tick 5`,
+    `cluster of 3
+${LED}
+when 1.lastIndex is 2: isolate 1
+client foo
+tick 5`,
+  ],
+  [
+    'commit-under-load',
+    `cluster of 3
+${LED}
+delay 1..2
+client 1 sends a to 0
+client 2 sends b to 0
+client 3 sends c to 0
+tick 12`,
+    `cluster of 3
+${LED}
+delay 1..2
+crash 2
+client 1 sends a to 0
+client 2 sends b to 0
+client 3 sends c to 0
+tick 12`,
+  ],
 ];
 
 describe.each(CASES)('%s', (id, reached, close) => {

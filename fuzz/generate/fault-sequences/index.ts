@@ -1,8 +1,13 @@
 // Fault sequences: a few faults in a row that together reach states which single faults seldom do.
 
+export { busyPhases } from './busy-phases.ts';
+export { damagedRecords } from './damaged-records.ts';
 export { disturbedTransfers } from './disturbed-transfers.ts';
 export { laggingFollowers } from './lagging-follower.ts';
 export { lateMessages } from './late-messages.ts';
+export { lostAcknowledgements } from './lost-acknowledgements.ts';
+export { midTickCuts } from './mid-tick-cuts.ts';
+export { nearTimeouts } from './near-timeouts.ts';
 export { pausedLeaders } from './paused-leader.ts';
 export { repeatedCrashes } from './repeated-crashes.ts';
 export { returningMembers } from './returning-members.ts';

@@ -1,0 +1,74 @@
+// A node restarts from a disk on which one record is changed, zeroed or stale.
+
+import type { NodeId } from '../../../core/index.ts';
+import { canLoseDisk, type Context, ids, running, type Step } from '../context.ts';
+import { expendable } from '../node-faults.ts';
+import {
+  compaction,
+  election,
+  requestsToLeader,
+  requestsToOldLeader,
+  wait,
+  waitUntil,
+} from './parts.ts';
+
+type Stored = 'entry' | 'snapshot' | 'term' | 'vote';
+
+export function damagedRecords(context: Context): Step {
+  const { dice, world } = context;
+  const id = expendable(context);
+  if (id === null || world.leader() === undefined) return null;
+  const record = dice.pick<Stored>(['entry', 'entry', 'snapshot', 'term', 'vote']);
+  const how = dice.pick(['', ' with zeros', ' with stale data']);
+  return [
+    // Only a record that has replaced another one can be stale.
+    (how === ' with stale data' || dice.chance(50)) && overwriting(context, id, record),
+    `crash ${id}${dice.chance(25) ? ' with torn tail' : ''}`,
+    (later) => {
+      const what = record === 'entry' ? `entry ${drawIndex(later, id)}` : record;
+      return canLoseDisk(later, id) && `corrupt ${id} ${what}${how}`;
+    },
+    `restart ${id}`,
+    wait(context),
+    dice.chance(50) && election(ids(running(context))),
+  ];
+}
+
+/** The first entry, the last one, or any. The ends of a log have only one neighbour to be checked by. */
+function drawIndex({ dice, world }: Context, id: NodeId): number {
+  const { base, lastIndex } = world.node(id).disk;
+  const first = base.index + 1;
+  const last = Math.max(first, lastIndex);
+  return dice.pick([first, last, dice.between(first, last)]);
+}
+
+/** Makes a node write a record, and then another one in its place. */
+function overwriting(context: Context, id: NodeId, record: Stored): Step {
+  const all = ids(running(context));
+  const { heartbeatTicks, electionTimeoutTicksMin } = context.world.node(id).options;
+  if (record === 'term' || record === 'vote') return election(all);
+  if (record === 'snapshot') {
+    const round = [
+      requestsToLeader,
+      'settle',
+      `tick ${heartbeatTicks}`,
+      'settle',
+      compaction([id]),
+    ];
+    return [round, round, 'settle'];
+  }
+  const hasRejoined = ({ world }: Context): boolean =>
+    world.node(id).disk.readableTerm === world.leader()?.core.currentTerm;
+  return [
+    election([id], 100),
+    `isolate ${id}`,
+    requestsToOldLeader(context, id),
+    'settle',
+    election(
+      all.filter((other) => other !== id),
+      100,
+    ),
+    `heal ${id}`,
+    waitUntil(hasRejoined, electionTimeoutTicksMin),
+  ];
+}

@@ -1,0 +1,28 @@
+// Situations of a healthy, busy cluster.
+
+import type { WorldView } from '../listener.ts';
+import type { Call } from './call.ts';
+
+/** A cluster is busy when this many requests wait for an answer. */
+const BUSY_REQUESTS = 3;
+
+/** After a call: what a leader did under load. */
+export function seeLoad({ world, core, before, out, message, reach }: Call): void {
+  const commits = before.role === 'leader' && core.commitIndex > before.commitIndex;
+  const takesOver = message?.kind === 'timeout-now' && core.currentTerm > before.term;
+  const promotes =
+    before.role === 'leader' &&
+    before.configuration.learners.some((id) => core.configuration.voters.includes(id));
+  const reads = out.reads.count > 0 && out.reads.items[0].ok;
+  if (!(commits || takesOver || promotes || reads) || !isHealthyAndBusy(world)) return;
+  if (commits) reach('commit-under-load');
+  if (takesOver) reach('transfer-under-load');
+  if (promotes) reach('promotion-under-load');
+  if (reads) reach('read-under-load');
+}
+
+function isHealthyAndBusy({ network, nodes, clients, now }: WorldView): boolean {
+  if (!network.isReliable || network.latencyMin === network.latencyMax) return false;
+  const waiting = [...clients.values()].filter(({ outstanding }) => outstanding !== null);
+  return waiting.length >= BUSY_REQUESTS && nodes.every((server) => server.isHealthySince(now));
+}

@@ -1,0 +1,54 @@
+// Situations in which a message only just arrives, or only just fails to.
+
+import { isClient } from '../common/endpoint.ts';
+import type { Packet } from '../common/packet.ts';
+import { linkKey } from '../network/network.ts';
+import type { Watched } from './call.ts';
+
+/** The role that times out without answers of each kind. */
+const WAITING_ROLES: Readonly<Partial<Record<Packet['kind'], string>>> = {
+  'append-response': 'leader',
+  'vote-response': 'candidate',
+  'pre-vote-response': 'pre-candidate',
+};
+
+/** The network holds a packet back. */
+export function seeHeld({ world, memory }: Watched, { kind, from, to }: Packet): void {
+  const link = linkKey(from, to);
+  if (WAITING_ROLES[kind] === undefined || memory.heldAnswers.has(link)) return;
+  memory.heldAnswers.set(link, { tick: world.now, term: world.nodes[to].core?.currentTerm ?? -1 });
+}
+
+/** A packet is about to be taken. */
+export function seeArrival({ world, memory, reach }: Watched, packet: Packet): void {
+  memory.delivered = packet;
+  memory.deliveredAt = world.now;
+  const { kind, from, to } = packet;
+  const held = memory.heldAnswers.get(linkKey(from, to));
+  if (held === undefined || WAITING_ROLES[kind] === undefined) return;
+  memory.heldAnswers.delete(linkKey(from, to));
+  const { core, state, options } = world.nodes[to];
+  if (state !== WAITING_ROLES[kind] || core?.currentTerm !== held.term) return;
+  const ticks = world.now - held.tick;
+  if (
+    3 * ticks >= 2 * options.electionTimeoutTicksMin &&
+    ticks <= options.electionTimeoutTicksMax
+  ) {
+    reach('answer-just-in-time');
+  }
+}
+
+/** Links have been cut. */
+export function seeCut({ world, memory }: Watched): void {
+  memory.deliveredBeforeCut = memory.deliveredAt === world.now ? memory.delivered : null;
+}
+
+/** A cut stops a packet: whether another of the same broadcast, or another answer to it, got through. */
+export function seeCutOff({ world, memory, reach }: Watched, { kind, from, to }: Packet): void {
+  reach('message-cut-off-under-way');
+  const last = memory.deliveredBeforeCut;
+  if (last?.kind !== kind || isClient(from) || isClient(to)) return;
+  const sharesOneEnd = (last.from === from) !== (last.to === to);
+  if (sharesOneEnd && world.network.cutSince(from, to) === world.now)
+    reach('cut-between-deliveries');
+}

@@ -1,0 +1,131 @@
+// Records that a disk returns in place of those that were written. They are kept apart from the
+// disk's image, because checks must still know what a node made durable. Source: A. Ganesan et al.,
+// "Redundancy Does Not Imply Fault Tolerance", FAST 2017; L. Bairavasundaram et al., "An Analysis of
+// Data Corruption in the Storage Stack", FAST 2008 (lost and misdirected writes).
+
+import {
+  type DurableState,
+  type Entry,
+  type LogIndex,
+  NO_CONFIGURATION,
+  NOBODY,
+  type Snapshot,
+} from '../../core/index.ts';
+
+/**
+ * `changed`: the content differs. `zeroed`: everything is zero, including the checksum. `stale`: an
+ * older record is there, which was valid when it was written.
+ */
+export type DamageKind = 'changed' | 'zeroed' | 'stale';
+
+type TermAndVote = Pick<DurableState, 'term' | 'votedFor'>;
+
+const ZEROED_TERM: TermAndVote = { term: 0, votedFor: NOBODY };
+
+const ZEROED_ENTRY: Entry = {
+  index: 0,
+  term: 0,
+  kind: 'no-op',
+  command: '',
+  configuration: null,
+  request: { client: 0, sequence: 0 },
+  checksum: 0,
+};
+
+const ZEROED_SNAPSHOT: Snapshot = {
+  index: 0,
+  term: 0,
+  checksum: 0,
+  configuration: NO_CONFIGURATION,
+  configurationIndex: 0,
+  data: '',
+  dataChecksum: 0,
+};
+
+/** The damage on one disk. It lasts until the record is written again. Copied with the disk. */
+export class Damage {
+  /** What is read instead of the term and vote, or the snapshot; null if they are intact. */
+  termAndVote: TermAndVote | null = null;
+  snapshot: Snapshot | null = null;
+  /** What is read instead of entries, with the index of each. */
+  entries: readonly (readonly [LogIndex, Entry])[] = [];
+
+  /** What the latest writes replaced. Stale records come from here. */
+  private formerTerm = ZEROED_TERM;
+  private formerVote = NOBODY;
+  private formerSnapshot: Snapshot | null = null;
+  formerEntries: readonly Entry[] = [];
+
+  /** A write replaces the term and vote of `old`, if they differ from these. */
+  overwriteTermAndVote(old: TermAndVote, term: number, votedFor: number): void {
+    if (term === old.term && votedFor === old.votedFor) return;
+    if (term !== old.term) this.formerTerm = { term: old.term, votedFor: old.votedFor };
+    if (votedFor !== old.votedFor) this.formerVote = old.votedFor;
+    this.termAndVote = null;
+  }
+
+  /** A write replaces this snapshot. */
+  overwriteSnapshot(old: Snapshot | null): void {
+    this.formerSnapshot = old;
+    this.snapshot = null;
+  }
+
+  /** The log now has only the entries after `base` and up to `last`. */
+  keepEntries(base: LogIndex, last: LogIndex): void {
+    this.entries = this.entries.filter(([index]) => index > base && index <= last);
+  }
+
+  /** A zeroed or stale term comes with its vote. Returns false if nothing would change. */
+  damageTerm({ term, votedFor }: TermAndVote, kind: DamageKind): boolean {
+    const changed = { term: term ^ 1, votedFor };
+    const read = { changed, zeroed: ZEROED_TERM, stale: this.formerTerm }[kind];
+    if (read.term === term) return false;
+    this.termAndVote = read;
+    return true;
+  }
+
+  /** Returns false if nothing would change. */
+  damageVote({ term, votedFor }: TermAndVote, kind: DamageKind): boolean {
+    const read = { changed: votedFor === 0 ? 1 : 0, zeroed: NOBODY, stale: this.formerVote }[kind];
+    if (read === votedFor) return false;
+    this.termAndVote = { term: this.termAndVote?.term ?? term, votedFor: read };
+    return true;
+  }
+
+  /** Returns false if a stale snapshot is wanted, but there is no older one. */
+  damageSnapshot(written: Snapshot, kind: DamageKind): boolean {
+    const changed = { ...written, data: `${written.data}\u0000` };
+    const read = { changed, zeroed: ZEROED_SNAPSHOT, stale: this.formerSnapshot }[kind];
+    if (read === null || (kind === 'stale' && read.index >= written.index)) return false;
+    this.snapshot = read;
+    return true;
+  }
+
+  /**
+   * A stale entry is the one that `written` replaced, or else the one before it in the log. Returns
+   * false if there is neither.
+   */
+  damageEntry(written: Entry, previous: Entry | undefined, kind: 'zeroed' | 'stale'): boolean {
+    const { index, term } = written;
+    const former = this.formerEntries.find((entry) => entry.index === index && entry.term !== term);
+    const read = kind === 'zeroed' ? ZEROED_ENTRY : (former ?? previous);
+    if (read === undefined) return false;
+    this.entries = [...this.entries, [index, read]];
+    return true;
+  }
+
+  /** What is read from a disk to which `written` was written. */
+  applyTo(written: DurableState): DurableState {
+    const damaged = new Map(this.entries);
+    return {
+      ...written,
+      ...this.termAndVote,
+      snapshot: this.snapshot ?? written.snapshot,
+      entries: written.entries.map((entry) => damaged.get(entry.index) ?? entry),
+    };
+  }
+
+  copy(): Damage {
+    return Object.assign(new Damage(), this);
+  }
+}

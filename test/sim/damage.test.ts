@@ -1,0 +1,53 @@
+// Every kind of damage to every record keeps a node from starting, unless it writes the record again.
+
+import { describe, expect, it } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { NO_FILES } from '../dsl/helpers.ts';
+
+function failureOf(...lines: readonly string[]): string | undefined {
+  const text = ['cluster of 3', 'campaign 0', 'tick 10', ...lines].join('\n');
+  const { tests, diagnostics } = parseFile('damage.raft', text, NO_FILES);
+  expect(diagnostics).toEqual([]);
+  return runTest(tests[0]).failure?.message;
+}
+
+const WRITTEN = 'snapshot 2\nclient a b c\ntick 30\ncompact 2 to 2';
+const RESTART = 'crash 2\nrestart 2';
+
+describe.each(['entry 4', 'snapshot', 'term', 'vote'])('%s', (record) => {
+  describe.each(['', 'with zeros', 'with stale data'])('damaged %s', (how) => {
+    const damage = `corrupt 2 ${record} ${how}`;
+
+    it('keeps the node from starting', () => {
+      expect(failureOf(WRITTEN, damage, RESTART, 'check 2.state is corrupt')).toBeUndefined();
+    });
+
+    it('does no harm once it is replaced', () => {
+      const replace = 'campaign 1 by force\ntick 10\ncompact 2 to 5';
+      expect(
+        failureOf(WRITTEN, damage, replace, RESTART, 'check 2.state is follower'),
+      ).toBeUndefined();
+    });
+  });
+});
+
+it('a zeroed snapshot is not taken for an empty one', () => {
+  const damage = 'snapshot 2\ncorrupt 2 snapshot with zeros';
+  expect(failureOf(damage, RESTART, 'check 2.state is corrupt')).toBeUndefined();
+});
+
+it('zeros in a torn tail are cut off', () => {
+  const tear = 'disk 2 slow 20\nclient a\ntick 8\ncrash 2 with torn tail';
+  const damage = 'corrupt 2 entry 2 with zeros\nrestart 2';
+  expect(failureOf(tear, damage, 'tick 50', RESTART, 'check 2.state is follower')).toBeUndefined();
+});
+
+it.each([
+  ['corrupt 2 snapshot', 'n2 has written no snapshot'],
+  ['snapshot 2\ncorrupt 2 snapshot with stale data', 'n2 has written no older snapshot'],
+  ['corrupt 2 entry 1 with stale data', 'no older entry to put at index 1'],
+  ['compact 2 to 1\ncorrupt 2 entry 1 with zeros', 'compacted up to index 1'],
+  ['disk 2 full\nclient a\ntick 8\ncorrupt 2 entry 2 with zeros', 'it is not on n2’s disk'],
+])('%j is refused', (lines, reason) => {
+  expect(failureOf(lines)).toContain(reason);
+});
