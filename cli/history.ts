@@ -5,6 +5,7 @@ import {
   HISTORY_STEPS_MAX,
   type HistoryCheck,
   readHistory,
+  type Unchecked,
   type ViolationWindow,
   windowLines,
   windowSentence,
@@ -25,7 +26,14 @@ export interface TypedHistoryOptions {
 
 /** The result for a file, or why it could not be read. */
 type Outcome =
-  | { readonly kind: 'checked'; readonly check: HistoryCheck; readonly unit: string }
+  | {
+      readonly kind: 'checked';
+      readonly check: HistoryCheck;
+      readonly unit: string;
+      readonly unchecked: readonly Unchecked[];
+      /** As in `check`, except that a history with unchecked parts is never linearizable. */
+      readonly verdict: HistoryCheck['verdict'];
+    }
   | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
 /** Files by what became of them. */
@@ -53,7 +61,7 @@ export async function historyCommand(
     await breathe();
     if (host.interrupted.aborted) return EXIT.interrupted;
     const outcome = checkFile(file, budget, typed.keyed ?? false);
-    tally[outcome.kind === 'checked' ? outcome.check.verdict : 'unreadable'] += 1;
+    tally[outcome.kind === 'checked' ? outcome.verdict : 'unreadable'] += 1;
     if (typed.json) writeObjects(file, outcome, host);
     else writeText(file, outcome, budget, style, host);
   }
@@ -71,7 +79,11 @@ function checkFile(file: FoundFile, budget: number, keyed: boolean): Outcome {
     const { line, column, message } = read;
     return unreadable(`${file.shown}:${line}:${column}: ${message}`, { line, column });
   }
-  return { kind: 'checked', check: checkHistory(read.operations, budget), unit: read.unit };
+  const { operations, unit, unchecked } = read;
+  const check = checkHistory(operations, budget);
+  const verdict =
+    check.verdict === 'linearizable' && unchecked.length > 0 ? 'unknown' : check.verdict;
+  return { kind: 'checked', check, unit, unchecked, verdict };
 }
 
 function unreadable(message: string, place: object = {}): Outcome {
@@ -95,11 +107,17 @@ function writeText(
     host.out.write(`${style.bad('error:')} ${printable(outcome.message)}\n`);
     return;
   }
-  const { check, unit } = outcome;
+  const { check, unit, unchecked } = outcome;
   const { verdict, operations, keys, steps, window } = check;
   const facts = [counted(operations, 'operation'), counted(keys, 'key'), counted(steps, 'step')];
   const [mark, said] = {
-    linearizable: [style.good('✓'), 'linearizable'],
+    linearizable:
+      unchecked.length === 0
+        ? [style.good('✓'), 'linearizable']
+        : [
+            style.remark('?'),
+            style.remark('unknown: no violation in the parts that can be checked'),
+          ],
     violated: [style.bad('✗'), style.bad('not linearizable')],
     unknown: [
       style.remark('?'),
@@ -109,6 +127,10 @@ function writeText(
   host.out.write(
     `${mark} ${printable(file.shown)}: ${said}  ${style.faint(`(${facts.join(', ')})`)}\n`,
   );
+  for (const { what, count, line } of unchecked) {
+    const where = count === 1 ? `line ${line}` : `line ${line} and ${grouped(count - 1)} more`;
+    host.out.write(`    not checked: ${printable(what)} (${where})\n`);
+  }
   if (window === undefined) return;
   const lines = [`${windowSentence(window, unit)}.`, '', ...windowLines(window, unit)];
   const shown = lines.map((line) => (line === '' ? '' : `    ${printable(line)}`));
@@ -132,7 +154,16 @@ function writeObjects(file: FoundFile, outcome: Outcome, host: Host): void {
   }
   const { window, ...rest } = outcome.check;
   const shown = window === undefined ? {} : { window: windowObject(window, outcome.unit) };
-  writeJson(host.out, { type: 'history', file: file.shown, ...rest, ...shown });
+  const { verdict, unchecked } = outcome;
+  const skipped = unchecked.length === 0 ? {} : { unchecked };
+  writeJson(host.out, {
+    type: 'history',
+    file: file.shown,
+    ...rest,
+    verdict,
+    ...skipped,
+    ...shown,
+  });
 }
 
 /** The culprit as its position; times that never come are null in JSON. */

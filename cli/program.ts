@@ -95,7 +95,8 @@ Examples:
 const HISTORY_HELP = `
 PATH is a file, a glob in quotes, or a folder to search for .edn, .json, .jsonl,
 .log and .txt files. A history is a Jepsen log, or events in JSON or EDN, one
-per line or in one list.
+per line or in one list. It can read, write, delete, append to and
+compare-and-set single keys, with versions and revisions as in etcd.
 
 Examples:
   whitewater history history.edn

@@ -1,236 +1,331 @@
 // Turns the events of a file into operations, by pairing calls and returns of each process.
 
 import { fieldOf, type Form, wordOf } from './form.ts';
-import type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
+import {
+  type HistoryCall,
+  type HistoryOperation,
+  type HistoryValue,
+  NO_VERSIONS,
+  valueFound,
+  valueLeft,
+  type Versions,
+} from './operation.ts';
+import {
+  type Event,
+  FUNCTIONS,
+  readEvent,
+  readFields,
+  readNumber,
+  type Remarks,
+} from './read-event.ts';
 
-/** Operations, or what is wrong and at which offset. */
-export type Assembled =
-  | { readonly ok: true; readonly operations: readonly HistoryOperation[] }
-  | { readonly ok: false; readonly at: number; readonly message: string };
-
-/** Pairs calls with returns. `times` and `lines` belong to the forms at the same offsets. */
+/**
+ * Pairs calls with returns. `times` and `lines` belong to the forms at the same offsets. The result
+ * means nothing if `remarks` has a problem afterwards.
+ */
 export function assemble(
   forms: readonly Form[],
   times: readonly number[],
   lines: readonly number[],
   keyed: boolean,
-): Assembled {
-  const assembly = new Assembly(keyed || areTuples(forms));
-  forms.forEach((form, offset) => assembly.add(form, times[offset], lines[offset]));
+  remarks: Remarks,
+): readonly HistoryOperation[] {
+  const events = forms.map((form) => readEvent(form, remarks));
+  const ofClients = events.filter((event) => event !== undefined);
+  unpackValues(ofClients, keyed, remarks);
+  const hasLists = ofClients.some(({ f }) => f === 'append' || f === 'txn');
+  const assembly = new Assembly(hasLists, remarks);
+  events.forEach((event, offset) => {
+    if (event === undefined || remarks.problem !== undefined) return;
+    if (event.type === 'invoke') assembly.invoke(event, times[offset], lines[offset]);
+    else assembly.complete(event, times[offset]);
+  });
   return assembly.end();
 }
 
-const RETURNS = ['ok', 'fail', 'info'];
-const FUNCTIONS = ['read', 'write', 'cas'];
-
-/** The process of every event that does not come from a client. */
-const NEMESIS = 'nemesis';
-
 /**
- * Whether every value is a pair of a key and a value, as `jepsen.independent` writes them. For a
- * cas, the second part must be a list.
+ * Takes keys and versions out of the values. `jepsen.independent` writes `[key value]`. Jepsen's
+ * test of etcd writes `[version value]` inside that, with nil for the version in a call.
  */
-function areTuples(forms: readonly Form[]): boolean {
-  let pairs = 0;
-  for (const form of forms) {
-    const type = wordOf(fieldOf(form, 'type'));
-    const f = wordOf(fieldOf(form, 'f'));
-    if ((type !== 'invoke' && type !== 'ok') || f === undefined || !FUNCTIONS.includes(f)) continue;
-    if (wordOf(fieldOf(form, 'process')) === NEMESIS) continue;
-    const value = fieldOf(form, 'value');
-    if (value?.kind !== 'list' || value.items.length !== 2) return false;
-    if (f === 'cas' && value.items[1].kind !== 'list') return false;
-    pairs += 1;
+function unpackValues(all: readonly Event[], keyed: boolean, remarks: Remarks): void {
+  // The value in the return of an operation without a known effect does not matter.
+  const events = all.filter(
+    ({ f, type }) => f !== 'txn' && f !== 'scan' && (type === 'invoke' || type === 'ok'),
+  );
+  const arePairs = (): boolean =>
+    events.every(({ f, value, versions }) => {
+      const pair = pairOf(value);
+      return (
+        pair !== undefined && (f !== 'cas' || pair[1].kind === 'list' || versions !== undefined)
+      );
+    });
+  const areVersioned = (): boolean =>
+    arePairs() &&
+    events.every(({ type, value }) => type === 'ok' || pairOf(value)?.[0].kind === 'nil');
+  if (keyed || (arePairs() && !areVersioned() && events.every(({ key }) => key === undefined))) {
+    for (const event of events) {
+      const pair = pairOf(event.value);
+      if (pair === undefined)
+        return remarks.refuse(event.value?.at ?? event.at, 'expected a pair of a key and a value');
+      [event.key, event.value] = pair;
+    }
   }
-  return pairs > 0;
+  const isVersioned = areVersioned();
+  for (const event of events) {
+    const { value } = event;
+    if (value?.kind === 'list' && isVersioned) {
+      readNumber('version', value.items[0], event, remarks);
+      event.value = value.items[1];
+    } else if (value?.kind === 'map' && fieldOf(value, 'value') !== undefined) {
+      readFields(value.items, event, remarks);
+      event.value = fieldOf(value, 'value');
+    }
+  }
 }
 
-/** An operation that has not returned yet. */
+function pairOf(form: Form | undefined): readonly Form[] | undefined {
+  return form?.kind === 'list' && form.items.length === 2 ? form.items : undefined;
+}
+
+type Draft = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Field] };
+
+/** A call that has not returned yet. */
 interface Open {
-  readonly offset: number;
+  /** One for each step of a transaction, otherwise at most one. */
+  readonly operations: readonly Draft[];
   readonly line: number;
-  readonly f: string;
-}
-
-interface Event {
-  readonly process: number | string;
-  readonly type: string;
-  readonly f: string;
-  readonly key: HistoryValue;
-  readonly value: Form | undefined;
-  readonly stale: boolean;
-  readonly at: number;
+  readonly f: Event['f'];
 }
 
 class Assembly {
-  private readonly keyed: boolean;
-  private readonly operations: HistoryOperation[] = [];
+  private readonly hasLists: boolean;
+  private readonly remarks: Remarks;
+  private readonly operations: Draft[] = [];
+  /** The offset of each operation's call. */
+  private readonly places: number[] = [];
   private readonly open = new Map<number | string, Open>();
-  private problem: { at: number; message: string } | undefined;
 
-  constructor(keyed: boolean) {
-    this.keyed = keyed;
+  constructor(hasLists: boolean, remarks: Remarks) {
+    this.hasLists = hasLists;
+    this.remarks = remarks;
   }
 
-  add(form: Form, time: number, line: number): void {
-    if (this.problem !== undefined) return;
-    const event = this.eventOf(form);
-    if (event === undefined) return;
-    if (event.type === 'invoke') this.invoke(event, time, line);
-    else this.complete(event, time);
-  }
-
-  end(): Assembled {
-    if (this.problem !== undefined) return { ok: false, ...this.problem };
-    return { ok: true, operations: this.operations };
-  }
-
-  private refuse(at: number, message: string): undefined {
-    this.problem ??= { at, message };
-    return undefined;
-  }
-
-  /** The parts of an event. Undefined for other processes than clients, and after a problem. */
-  private eventOf(form: Form): Event | undefined {
-    const { at } = form;
-    if (form.kind !== 'map') return this.refuse(at, 'an event must be an object or a map');
-    const process = processOf(fieldOf(form, 'process'));
-    if (process === NEMESIS) return undefined;
-    if (process === undefined) {
-      const given = fieldOf(form, 'process')?.at ?? at;
-      return this.refuse(given, 'an event needs a process, a whole number or a name');
-    }
-    const typeForm = fieldOf(form, 'type');
-    const type = wordOf(typeForm) ?? '';
-    if (type !== 'invoke' && !RETURNS.includes(type)) {
-      return this.refuse(typeForm?.at ?? at, 'the type must be invoke, ok, fail or info');
-    }
-    const fForm = fieldOf(form, 'f');
-    const f = wordOf(fForm) ?? '';
-    if (!FUNCTIONS.includes(f)) {
-      return this.refuse(
-        fForm?.at ?? at,
-        'f must be read, write or cas, because only registers can be checked',
-      );
-    }
-    const stale = fieldOf(form, 'stale');
-    const isStale = stale?.kind === 'plain' && stale.text === 'true';
-    const { key, value } = this.valueOf(form, type);
-    const event = { process, type, f, key, value, stale: isStale, at };
-    return this.problem === undefined ? event : undefined;
-  }
-
-  /** The value and the key. The key has a field of its own, or is the first part of a pair. */
-  private valueOf(form: Form, type: string): { key: HistoryValue; value: Form | undefined } {
-    const value = fieldOf(form, 'value');
-    const keyForm = fieldOf(form, 'key');
-    const key = keyForm === undefined ? null : this.scalar(keyForm, 'a key');
-    if (!this.keyed) return { key: key ?? null, value };
-    if (value?.kind === 'list' && value.items.length === 2) {
-      return { key: this.scalar(value.items[0], 'a key') ?? null, value: value.items[1] };
-    }
-    // The value of an operation without effect does not matter.
-    if (type === 'invoke' || type === 'ok') {
-      this.refuse(value?.at ?? form.at, 'expected a pair of a key and a value');
-    }
-    return { key: null, value: undefined };
-  }
-
-  private invoke(event: Event, time: number, line: number): void {
-    const { process, key, f, stale, at } = event;
+  invoke(event: Event, time: number, line: number): void {
+    const { process, f, at } = event;
     const open = this.open.get(process);
     if (open !== undefined) {
       const started = `its ${open.f} of line ${open.line}`;
-      this.refuse(at, `${nameOf(process)} calls ${f} before ${started} has returned`);
-      return;
+      return this.remarks.refuse(
+        at,
+        `${nameOf(process)} calls ${f} before ${started} has returned`,
+      );
     }
-    const call = this.callOf(event);
-    if (call === undefined) return;
-    this.open.set(process, { offset: this.operations.length, line, f });
-    // Written without a spread, because this runs for every operation of a file.
-    this.operations.push({
-      process,
-      key,
-      call,
-      invokedAt: time,
-      returnedAt: Number.POSITIVE_INFINITY,
-      outcome: 'unknown',
-      result: null,
-      stale,
-    });
+    const operations: Draft[] = [];
+    for (const step of this.stepsOf(event)) {
+      const call = this.callOf(step, step.versions);
+      if (call === undefined) return;
+      const operation: Draft = {
+        process,
+        key: this.keyOf(step),
+        call,
+        invokedAt: time,
+        returnedAt: Number.POSITIVE_INFINITY,
+        outcome: 'unknown',
+        result: null,
+        stale: step.stale && call.kind === 'read',
+        versions: step.versions,
+      };
+      operations.push(operation);
+      this.operations.push(operation);
+      this.places.push(step.at);
+    }
+    if (operations.length > 1)
+      this.remarks.skip(at, 'the atomicity of transactions with several steps');
+    this.open.set(process, { operations, line, f });
   }
 
-  private complete(event: Event, time: number): void {
-    const { process, type, f, stale, at } = event;
+  complete(event: Event, time: number): void {
+    const { process, type, f, at } = event;
     const open = this.open.get(process);
     if (open === undefined) {
-      this.refuse(at, `${nameOf(process)} returns from a ${f} that it did not call`);
-      return;
-    }
-    if (open.f !== f) {
-      this.refuse(
-        at,
-        `${nameOf(process)} returns from a ${f}, but line ${open.line} calls ${open.f}`,
-      );
-      return;
+      return this.remarks.refuse(at, `${nameOf(process)} returns from a ${f} that it did not call`);
     }
     this.open.delete(process);
-    const called = this.operations[open.offset];
-    const outcome = OUTCOMES[type];
-    let result: HistoryValue = null;
-    if (outcome === 'ok') {
-      this.compare(event, called, open.line);
-      if (called.call.kind === 'read') result = this.resultOf(event);
+    if (open.f === 'scan' && f === 'read') return;
+    const { operations, line } = open;
+    if (open.f !== f) {
+      return this.remarks.refuse(
+        at,
+        `${nameOf(process)} returns from a ${f}, but line ${line} calls ${open.f}`,
+      );
     }
-    this.operations[open.offset] = {
-      process,
-      key: called.key,
-      call: called.call,
-      invokedAt: called.invokedAt,
-      returnedAt: time,
-      outcome,
-      result,
-      stale: called.stale || stale,
-    };
+    for (const operation of operations) {
+      operation.returnedAt = time;
+      if (type === 'fail') operation.outcome = 'fail';
+    }
+    if (type !== 'ok') return;
+    const steps = this.stepsOf(event);
+    if (this.remarks.problem !== undefined) return;
+    const differs = (step: Event, offset: number): boolean =>
+      step.f !== operations[offset].call.kind;
+    if (f === 'txn' && (steps.length !== operations.length || steps.some(differs))) {
+      return this.remarks.refuse(at, `the steps are not those of the call in line ${line}`);
+    }
+    steps.forEach((step, offset) => this.answer(operations[offset], step, line));
+  }
+
+  /** Decides for each key with appends whether it holds a list or a text. */
+  end(): readonly HistoryOperation[] {
+    const { operations } = this;
+    const appended = new Set(
+      operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
+    );
+    if (appended.size === 0 || this.remarks.problem !== undefined) return operations;
+    const textKeys = new Set<HistoryValue>();
+    for (const operation of operations) {
+      const value = valueFound(operation) ?? valueLeft(operation);
+      if (appended.has(operation.key) && value?.startsWith('[') === false)
+        textKeys.add(operation.key);
+    }
+    operations.forEach((operation, offset) => {
+      const convert = (value: HistoryValue): HistoryValue => {
+        // Stores with appends return the empty text for any missing key.
+        if (value === null || value === '""') return null;
+        if (!textKeys.has(operation.key) || value.startsWith('"')) return value;
+        if (isBare(value)) return `"${value}"`;
+        const message = 'a key with appends must hold only lists, or only texts';
+        return this.remarks.refuse(this.places[offset], message) ?? null;
+      };
+      const { call } = operation;
+      operation.result = convert(operation.result);
+      if (call.kind === 'write') operation.call = { kind: 'write', value: convert(call.value) };
+      if (call.kind === 'cas')
+        operation.call = { kind: 'cas', from: convert(call.from), to: convert(call.to) };
+      if (call.kind === 'append' && textKeys.has(operation.key)) {
+        operation.call = { kind: 'append', value: convert(call.value) ?? '""', to: 'text' };
+      }
+    });
+    return operations;
   }
 
   /**
-   * What a read returned. Nil must be written out, because a missing value can mean that the file
-   * is damaged.
+   * The steps of a transaction, as Elle writes them. If the transaction is linearizable, so is each
+   * step, so checking them separately raises no false alarm.
    */
-  private resultOf({ value, at }: Event): HistoryValue {
-    if (value === undefined) return this.refuse(at, 'the value of this read is missing') ?? null;
-    return this.scalar(value, 'the value of a read') ?? null;
+  private stepsOf(event: Event): readonly Event[] {
+    if (event.f !== 'txn') return event.f === 'scan' ? [] : [event];
+    const refuse = (at: number): Event[] =>
+      this.remarks.refuse(
+        at,
+        'cannot check this transaction: its value must be a list of steps, each with a function (r, w, append or delete), a key and a value',
+      ) ?? [];
+    if (event.value?.kind !== 'list') return refuse(event.value?.at ?? event.at);
+    const { items } = event.value;
+    const versions = items.length === 1 ? event.versions : undefined;
+    return items.flatMap((step) => {
+      if (step.kind !== 'list' || step.items.length < 2 || step.items.length > 3)
+        return refuse(step.at);
+      const f = FUNCTIONS.get(wordOf(step.items[0]));
+      if (f === undefined || f === 'txn' || f === 'scan' || f === 'cas') return refuse(step.at);
+      return [{ ...event, at: step.at, f, key: step.items[1], value: step.items.at(2), versions }];
+    });
   }
 
-  /** Checks that a return does not contradict its call. */
-  private compare(event: Event, { key, call }: HistoryOperation, line: number): void {
-    if (event.key !== null && event.key !== key) {
-      this.refuse(event.at, `the key is not that of the call in line ${line}`);
+  /** Adds a successful return to its operation, unless it contradicts the call. */
+  private answer(operation: Draft, event: Event, line: number): void {
+    const { remarks } = this;
+    const { call, versions: conditions } = operation;
+    const { value, versions, at } = event;
+    const key = this.keyOf(event);
+    if (key !== null && key !== operation.key) {
+      return remarks.refuse(at, `the key is not that of the call in line ${line}`);
     }
-    const { value } = event;
-    if (call.kind === 'read' || value === undefined || value.kind === 'nil') return;
-    const returned = this.callOf(event);
-    if (returned === undefined || isSameCall(returned, call)) return;
-    this.refuse(value.at, `the value is not that of the call in line ${line}`);
+    operation.outcome = event.succeeded ? 'ok' : 'mismatch';
+    if (!event.succeeded && call.kind !== 'cas' && conditions === undefined) {
+      return remarks.refuse(
+        at,
+        `\`succeeded\` is false, but the call in line ${line} has no condition; use the type fail`,
+      );
+    }
+    if (versions !== undefined) {
+      const { ifVersion, ifModRevision } = conditions ?? NO_VERSIONS;
+      if (
+        (versions.ifVersion ?? ifVersion) !== ifVersion ||
+        (versions.ifModRevision ?? ifModRevision) !== ifModRevision
+      ) {
+        return remarks.refuse(at, `the condition is not that of the call in line ${line}`);
+      }
+      if (
+        call.kind === 'delete' &&
+        event.succeeded &&
+        (versions.version ?? 0) + (versions.modRevision ?? 0) > 0
+      ) {
+        return remarks.refuse(
+          at,
+          "a deleted key has version 0 and mod_revision 0; for the store's revision, write `revision`",
+        );
+      }
+      operation.versions = { ...versions, ifVersion, ifModRevision };
+    }
+    if (call.kind === 'read') {
+      // Nil must be written out, because a missing value can mean that the file is damaged.
+      if (value === undefined) return remarks.refuse(at, 'the value of this read is missing');
+      operation.result = this.valueOf(value, 'the value of a read');
+      operation.stale ||= event.stale;
+    } else if (value !== undefined && value.kind !== 'nil') {
+      if (call.kind === 'delete') return remarks.skip(value.at, 'the value that a delete returns');
+      const returned = this.callOf(event, conditions);
+      if (returned === undefined || isSameCall(returned, call)) return;
+      remarks.refuse(value.at, `the value is not that of the call in line ${line}`);
+    }
   }
 
-  private callOf({ f, value, at }: Event): HistoryCall | undefined {
-    if (f === 'read') return { kind: 'read' };
-    if (value === undefined) return this.refuse(at, `a ${f} needs a value`);
-    if (f === 'write') {
-      const written = this.scalar(value, 'the value of a write');
-      return written === undefined ? undefined : { kind: 'write', value: written };
+  private callOf(
+    { f, value, at }: Event,
+    conditions: Versions | undefined,
+  ): HistoryCall | undefined {
+    const { remarks } = this;
+    if (f === 'read') {
+      return conditions === undefined
+        ? { kind: 'read' }
+        : remarks.refuse(at, 'a read cannot have a condition');
     }
-    if (value.kind !== 'list' || value.items.length !== 2) {
-      return this.refuse(value.at, 'the value of a cas must be a list of two: from and to');
+    if (f === 'delete') {
+      if (value === undefined || value.kind === 'nil') return { kind: 'delete' };
+      return remarks.refuse(value.at, 'a delete has no value; name its key in the field `key`');
     }
-    const [from, to] = value.items.map((item) => this.scalar(item, 'the value of a cas'));
-    return from === undefined || to === undefined ? undefined : { kind: 'cas', from, to };
+    if (value === undefined)
+      return remarks.refuse(at, `${f === 'append' ? 'an' : 'a'} ${f} needs a value`);
+    if (f === 'append') {
+      return {
+        kind: 'append',
+        value: this.scalar(value, 'the value of an append') ?? 'nil',
+        to: 'list',
+      };
+    }
+    if (f === 'write' || (conditions !== undefined && value.kind !== 'list')) {
+      return { kind: 'write', value: this.valueOf(value, 'the value of a write') };
+    }
+    const pair = pairOf(value);
+    if (pair === undefined)
+      return remarks.refuse(value.at, 'the value of a cas must be a list of two: from and to');
+    const [from, to] = pair.map((item) => this.valueOf(item, 'the value of a cas'));
+    return { kind: 'cas', from, to };
   }
 
-  /** A value as text. Undefined after a problem. */
-  private scalar(form: Form, what: string): HistoryValue | undefined {
+  private keyOf({ key }: Event): HistoryValue {
+    return key === undefined ? null : this.scalar(key, 'a key');
+  }
+
+  /** Without appends, a list is more likely a misplaced pair of a key and a value. */
+  private valueOf(form: Form, what: string): HistoryValue {
+    if (form.kind !== 'list') return this.scalar(form, what);
+    if (form.items.length === 0) return null;
+    if (!this.hasLists) return this.scalar(form, what);
+    return `[${form.items.map((item) => this.scalar(item, 'an item of a list') ?? 'nil').join(' ')}]`;
+  }
+
+  private scalar(form: Form, what: string): HistoryValue {
     switch (form.kind) {
       case 'nil':
         return null;
@@ -239,42 +334,32 @@ class Assembly {
       case 'keyword':
         return `:${form.text}`;
       case 'text':
-        // Quoted if it could be mistaken for something else.
-        return /^[A-Za-z_][\w-]*$/.test(form.text) && !RESERVED.includes(form.text)
-          ? form.text
-          : JSON.stringify(form.text);
+        return isBare(form.text) ? form.text : JSON.stringify(form.text);
       case 'list':
-      case 'map':
-        return this.refuse(
-          form.at,
-          `${what} must be a number, a text, a keyword or nil${this.advice()}`,
+      case 'map': {
+        const advice =
+          pairOf(form) === undefined
+            ? ''
+            : '; if values are pairs of a key and a value, all must be';
+        return (
+          this.remarks.refuse(
+            form.at,
+            `${what} must be a number, a text, a keyword or nil${advice}`,
+          ) ?? null
         );
+      }
     }
-  }
-
-  private advice(): string {
-    return this.keyed ? '' : '; if values are pairs of a key and a value, all must be';
   }
 }
 
 function isSameCall(a: HistoryCall, b: HistoryCall): boolean {
-  if (a.kind === 'write' && b.kind === 'write') return a.value === b.value;
+  if ('value' in a && 'value' in b) return a.value === b.value;
   return a.kind === 'cas' && b.kind === 'cas' && a.from === b.from && a.to === b.to;
 }
 
-const RESERVED = ['nil', 'null', 'true', 'false'];
-
-const OUTCOMES: Readonly<Record<string, HistoryOutcome>> = {
-  ok: 'ok',
-  fail: 'fail',
-  info: 'unknown',
-};
-
-function processOf(form: Form | undefined): number | string | undefined {
-  if (form?.kind === 'plain' && /^-?\d{1,15}$/.test(form.text)) return Number(form.text);
-  if (form?.kind === 'text' && form.text !== '') return form.text;
-  // Keywords other than the nemesis also name helpers of a test.
-  return form?.kind === 'keyword' ? NEMESIS : undefined;
+/** Whether a text needs no quotes, because it cannot be mistaken for something else. */
+function isBare(text: string): boolean {
+  return /^(?!(?:nil|null|true|false)$)[A-Za-z_][\w-]*$/.test(text);
 }
 
 function nameOf(process: number | string): string {

@@ -1,11 +1,18 @@
-// Checks a history. Each key is an independent register, so each is checked alone. Source: Herlihy
-// and Wing, "Linearizability", section 3.3 (locality); A. Horn and D. Kroening, "Faster
-// linearizability checking via P-compositionality".
+// Checks a history. Keys share only the store's revision, so everything else is checked key by key.
+// Source: Herlihy and Wing, "Linearizability", section 3.3 (locality); A. Horn and D. Kroening,
+// "Faster linearizability checking via P-compositionality".
 
+import { findRevisionContradiction } from './contradictions.ts';
 import { isRelevant, type HistoryOperation } from './operation.ts';
-import { prepare, withoutIdle } from './register.ts';
-import { search, type Verdict } from './search.ts';
-import { findWindow, type ViolationWindow } from './window.ts';
+import { isRegister, prepare } from './prepare.ts';
+import { type Budget, search, searchLikelyOrders, type Verdict } from './search.ts';
+import {
+  contradictionWindow,
+  findPlainWindow,
+  findWindow,
+  isViolatedNear,
+  type ViolationWindow,
+} from './window.ts';
 
 /** The default number of steps for checking a history. */
 export const HISTORY_STEPS_MAX = 10_000_000;
@@ -41,14 +48,16 @@ export function checkHistory(
   let verdict: Verdict = 'linearizable';
   let window: ViolationWindow | undefined;
   for (const group of groups) {
-    const checked = withoutIdle(group.filter(isRelevant));
-    const prepared = prepare(checked);
-    const result = search(checked, prepared, [prepared.initial], remaining);
-    if (result.verdict === 'linearizable') continue;
-    verdict = result.verdict;
-    if (verdict === 'unknown') break;
-    window = findWindow(group, checked[result.stuckAt], { left: budget });
+    const result = checkKey(group, remaining, budget);
+    if (result === 'linearizable') continue;
+    verdict = result === 'unknown' ? result : 'violated';
+    window = result === 'unknown' ? undefined : result;
     break;
+  }
+  const contradiction = window === undefined ? findRevisionContradiction(operations) : undefined;
+  if (contradiction !== undefined) {
+    verdict = 'violated';
+    window = contradictionWindow(contradiction);
   }
   return {
     verdict,
@@ -57,6 +66,48 @@ export function checkHistory(
     steps: budget - Math.max(0, remaining.left),
     window,
   };
+}
+
+/**
+ * Lists and revisions reveal so much about the order that trying the likely ones usually finds one,
+ * or ends near a violation that a few operations prove. Only if neither happens are all orders tried.
+ */
+function checkKey(
+  all: readonly HistoryOperation[],
+  remaining: Budget,
+  windowSteps: number,
+): ViolationWindow | Exclude<Verdict, 'violated'> {
+  const { checked, model } = prepare(all.filter(isRelevant));
+  if (!isRegister(checked)) {
+    let plain: ViolationWindow | undefined;
+    const result = searchLikelyOrders(checked, model, remaining, (stuckAt) => {
+      plain = findPlainWindow(all, checked[stuckAt]);
+      return plain !== undefined;
+    });
+    if (result.verdict === 'linearizable') return result.verdict;
+    for (const suspect of nextReturns(checked, result.stuckAt))
+      plain ??= findPlainWindow(all, suspect);
+    if (plain !== undefined) return plain;
+    const stuck = checked[result.stuckAt];
+    const isProven = result.verdict === 'violated' && !result.hasSkipped;
+    if (isProven || isViolatedNear(all, stuck, remaining)) {
+      return findWindow(all, stuck, { left: windowSteps });
+    }
+  }
+  const result = search(checked, model, [model.initial], remaining);
+  if (result.verdict !== 'violated') return result.verdict;
+  return findWindow(all, checked[result.stuckAt], { left: windowSteps });
+}
+
+/** The most returns that count as near. Each costs a pass over the history. */
+const NEAR_MAX = 64;
+
+/** The operations that return from the one at `position` on: two for each that is in progress then. */
+function nextReturns(all: readonly HistoryOperation[], position: number): HistoryOperation[] {
+  const now = all[position].returnedAt;
+  const later = all.filter(({ outcome, returnedAt }) => outcome === 'ok' && returnedAt >= now);
+  const { length } = later.filter(({ invokedAt }) => invokedAt <= now);
+  return later.sort((a, b) => a.returnedAt - b.returnedAt).slice(0, Math.min(2 * length, NEAR_MAX));
 }
 
 /**

@@ -1,7 +1,12 @@
 // Describes a violation: one sentence with the reason, and one line per operation.
 
-import type { HistoryCall, HistoryOperation, HistoryValue } from './operation.ts';
-import { valueFound } from './register.ts';
+import {
+  type HistoryOperation,
+  type HistoryValue,
+  itemsOf,
+  NO_VERSIONS,
+  valueFound,
+} from './operation.ts';
 import type { ViolationWindow } from './window.ts';
 
 /** The name of a process: `c1`, `process 0`. */
@@ -13,16 +18,61 @@ function valueText(value: HistoryValue): string {
   return value ?? 'nil';
 }
 
-/** A call in words: `read`, `write 5`, `cas 4 to 5`. */
-function callText(call: HistoryCall): string {
-  if (call.kind === 'read') return 'read';
-  if (call.kind === 'write') return `write ${valueText(call.value)}`;
-  return `cas ${valueText(call.from)} to ${valueText(call.to)}`;
+/** A call in words: `read`, `write 5`, `cas 4 to 5`, `delete if version 2`. */
+function callText(operation: HistoryOperation): string {
+  const { call } = operation;
+  const value = 'value' in call ? ` ${valueText(call.value)}` : '';
+  const values = call.kind === 'cas' ? ` ${valueText(call.from)} to ${valueText(call.to)}` : value;
+  return `${call.kind}${values}${conditionText(operation)}`;
 }
 
-function outcomeText({ call, outcome, result }: HistoryOperation): string {
-  if (outcome === 'mismatch') return 'found another value';
+/** ` if version 2`, or nothing. */
+function conditionText({ versions = NO_VERSIONS }: HistoryOperation): string {
+  const parts = fieldTexts({ version: versions.ifVersion, mod_revision: versions.ifModRevision });
+  return parts.length === 0 ? '' : ` if ${parts.join(' and ')}`;
+}
+
+/** ` (version 2, revision 7)`, or nothing. */
+function responseText({ versions = NO_VERSIONS }: HistoryOperation): string {
+  const { version, modRevision, revision, deleted } = versions;
+  const parts = fieldTexts({ version, mod_revision: modRevision, revision });
+  if (deleted !== undefined) parts.unshift(deleted ? 'it existed' : 'it was missing');
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
+}
+
+function fieldTexts(fields: Readonly<Record<string, number | undefined>>): string[] {
+  return Object.entries(fields).flatMap(([name, number]) =>
+    number === undefined ? [] : [`${name} ${number}`],
+  );
+}
+
+function outcomeText(operation: HistoryOperation): string {
+  const { call, outcome, result } = operation;
+  if (outcome === 'mismatch')
+    return conditionText(operation) === '' ? 'found another value' : 'did not match';
   return outcome === 'ok' && call.kind === 'read' ? valueText(result) : outcome;
+}
+
+/** The items of a list that are shown on each side of the place that matters. */
+const ITEMS_AROUND = 4;
+
+/** Cuts long lists that were read down to the place where they first differ, or else to their end. */
+function abridged(window: ViolationWindow): ViolationWindow {
+  const lists = window.operations.map(({ result }) => itemsOf(result));
+  const own = itemsOf(window.culprit.result);
+  const difference = own.findIndex((item, at) =>
+    lists.some((list) => list.length > 0 && list[at] !== item),
+  );
+  const from = Math.max(0, (difference < 0 ? own.length : difference) - ITEMS_AROUND);
+  const operations = window.operations.map((operation, offset) => {
+    const items = lists[offset];
+    if (items.length <= 4 * ITEMS_AROUND) return operation;
+    const isKept = (at: number): boolean =>
+      (at >= from && at < from + 2 * ITEMS_AROUND) || at >= items.length - ITEMS_AROUND;
+    const kept = items.flatMap((item, at) => (isKept(at) ? [item] : isKept(at + 1) ? ['…'] : []));
+    return { ...operation, result: `[${kept.join(' ')}]` };
+  });
+  return { ...window, operations, culprit: operations[window.operations.indexOf(window.culprit)] };
 }
 
 /** Names operations and their times, for callers that know more than their order. */
@@ -46,11 +96,22 @@ function wordsOf(unit: string | OperationWords): OperationWords {
 
 /** What an operation shows about its register: `c2 read x = 4`. */
 function claim(operation: HistoryOperation): string {
+  const condition = conditionText(operation);
+  const did =
+    operation.outcome === 'mismatch' && condition !== ''
+      ? `${processName(operation)}'s \`${callText(operation)}\` did not match ${registerName(operation)}`
+      : `${valueClaim(operation)}${condition.replace(' if ', ' on top of ')}`;
+  return `${did}${responseText(operation)}`;
+}
+
+function valueClaim(operation: HistoryOperation): string {
   const name = registerName(operation);
   const client = processName(operation);
   const { call, outcome, result } = operation;
   if (call.kind === 'read') return `${client} read ${name} = ${valueText(result)}`;
   if (call.kind === 'write') return `${client} wrote ${name} = ${valueText(call.value)}`;
+  if (call.kind === 'delete') return `${client} deleted ${name}`;
+  if (call.kind === 'append') return `${client} appended ${call.value} to ${name}`;
   const found =
     outcome === 'mismatch' ? `another value than ${valueText(call.from)}` : valueText(call.from);
   return `${client}'s cas of ${name} to ${valueText(call.to)} found ${found}`;
@@ -69,8 +130,14 @@ export function windowSentence(
   unit: string | OperationWords = 'events',
 ): string {
   const words = wordsOf(unit);
-  const { operations, culprit } = window;
+  const { operations, culprit, rule } = abridged(window);
   const [other] = operations.filter((operation) => operation !== culprit);
+  if (rule !== undefined) {
+    if (operations.length !== 2 || other.outcome === 'unknown')
+      return `${claim(culprit)}, but ${rule}`;
+    const when = other.returnedAt < culprit.invokedAt ? 'after' : 'while';
+    return `${claim(culprit)} ${when} ${claim(other)}, but ${rule}`;
+  }
   const found = valueFound(culprit);
   if (found !== undefined && operations.length === 1) {
     return `${claim(culprit)}, but ${neverWritten(window, valueText(found), words)}`;
@@ -107,7 +174,8 @@ function ownCall(operation: HistoryOperation): string {
   const client = `${processName(operation)}'s`;
   const { call } = operation;
   if (call.kind === 'read') return `${client} read of ${valueText(operation.result)}`;
-  if (call.kind === 'write') return `${client} write of ${valueText(call.value)}`;
+  if (call.kind === 'delete') return `${client} delete`;
+  if (call.kind !== 'cas') return `${client} ${call.kind} of ${valueText(call.value)}`;
   return `${client} cas from ${valueText(call.from)} to ${valueText(call.to)}`;
 }
 
@@ -142,18 +210,21 @@ export function windowLines(
   unit: string | OperationWords = 'events',
 ): string[] {
   const { name, time } = wordsOf(unit);
-  const { operations, culprit, start, free, minimal } = window;
+  const { operations, culprit, start, free, minimal } = abridged(window);
+  const isOneKey = operations.every(({ key }) => key === culprit.key);
   const rows = operations.map((operation) => [
     `${operation === culprit ? '>' : ' '} ${name(operation)}`,
-    callText(operation.call),
-    outcomeText(operation),
+    `${isOneKey ? '' : `${registerName(operation)}: `}${callText(operation)}`,
+    `${outcomeText(operation)}${responseText(operation)}`,
     time(operation),
   ]);
-  const widths = [0, 1, 2, 3].map((column) => Math.max(...rows.map((row) => row[column].length)));
+  const widths = [0, 1, 2, 3].map((column) =>
+    rows.reduce((most, row) => Math.max(most, row[column].length), 0),
+  );
   const first =
     start === 'nil'
       ? `from nil, the start of the history:`
-      : `from whatever ${registerName(culprit)} held before:`;
+      : `from whatever ${isOneKey ? registerName(culprit) : 'the store'} held before:`;
   const lines = rows.map((row) =>
     row
       .map((cell, column) => cell.padEnd(widths[column]))

@@ -5,5 +5,10 @@
 export { type OperationWords, windowLines, windowSentence } from './explain.ts';
 export { checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
-export { type HistoryRead, type HistoryReadOptions, readHistory } from './read-history.ts';
+export {
+  type HistoryRead,
+  type HistoryReadOptions,
+  readHistory,
+  type Unchecked,
+} from './read-history.ts';
 export type { ViolationWindow } from './window.ts';

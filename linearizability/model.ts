@@ -10,9 +10,9 @@ export const REJECTED = -1;
  * choices.
  */
 export const ROLE = {
-  /** Never changes the state. */
+  /** Never changes the object. */
   observer: 0,
-  /** Is possible in every state, and replaces it. */
+  /** Replaces the value without a condition. */
   blind: 1,
   /** Anything else. */
   conditional: 2,
@@ -22,17 +22,25 @@ export const ROLE = {
 export interface PreparedModel {
   /** The state before the first operation. States are numbered from 0. */
   readonly initial: number;
-  /** The number of states. Together they represent every value that a register could hold. */
-  readonly states: number;
+  /** Whether an observer can change the state, by revealing something that was not known. */
+  readonly learns: boolean;
   /** One of `ROLE`, by operation. */
   readonly roles: Uint8Array;
-  /** By operation, the only state in which it is possible. -1 if there are several. */
-  readonly finds: Int32Array;
-  /** By operation, a number that is equal for operations with the same effect in every state. */
+  /** By unknown operation, a number that is equal for those with the same effect in every state. */
   readonly effects: Int32Array;
   /**
    * The state after an operation, or `REJECTED`. For an unknown operation, the state if it took
    * effect.
    */
   step(state: number, operation: number): number;
+  /** Whether an operation leaves no trace of the one that led to this state. */
+  hides(state: number, operation: number): boolean;
+  /** Whether an operation cannot follow this state until the key is deleted. */
+  isPast(state: number, operation: number): boolean;
+  /** Whether a step from `before` to `after` probably leaves no place for a pending operation. */
+  spoils(before: number, after: number, pending: number): boolean;
+  /** Whether an operation that results in a state probably belongs elsewhere. */
+  strays(after: number, operation: number): boolean;
+  /** Start states that together stand for whatever the object held before these operations. */
+  anyStart(): readonly number[];
 }

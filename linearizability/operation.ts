@@ -1,11 +1,48 @@
-// The operations in a client's history: calls on registers, their times and their outcomes.
+// The operations in a client's history: calls on keys, their times and their outcomes.
 
-/** A value of a register as text. Null is nil, the value of a key that was never written. */
+/**
+ * A value as text: `5`, `"a b"`, or `[1 2]` for a list. Null is nil, the value of a missing key and
+ * of an empty list.
+ */
 export type HistoryValue = string | null;
+
+/** Adds an item to a list, or characters to a text. All values of such a text are in quotes. */
+export interface AppendCall {
+  readonly kind: 'append';
+  readonly value: string;
+  readonly to: 'list' | 'text';
+}
+
+/** The conditions of an update, and what a response says about the moment after its operation. */
+export interface Versions {
+  /** The update takes effect only if the key has this version, and this revision. */
+  readonly ifVersion?: number | undefined;
+  readonly ifModRevision?: number | undefined;
+  /** The number of updates since the key was last missing. */
+  readonly version?: number | undefined;
+  /** The store's revision at the last update of the key. 0 for a missing key. */
+  readonly modRevision?: number | undefined;
+  /** The store's revision, which grows with every update of any key. */
+  readonly revision?: number | undefined;
+  /** Whether a delete found the key. */
+  readonly deleted?: boolean | undefined;
+}
+
+/** Has every field, so that all its copies have the same shape, which V8 reads faster. */
+export const NO_VERSIONS: Versions = {
+  ifVersion: undefined,
+  ifModRevision: undefined,
+  version: undefined,
+  modRevision: undefined,
+  revision: undefined,
+  deleted: undefined,
+};
 
 /** What a process requested. */
 export type HistoryCall =
   | { readonly kind: 'read' }
+  | { readonly kind: 'delete' }
+  | AppendCall
   | { readonly kind: 'write'; readonly value: HistoryValue }
   | { readonly kind: 'cas'; readonly from: HistoryValue; readonly to: HistoryValue };
 
@@ -13,7 +50,7 @@ export type HistoryCall =
  * How an operation ended.
  * - `ok`: it took effect between its call and its return.
  * - `fail`: it never took effect, which says nothing about the register.
- * - `mismatch`: a cas that took effect by finding another value than `from`.
+ * - `mismatch`: it found that its condition, such as the `from` of a cas, did not hold.
  * - `unknown`: it took effect at some time after its call, or never.
  *
  * Source: Jepsen's `:ok`, `:fail` and `:info`; github.com/jepsen-io/jepsen, `jepsen.history`.
@@ -38,6 +75,7 @@ export interface HistoryOperation {
   readonly result: HistoryValue;
   /** Whether a read was allowed to return old data. Such reads are shown but not checked. */
   readonly stale: boolean;
+  readonly versions?: Versions | undefined;
 }
 
 /**
@@ -47,4 +85,61 @@ export interface HistoryOperation {
 export function isRelevant({ call, outcome, stale }: HistoryOperation): boolean {
   if (stale || outcome === 'fail') return false;
   return outcome !== 'unknown' || call.kind !== 'read';
+}
+
+/** Whether an operation updates its key if it takes effect, even if to the same value. */
+export function isUpdate({ call, outcome }: HistoryOperation): boolean {
+  return call.kind !== 'read' && outcome !== 'mismatch';
+}
+
+/** The value that an operation writes. Undefined if it does not replace the value. */
+export function valueLeft({ call, outcome }: HistoryOperation): HistoryValue | undefined {
+  if (outcome === 'mismatch') return undefined;
+  if (call.kind === 'write') return call.value;
+  if (call.kind === 'delete') return null;
+  return call.kind === 'cas' && call.from !== call.to ? call.to : undefined;
+}
+
+/** The value that an operation must have found. Undefined if any value is possible. */
+export function valueFound({ call, outcome, result }: HistoryOperation): HistoryValue | undefined {
+  if (call.kind === 'read') return result;
+  return call.kind === 'cas' && outcome !== 'mismatch' ? call.from : undefined;
+}
+
+/** The values that operations read or compare with. */
+export function valuesNamed(operations: readonly HistoryOperation[]): Set<HistoryValue> {
+  const named = new Set<HistoryValue>();
+  for (const { call, result } of operations) {
+    if (call.kind === 'read') named.add(result);
+    if (call.kind === 'cas') named.add(call.from);
+  }
+  return named;
+}
+
+/** The version that an operation must have found, if that is known. */
+export function versionFound(operation: HistoryOperation): number | undefined {
+  const { version, ifVersion } = operation.versions ?? NO_VERSIONS;
+  if (!isUpdate(operation)) return version;
+  if (version === undefined || operation.call.kind === 'delete') return ifVersion;
+  return ifVersion ?? version - 1;
+}
+
+/** The version after an operation other than a delete, if that is known. */
+export function versionLeft(operation: HistoryOperation): number | undefined {
+  const found = versionFound(operation);
+  return found !== undefined && isUpdate(operation) ? found + 1 : found;
+}
+
+/** The revision that an operation created, if that is known. Deleting a missing key creates none. */
+export function revisionCreated(operation: HistoryOperation): number | undefined {
+  const { call, versions } = operation;
+  if (!isUpdate(operation)) return undefined;
+  if (call.kind === 'delete') return versions?.deleted === true ? versions.revision : undefined;
+  return versions?.revision ?? versions?.modRevision;
+}
+
+/** The items of a list. None for other values. */
+export function itemsOf(value: HistoryValue | undefined): readonly string[] {
+  if (value?.startsWith('[') !== true) return [];
+  return value.slice(1, -1).match(/"[^"\\]*(?:\\.[^"\\]*)*"|[^ ]+/g) ?? [];
 }

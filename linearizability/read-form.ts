@@ -183,6 +183,7 @@ function readJsonToken(cursor: Cursor): Form | undefined {
  * suffix `N`.
  */
 function plainNumber(text: string): string {
+  if (text.charAt(0) > '0' && !text.endsWith('N')) return text;
   const whole = /^([+-]?)0*(\d+)N?$/.exec(text);
   if (whole === null) return text;
   const [, sign, digits] = whole;

@@ -4,8 +4,18 @@
 import { assemble } from './assemble.ts';
 import { type Cursor, type Form, refuse } from './form.ts';
 import type { HistoryOperation } from './operation.ts';
+import { Remarks } from './read-event.ts';
 import { readForm } from './read-form.ts';
 import { readLog } from './read-log.ts';
+
+/** Something in a file that its operations do not express, so that their check says nothing about it. */
+export interface Unchecked {
+  /** Such as `reads of several keys`. */
+  readonly what: string;
+  /** How often it occurs, and in which line first. */
+  readonly count: number;
+  readonly line: number;
+}
 
 /** A history, or what is wrong with its text. Lines and columns count from 1. */
 export type HistoryRead =
@@ -14,6 +24,7 @@ export type HistoryRead =
       readonly operations: readonly HistoryOperation[];
       /** What the times of the operations refer to. */
       readonly unit: 'lines' | 'events';
+      readonly unchecked: readonly Unchecked[];
     }
   | {
       readonly ok: false;
@@ -31,7 +42,7 @@ export interface HistoryReadOptions {
 }
 
 /**
- * Reads a history of reads, writes and compare-and-sets. Never throws. If every event starts on its
+ * Reads a history in one of the forms of docs/history.md. Never throws. If every event starts on its
  * own line, times are line numbers, otherwise event numbers. Both count from 1.
  */
 export function readHistory(
@@ -47,9 +58,20 @@ export function readHistory(
   const lines = linesOf(text, forms);
   const isLinewise = lines.every((line, offset) => offset === 0 || line > lines[offset - 1]);
   const times = isLinewise ? lines : lines.map((_, offset) => offset + 1);
-  const assembled = assemble(forms, times, lines, options.keyed);
-  if (!assembled.ok) return refusal(text, assembled);
-  return { ok: true, operations: assembled.operations, unit: isLinewise ? 'lines' : 'events' };
+  const remarks = new Remarks();
+  const operations = assemble(forms, times, lines, options.keyed, remarks);
+  if (remarks.problem !== undefined) return refusal(text, remarks.problem);
+  const skipped = [...remarks.unchecked].sort(([, a], [, b]) => a.at - b.at);
+  const firstLines = linesOf(
+    text,
+    skipped.map(([, first]) => first),
+  );
+  const unchecked = skipped.map(([what, { count }], offset) => ({
+    what,
+    count,
+    line: firstLines[offset],
+  }));
+  return { ok: true, operations, unit: isLinewise ? 'lines' : 'events', unchecked };
 }
 
 /** All values of a text. If the text is one list, its items. */
@@ -63,7 +85,7 @@ function readForms(cursor: Cursor): readonly Form[] {
 }
 
 /** The lines on which the values start. */
-function linesOf(text: string, forms: readonly Form[]): readonly number[] {
+function linesOf(text: string, forms: readonly Pick<Form, 'at'>[]): readonly number[] {
   let line = 1;
   let newline = text.indexOf('\n');
   return forms.map(({ at }) => {

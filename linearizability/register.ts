@@ -1,8 +1,8 @@
-// A register with read, write, and compare-and-set, which starts as nil. Its values become small
-// integers once, before the search. Source: Herlihy and Wing, "Linearizability", section 2.1.
+// A register with read, write, delete and compare-and-set, which starts as nil. Its values become
+// small integers once, before the search. Source: Herlihy and Wing, "Linearizability", section 2.1.
 
 import { type PreparedModel, REJECTED, ROLE } from './model.ts';
-import type { HistoryOperation, HistoryValue } from './operation.ts';
+import { type HistoryOperation, type HistoryValue, valueLeft, valuesNamed } from './operation.ts';
 
 const READ = 0;
 const WRITE = 1;
@@ -25,8 +25,8 @@ class ValueCodes {
   }
 }
 
-/** Prepares the model for a list of operations. */
-export function prepare(operations: readonly HistoryOperation[]): PreparedModel {
+/** Prepares the model for a list of operations without appends or versions. */
+export function registerModel(operations: readonly HistoryOperation[]): PreparedModel {
   const codes = new ValueCodes();
   const kinds = new Uint8Array(operations.length);
   const wanted = new Int32Array(operations.length);
@@ -35,9 +35,9 @@ export function prepare(operations: readonly HistoryOperation[]): PreparedModel 
     if (call.kind === 'read') {
       kinds[position] = READ;
       wanted[position] = codes.of(result);
-    } else if (call.kind === 'write') {
+    } else if (call.kind !== 'cas') {
       kinds[position] = WRITE;
-      written[position] = codes.of(call.value);
+      written[position] = codes.of(call.kind === 'write' ? call.value : null);
     } else {
       kinds[position] = outcome === 'mismatch' ? MISMATCH : CAS;
       wanted[position] = codes.of(call.from);
@@ -46,10 +46,16 @@ export function prepare(operations: readonly HistoryOperation[]): PreparedModel 
   });
   return {
     initial: 0,
-    // The last one represents every value that no operation names.
-    states: codes.count + 1,
+    learns: false,
     roles: kinds.map((kind, position) => roleOf(kind, wanted[position] === written[position])),
-    finds: wanted.map((code, position) => (isFinding(kinds[position]) ? code : -1)),
+    hides: (_, position) => kinds[position] === WRITE,
+    spoils: () => false,
+    strays: () => false,
+    isPast: () => false,
+    anyStart: () => {
+      const finds = wanted.map((code, position) => (isFinding(kinds[position]) ? code : -1));
+      return distinctStarts(operations, finds, codes.count);
+    },
     effects: effectsOf(kinds, wanted, written),
     step: (state, position) => {
       switch (kinds[position]) {
@@ -94,7 +100,7 @@ export function withoutIdle(operations: readonly HistoryOperation[]): readonly H
   if (operations.some(({ outcome }) => outcome === 'mismatch')) return operations;
   let kept = operations;
   for (;;) {
-    const lookedFor = valuesLookedFor(kept);
+    const lookedFor: Set<HistoryValue | undefined> = valuesNamed(kept);
     const rest = kept.filter(
       (operation) => operation.outcome !== 'unknown' || lookedFor.has(valueLeft(operation)),
     );
@@ -104,27 +110,24 @@ export function withoutIdle(operations: readonly HistoryOperation[]): readonly H
   }
 }
 
-/** The value that an operation writes. Undefined if it does not change the register. */
-export function valueLeft({ call, outcome }: HistoryOperation): HistoryValue | undefined {
-  if (call.kind === 'write') return call.value;
-  if (call.kind === 'read' || outcome === 'mismatch' || call.from === call.to) return undefined;
-  return call.to;
-}
-
 /**
- * The value that an operation must have found, given its outcome. Undefined if any value is
- * possible.
+ * The start states to try: those that a possible first operation requires, and one that no
+ * operation names. For any other state, the first operation must be one that does not depend on it.
  */
-export function valueFound({ call, outcome, result }: HistoryOperation): HistoryValue | undefined {
-  if (call.kind === 'read') return result;
-  return call.kind === 'cas' && outcome !== 'mismatch' ? call.from : undefined;
-}
-
-function valuesLookedFor(operations: readonly HistoryOperation[]): Set<HistoryValue | undefined> {
-  const found = new Set<HistoryValue | undefined>();
-  for (const operation of operations) {
-    const value = valueFound(operation);
-    if (value !== undefined) found.add(value);
+function distinctStarts(
+  checked: readonly HistoryOperation[],
+  finds: Int32Array,
+  unnamed: number,
+): readonly number[] {
+  let firstReturn = Number.POSITIVE_INFINITY;
+  for (const { outcome, returnedAt } of checked) {
+    // A cas that found another value may be the first operation, and leave the state to the next
+    // one.
+    if (outcome === 'ok') firstReturn = Math.min(firstReturn, returnedAt);
   }
-  return found;
+  const starts = new Set<number>([unnamed]);
+  checked.forEach(({ invokedAt }, position) => {
+    if (invokedAt <= firstReturn && finds[position] >= 0) starts.add(finds[position]);
+  });
+  return [...starts];
 }

@@ -3,13 +3,15 @@
 // tries another order. Source: J. Wing and C. Gong, "Testing and verifying concurrent objects"; G.
 // Lowe, "Testing for linearizability".
 //
-// Four rules skip choices that cannot change the result, because every order that breaks a rule can
+// Five rules skip choices that cannot change the result, because every order that breaks a rule can
 // be turned into one that follows it:
-//   1. An operation that only reads and fits the state is taken at once and never put back.
+//   1. An operation that only reads and keeps the state is taken at once and never put back.
 //   2. An unknown operation is taken only if it changes the state.
 //   3. Of several unknown operations with the same effect, the one called first is taken first.
 //   4. The operation after an unknown one must depend on the state. Otherwise, the unknown one
 //      could be left out.
+//   5. Unknown operations lead up to a settled one, so they never take the version past all those
+//      that can come next. If no delete is left, they never take it past the next one to return.
 
 import { ConfigurationSet, type Linearized } from './configuration-set.ts';
 import { EntryList, HEAD } from './entry-list.ts';
@@ -31,10 +33,12 @@ export interface Budget {
 export interface SearchResult {
   readonly verdict: Verdict;
   /**
-   * The position of the operation whose return no order can explain. -1 unless violated. The
+   * The position of the operation whose return none of the orders tried explains. -1 if there is an order. The
    * history is linearizable up to just before this return.
    */
   readonly stuckAt: number;
+  /** Whether unlikely choices were skipped, so that `violated` proves nothing. */
+  readonly hasSkipped: boolean;
 }
 
 /** Searches for an order of the operations that the model accepts from one of the given states. */
@@ -47,12 +51,32 @@ export function search(
   return new Search(operations, model, budget).run(starts);
 }
 
+/**
+ * As `search`, but skips the choices that the model finds unlikely. If it is stuck at a return for
+ * long, it asks `givesUp` whether that return is known to be impossible.
+ */
+export function searchLikelyOrders(
+  operations: readonly HistoryOperation[],
+  model: PreparedModel,
+  budget: Budget,
+  givesUp: GivesUp,
+): SearchResult {
+  return new Search(operations, model, budget, givesUp).run([model.initial]);
+}
+
+type GivesUp = (stuckAt: number) => boolean;
+
 /** Start a new level, where operations that only read are tried first. */
 const START = -1;
 
 class Search {
+  private readonly operations: readonly HistoryOperation[];
+  /** Offsets among the unknown operations. */
+  private readonly unknownDeletes: readonly number[];
   private readonly model: PreparedModel;
   private readonly budget: Budget;
+  /** Only in a search of likely orders. */
+  private readonly givesUp: GivesUp | undefined;
   private readonly list: EntryList;
   private readonly seen = new ConfigurationSet();
   private readonly linearized: Linearized;
@@ -62,11 +86,14 @@ class Search {
   private readonly twinBefore: Int32Array;
   /** The settled operations that are not ordered yet. */
   private remaining: number;
+  private hasSkipped = false;
   private state = 0;
   /** 1 if the last operation taken was unknown. */
   private afterUnknown = 0;
   private firstReturn = 0;
   private furthestReturn = 0;
+  /** The remaining steps at which to ask `givesUp` about the furthest return. */
+  private askAt = Number.NEGATIVE_INFINITY;
 
   /**
    * The operation taken at each level: its call's entry, or a number above all entries for an
@@ -78,11 +105,21 @@ class Search {
   private readonly flagsBefore: Uint8Array;
   private depth = 0;
 
-  constructor(operations: readonly HistoryOperation[], model: PreparedModel, budget: Budget) {
+  constructor(
+    operations: readonly HistoryOperation[],
+    model: PreparedModel,
+    budget: Budget,
+    givesUp?: GivesUp,
+  ) {
+    this.givesUp = givesUp;
     this.model = model;
     this.budget = budget;
     this.list = new EntryList(operations);
     const { settled, unknown } = this.list;
+    this.operations = operations;
+    this.unknownDeletes = [...unknown.keys()].filter(
+      (offset) => operations[unknown[offset]].call.kind === 'delete',
+    );
     this.remaining = settled.length;
     this.linearized = {
       bits: new Int32Array((settled.length >> 5) + 1),
@@ -99,16 +136,19 @@ class Search {
   }
 
   run(starts: readonly number[]): SearchResult {
+    let verdict: Verdict = 'violated';
     for (const start of starts) {
       this.state = start;
-      const verdict = this.runFromHere();
-      if (verdict !== 'violated') return { verdict, stuckAt: -1 };
+      verdict = this.runFromHere();
+      if (verdict === 'linearizable') return { verdict, stuckAt: -1, hasSkipped: this.hasSkipped };
+      if (verdict === 'unknown') break;
     }
     const { owner, settled } = this.list;
-    return { verdict: 'violated', stuckAt: settled[owner[this.furthestReturn]] };
+    return { verdict, stuckAt: settled[owner[this.furthestReturn]], hasSkipped: this.hasSkipped };
   }
 
   private runFromHere(): Verdict {
+    const { owner, settled } = this.list;
     let cursor = START;
     for (;;) {
       if (this.remaining === 0) return 'linearizable';
@@ -116,6 +156,10 @@ class Search {
       if (this.advance(cursor)) {
         cursor = START;
         continue;
+      }
+      if (this.budget.left < this.askAt) {
+        this.askAt = Number.NEGATIVE_INFINITY;
+        if (this.givesUp?.(settled[owner[this.furthestReturn]]) === true) return 'violated';
       }
       cursor = this.goBack();
       if (cursor === START) return 'violated';
@@ -133,7 +177,11 @@ class Search {
         if (this.takeSettled(entry)) return true;
       }
       this.firstReturn = entry;
-      if (entry > this.furthestReturn) this.furthestReturn = entry;
+      if (entry > this.furthestReturn) {
+        this.furthestReturn = entry;
+        // The question costs about one step per operation.
+        this.askAt = this.budget.left - this.taken.length;
+      }
       entry = unknownsFrom;
     }
     for (let offset = entry - unknownsFrom; offset < list.unknown.length; offset++) {
@@ -150,7 +198,7 @@ class Search {
       const position = list.settled[list.owner[entry]];
       if (model.roles[position] !== ROLE.observer) continue;
       this.budget.left -= 1;
-      if (model.step(this.state, position) === REJECTED) continue;
+      if (model.step(this.state, position) !== this.state) continue;
       this.remember(entry, FORCED);
       this.mark(list.owner[entry]);
       list.lift(entry);
@@ -165,12 +213,12 @@ class Search {
     const { list, model } = this;
     const offset = list.owner[entry];
     const position = list.settled[offset];
-    const role = model.roles[position];
-    // Observers that fit were already taken. The second condition is rule 4.
-    if (role === ROLE.observer || (role === ROLE.blind && this.afterUnknown === 1)) return false;
+    // Rules 1 and 4.
+    if (model.roles[position] === ROLE.observer && !model.learns) return false;
+    if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     this.budget.left -= 1;
     const state = model.step(this.state, position);
-    if (state === REJECTED) return false;
+    if (state === REJECTED || this.isUnlikely(state, position)) return false;
     this.remember(entry, 0);
     this.mark(offset);
     if (!this.isNew(state)) {
@@ -193,9 +241,10 @@ class Search {
     const twin = this.twinBefore[offset];
     if (twin >= 0 && !isSet(linearized.unknownBits, twin)) return false;
     const position = list.unknown[offset];
-    if (this.afterUnknown === 1 && model.roles[position] === ROLE.blind) return false;
+    if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     const state = model.step(this.state, position);
     if (state === REJECTED || state === this.state) return false;
+    if (this.overshoots(state) || this.isUnlikely(state, position)) return false;
     this.flipUnknown(offset);
     if (!this.isNew(state)) {
       this.flipUnknown(offset);
@@ -205,6 +254,36 @@ class Search {
     this.state = state;
     this.afterUnknown = 1;
     return true;
+  }
+
+  private isUnlikely(state: number, position: number): boolean {
+    if (this.givesUp === undefined) return false;
+    const { list, model } = this;
+    let isUnlikely = model.strays(state, position);
+    for (let entry = list.next[HEAD]; list.returnOf[entry] !== 0; entry = list.next[entry]) {
+      const pending = list.settled[list.owner[entry]];
+      isUnlikely ||= pending !== position && model.spoils(this.state, state, pending);
+    }
+    this.hasSkipped ||= isUnlikely;
+    return isUnlikely;
+  }
+
+  /** Rule 5. */
+  private overshoots(state: number): boolean {
+    const { list, model, linearized } = this;
+    if (!model.isPast(state, list.settled[list.owner[this.firstReturn]])) return false;
+    let canContinue = false;
+    for (let entry = list.next[HEAD]; list.returnOf[entry] !== 0; entry = list.next[entry]) {
+      const position = list.settled[list.owner[entry]];
+      if (this.operations[position].call.kind === 'delete') return false;
+      canContinue ||= !model.isPast(state, position);
+    }
+    return !this.unknownDeletes.some(
+      (offset) =>
+        list.calledAfter[offset] < this.firstReturn &&
+        !isSet(linearized.unknownBits, offset) &&
+        (canContinue || !model.hides(state, list.unknown[offset])),
+    );
   }
 
   /** Whether the search has not been here yet. */

@@ -2,9 +2,16 @@
 // that could not have made the history linearizable, so no order explains the remaining ones,
 // whatever the others did.
 
-import type { PreparedModel } from './model.ts';
-import { type HistoryOperation, type HistoryValue, isRelevant } from './operation.ts';
-import { prepare, valueFound, valueLeft, withoutIdle } from './register.ts';
+import { type Contradiction, findContradiction } from './contradictions.ts';
+import {
+  type HistoryOperation,
+  type HistoryValue,
+  isRelevant,
+  isUpdate,
+  valueFound,
+  valueLeft,
+} from './operation.ts';
+import { isRegister, prepare } from './prepare.ts';
 import { type Budget, search } from './search.ts';
 
 /** A few operations that no order explains. */
@@ -13,8 +20,7 @@ export interface ViolationWindow {
   /** In the order of their calls. */
   readonly operations: readonly HistoryOperation[];
   /**
-   * The operation whose return no order can explain. Up to just before it, the history is
-   * linearizable.
+   * The operation whose return no order can explain. For a register, it is the first such return.
    */
   readonly culprit: HistoryOperation;
   /**
@@ -31,6 +37,8 @@ export interface ViolationWindow {
   readonly sources: readonly HistoryOperation[];
   /** False if the steps ran out before the search had tried to remove every operation. */
   readonly minimal: boolean;
+  /** The rule of lists, versions or revisions that these operations break, as a clause. */
+  readonly rule?: string;
 }
 
 /**
@@ -58,9 +66,85 @@ export function findWindow(
   culprit: HistoryOperation,
   budget: Budget,
 ): ViolationWindow {
-  const found = valueFound(culprit);
+  const plain = findPlainWindow(all, culprit);
+  if (plain !== undefined) return plain;
+  const { pieces, start } = latestCut(piecesUntil(culprit, all), budget);
+  const cut = { pieces, start, free: [] };
+  if (isRegister(all)) {
+    const small = withoutNeedless(cut, culprit, removable, budget);
+    const kept = withoutNeedless(
+      withFreeValues(small, culprit, budget),
+      culprit,
+      removable,
+      budget,
+    );
+    return { ...windowOf(kept, all, culprit), minimal: budget.left > 0 };
+  }
+  const small = withoutUnnoticed(withoutNeedless(cut, culprit, observers, budget));
+  const { length } = small.pieces;
+  const from = start === 'nil' ? ', starting from nil,' : '';
+  const rule =
+    length === 1
+      ? `that is impossible${start === 'nil' ? ' as the first operation on a missing key' : ''}`
+      : `no order of these ${length} operations${from} leads to that`;
+  return { ...windowOf(small, all, culprit), minimal: budget.left > 0, rule };
+}
+
+/** As `findWindow`, but without a search. Undefined if that is not enough to prove a violation. */
+export function findPlainWindow(
+  all: readonly HistoryOperation[],
+  culprit: HistoryOperation,
+): ViolationWindow | undefined {
   const prefix = piecesUntil(culprit, all);
-  const kept = plainReason(prefix, culprit) ?? smallRest(prefix, culprit, budget);
+  if (!isRegister(all)) {
+    const contradiction = findContradiction(
+      prefix.map(({ checked }) => checked),
+      culprit,
+    );
+    if (contradiction !== undefined) return contradictionWindow(contradiction);
+    if (prefix.some(({ shown }) => shown.call.kind === 'append')) return undefined;
+  }
+  const kept = plainReason(prefix, culprit);
+  return kept && windowOf(kept, all, culprit);
+}
+
+/** Whether the last operations up to a return have no order, whatever the key held before them. */
+export function isViolatedNear(
+  all: readonly HistoryOperation[],
+  culprit: HistoryOperation,
+  budget: Budget,
+): boolean {
+  const prefix = piecesUntil(culprit, all);
+  for (let length = 4; length < prefix.length && budget.left > 0; length *= 2) {
+    const pieces = cutBefore(prefix, prefix.length - length);
+    if (isViolated({ pieces, start: 'any', free: [] }, budget)) return true;
+  }
+  return false;
+}
+
+/** The window that shows a contradiction. */
+export function contradictionWindow({ culprit, other, rule }: Contradiction): ViolationWindow {
+  const operations = other === undefined ? [culprit] : [other, culprit];
+  operations.sort((a, b) => a.invokedAt - b.invokedAt);
+  const start = other === undefined ? 'nil' : 'any';
+  return {
+    key: culprit.key,
+    operations,
+    culprit,
+    start,
+    free: [],
+    sources: [],
+    minimal: true,
+    rule,
+  };
+}
+
+function windowOf(
+  kept: Rest,
+  all: readonly HistoryOperation[],
+  culprit: HistoryOperation,
+): ViolationWindow {
+  const found = valueFound(culprit);
   return {
     key: culprit.key,
     operations: kept.pieces.map(({ shown }) => shown),
@@ -70,7 +154,7 @@ export function findWindow(
     sources: all.filter(
       (operation) => operation !== culprit && found !== undefined && valueLeft(operation) === found,
     ),
-    minimal: budget.left > 0,
+    minimal: true,
   };
 }
 
@@ -94,18 +178,12 @@ function plainReason(prefix: readonly Piece[], culprit: HistoryOperation): Rest 
     lastSourceReturn = Math.max(lastSourceReturn, checked.returnedAt);
   }
   const between = prefix.findLast(({ shown, checked }) => {
-    const seen = valueLeft(checked) ?? valueFound(checked);
+    const left = valueLeft(checked);
+    const seen = left === undefined ? valueFound(checked) : left;
     if (checked.outcome !== 'ok' || seen === undefined || seen === found) return false;
     return lastSourceReturn < shown.invokedAt && shown.returnedAt < culprit.invokedAt;
   });
   return between && { pieces: [between, ...own], start: 'any', free: [] };
-}
-
-/** The general case: removes everything that is not needed. */
-function smallRest(prefix: readonly Piece[], culprit: HistoryOperation, budget: Budget): Rest {
-  const { pieces, start } = latestCut(prefix, budget);
-  const small = withoutNeedless({ pieces, start, free: [] }, culprit, budget);
-  return withoutNeedless(withFreeValues(small, culprit, budget), culprit, budget);
 }
 
 /**
@@ -131,7 +209,7 @@ function piecesUntil(culprit: HistoryOperation, all: readonly HistoryOperation[]
  */
 function opened(operation: HistoryOperation): HistoryOperation | undefined {
   if (operation.outcome === 'unknown') return operation;
-  if (valueLeft(operation) === undefined) return undefined;
+  if (!isUpdate(operation)) return undefined;
   return { ...operation, outcome: 'unknown' };
 }
 
@@ -169,10 +247,9 @@ function cutBefore(prefix: readonly Piece[], offset: number): readonly Piece[] {
 /** Also false if the steps ran out, because only a proven violation may be shown. */
 function isViolated({ pieces, start, free }: Rest, budget: Budget): boolean {
   const freeWrites = free.flatMap((value) => writesOf(value, pieces));
-  const checked = withoutIdle([...freeWrites, ...pieces.map((piece) => piece.checked)]);
-  const prepared = prepare(checked);
-  const starts = start === 'nil' ? [prepared.initial] : distinctStarts(checked, prepared);
-  return search(checked, prepared, starts, budget).verdict === 'violated';
+  const { checked, model } = prepare([...freeWrites, ...pieces.map((piece) => piece.checked)]);
+  const starts = start === 'nil' ? [model.initial] : model.anyStart();
+  return search(checked, model, starts, budget).verdict === 'violated';
 }
 
 /**
@@ -192,38 +269,25 @@ function writesOf(value: HistoryValue, pieces: readonly Piece[]): HistoryOperati
   }));
 }
 
-/**
- * The start states to try: those that a possible first operation requires, and one that no
- * operation names. For any other state, the first operation must be one that does not depend on it.
- */
-function distinctStarts(
-  checked: readonly HistoryOperation[],
-  { finds, states }: PreparedModel,
-): readonly number[] {
-  let firstReturn = Number.POSITIVE_INFINITY;
-  for (const { outcome, returnedAt } of checked) {
-    // A cas that found another value may be the first operation, and leave the state to the next
-    // one.
-    if (outcome === 'ok') firstReturn = Math.min(firstReturn, returnedAt);
-  }
-  const starts = new Set<number>([states - 1]);
-  checked.forEach(({ invokedAt }, position) => {
-    if (invokedAt <= firstReturn && finds[position] >= 0) starts.add(finds[position]);
-  });
-  return [...starts];
-}
-
 /** Tries to remove operations, first many at once and then fewer, starting with the earliest. */
-function withoutNeedless(all: Rest, culprit: HistoryOperation, budget: Budget): Rest {
+function withoutNeedless(
+  all: Rest,
+  culprit: HistoryOperation,
+  choose: typeof removable,
+  budget: Budget,
+): Rest {
   let kept = all;
   let size = all.pieces.length;
   for (;;) {
     const before = kept.pieces.length;
     for (let from = 0; from < kept.pieces.length && budget.left > 0;) {
       const chunk = kept.pieces.slice(from, from + size).filter(({ shown }) => shown !== culprit);
-      const needless = removable(new Set(chunk), kept);
-      const rest = { ...kept, pieces: kept.pieces.filter((piece) => !needless.has(piece)) };
-      if (needless.size > 0 && isViolated(rest, budget)) kept = rest;
+      const needless = choose(new Set(chunk), kept);
+      const rest =
+        needless.size === 0
+          ? kept
+          : { ...kept, pieces: kept.pieces.filter((piece) => !needless.has(piece)) };
+      if (rest !== kept && isViolated(rest, budget)) kept = rest;
       else from += size;
     }
     if (budget.left <= 0 || (size === 1 && kept.pieces.length === before)) return kept;
@@ -252,6 +316,17 @@ function removable(chunk: ReadonlySet<Piece>, { pieces, free }: Rest): ReadonlyS
     if (needed.length === 0) return spared;
     needed.forEach((piece) => spared.delete(piece));
   }
+}
+
+/** As `removable`, for lists and versions, in which every update leaves a trace. */
+function observers(chunk: ReadonlySet<Piece>): ReadonlySet<Piece> {
+  return new Set([...chunk].filter(({ checked }) => !isUpdate(checked)));
+}
+
+/** Removes the unknown operations that the search leaves out. */
+function withoutUnnoticed(rest: Rest): Rest {
+  const kept = new Set(prepare(rest.pieces.map(({ checked }) => checked)).checked);
+  return { ...rest, pieces: rest.pieces.filter(({ checked }) => kept.has(checked)) };
 }
 
 /** For each operation, tries to allow its value to be written at any time instead. */

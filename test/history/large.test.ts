@@ -6,6 +6,7 @@ import {
   generateHistory,
   type HistoryShape,
   jsonLines,
+  WORKLOADS,
 } from '../../bench/history-generator.ts';
 import {
   checkHistory,
@@ -47,6 +48,22 @@ describe('an atomic register is linearizable', () => {
     const { verdict, steps } = checkHistory(all);
     expect(verdict).toBe('linearizable');
     expect(steps).toBeLessThan(10 * all.length);
+  });
+});
+
+describe.each(Object.entries(WORKLOADS).slice(1))('a store with %s', (_, workload) => {
+  test.each([
+    { operations: 2000, unknownPercent: 2 },
+    { processes: 12, unknownPercent: 0 },
+  ])('is accepted in few steps: %j', (over) => {
+    const all = historyOf('store', { ...workload, ...over });
+    expect(checkHistory(all, 200 * all.length).verdict).toBe('linearizable');
+  });
+
+  test('is not if it reads an old copy', () => {
+    expect(checkHistory(historyOf('store', { ...workload, stalePercent: 50 })).verdict).toBe(
+      'violated',
+    );
   });
 });
 

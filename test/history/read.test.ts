@@ -10,6 +10,8 @@ function short({ process, key, call, outcome, result, stale, ...times }: History
     read: () => (outcome === 'ok' ? `=${result ?? 'nil'}` : ''),
     write: () => (call.kind === 'write' ? (call.value ?? 'nil') : ''),
     cas: () => (call.kind === 'cas' ? `${call.from ?? 'nil'}>${call.to ?? 'nil'}` : ''),
+    delete: () => '',
+    append: () => (call.kind === 'append' ? call.value : ''),
   }[call.kind]();
   const span = `${times.invokedAt}-${Number.isFinite(times.returnedAt) ? times.returnedAt : ''}`;
   const where = key === null ? '' : ` ${key}:`;
@@ -196,7 +198,7 @@ describe('mistakes are reported with their position', () => {
     [json({ type: 'begin' }), '1:21: the type must be invoke, ok, fail or info'],
     [
       json({ f: 'add' }),
-      '1:34: f must be read, write or cas, because only registers can be checked',
+      '1:34: cannot check `add`: f must be read, write, cas, delete, append or txn',
     ],
     [json({ f: 'write' }), '1:1: a write needs a value'],
     [json({ f: 'cas', value: [1] }), '1:48: the value of a cas must be a list of two: from and to'],

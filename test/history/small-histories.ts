@@ -5,8 +5,11 @@ import { describe, expect, test } from 'vitest';
 import {
   checkHistory,
   type HistoryOperation,
+  windowLines,
   windowSentence,
 } from '../../linearizability/index.ts';
+import { findPlainWindow, isViolatedNear } from '../../linearizability/window.ts';
+import { storeHistory } from './store-histories.ts';
 import { hasOrder, operation } from './twin.ts';
 
 const value = fc.constantFrom(null, '1', '2', '3');
@@ -94,6 +97,30 @@ export function testSmallHistories(runs: number): void {
         }),
         { numRuns: runs, seed: 2 },
       );
+    });
+
+    test('with deletes, appends, versions and revisions, too', () => {
+      let violated = 0;
+      for (let seed = 0; seed < 4 * runs; seed++) {
+        const all = storeHistory(seed);
+        const { verdict, window } = checkHistory(all);
+        expect(verdict, `seed ${seed}`).toBe(hasOrder(all) ? 'linearizable' : 'violated');
+        if (window === undefined) {
+          // The shortcuts are rarely asked about a correct history, so ask them here.
+          const blamed = all.filter(
+            (each) =>
+              each.outcome === 'ok' &&
+              (findPlainWindow(all, each) ?? isViolatedNear(all, each, { left: 10_000 })),
+          );
+          expect(blamed, `seed ${seed}`).toEqual([]);
+          continue;
+        }
+        violated += 1;
+        expect(hasOrder(window.operations), `seed ${seed}`).toBe(false);
+        expect([windowSentence(window), ...windowLines(window)].join()).not.toContain('undefined');
+      }
+      expect(violated).toBeGreaterThan(runs / 2);
+      expect(violated).toBeLessThan(3 * runs);
     });
 
     test('keys are independent', () => {

@@ -1,0 +1,189 @@
+// Violations of lists, versions and revisions that one or two operations prove without a search.
+// Source of those for lists: K. Kingsbury and P. Alvaro, "Elle", sections 4.1 and 6.1.
+
+import {
+  type HistoryOperation,
+  isUpdate,
+  itemsOf,
+  revisionCreated,
+  valueFound,
+  valueLeft,
+  versionFound,
+  versionLeft,
+} from './operation.ts';
+import { mayContain, stemOf } from './prefixes.ts';
+
+/** An operation that is impossible, by itself or together with another. */
+export interface Contradiction {
+  readonly culprit: HistoryOperation;
+  readonly other?: HistoryOperation;
+  /** The rule that they break, as a clause that can follow "but". */
+  readonly rule: string;
+}
+
+/**
+ * Looks for a contradiction that involves `culprit`. `prefix` has the operations on its key up to
+ * its return, in the order of their calls. The latest one that contradicts it explains most.
+ */
+export function findContradiction(
+  prefix: readonly HistoryOperation[],
+  culprit: HistoryOperation,
+): Contradiction | undefined {
+  if (culprit.outcome !== 'ok') return undefined;
+  // The last moments at which the key can have been deleted, and its value replaced.
+  let deletedUntil = Number.NEGATIVE_INFINITY;
+  let replacedUntil = Number.NEGATIVE_INFINITY;
+  for (const operation of prefix) {
+    if (valueLeft(operation) === undefined) continue;
+    const until = operation.outcome === 'unknown' ? Number.POSITIVE_INFINITY : operation.returnedAt;
+    replacedUntil = Math.max(replacedUntil, until);
+    if (operation.call.kind === 'delete') deletedUntil = Math.max(deletedUntil, until);
+  }
+  const isAppended = prefix.some(({ call }) => call.kind === 'append');
+  const alone = surplusItem(prefix, culprit);
+  if (alone !== undefined) return { culprit, rule: alone };
+  const stem = isAppended && culprit.call.kind === 'read' ? stemOf(culprit.result) : undefined;
+  const first = itemsOf(culprit.result).at(0);
+  const origins =
+    first === undefined ? [] : prefix.filter((each) => itemsAdded(each).includes(first));
+  // If one operation alone added its first item, the list has not been replaced since then.
+  const isOnSameList = (other: HistoryOperation): boolean =>
+    origins.length === 1 &&
+    ((origins[0].outcome === 'ok' && precedes(origins[0], other) && precedes(other, culprit)) ||
+      stemOf(other.result).startsWith(stemOf(`[${first ?? ''}]`)));
+  for (const other of prefix.toReversed()) {
+    if (other === culprit || other.outcome !== 'ok') continue;
+    const since = Math.min(other.invokedAt, culprit.invokedAt);
+    const rule =
+      (deletedUntil < since ? versionRule(other, culprit) : undefined) ??
+      (stem !== undefined && (replacedUntil < since || isOnSameList(other))
+        ? appendRule(other, culprit, stem)
+        : undefined) ??
+      modRevisionRule(other, culprit);
+    if (rule !== undefined) return { culprit, other, rule };
+  }
+  return undefined;
+}
+
+function itemsAdded(operation: HistoryOperation): readonly string[] {
+  const { call } = operation;
+  return call.kind === 'append' ? [call.value] : itemsOf(valueLeft(operation));
+}
+
+/** An item that a list contains more often than it was added. */
+function surplusItem(
+  prefix: readonly HistoryOperation[],
+  culprit: HistoryOperation,
+): string | undefined {
+  const items = itemsOf(valueFound(culprit));
+  if (items.length === 0) return undefined;
+  const supply = new Map<string, number>();
+  for (const operation of prefix) {
+    for (const item of itemsAdded(operation)) supply.set(item, (supply.get(item) ?? 0) + 1);
+  }
+  for (const item of items) {
+    const left = supply.get(item);
+    if (left === undefined) return `no append of ${item} can have taken effect by then`;
+    if (left === 0) return `${item} is in it more often than it was appended`;
+    supply.set(item, left - 1);
+  }
+  return undefined;
+}
+
+/** For two operations between which the value cannot have been replaced. The culprit read `stem`. */
+function appendRule(
+  other: HistoryOperation,
+  culprit: HistoryOperation,
+  stem: string,
+): string | undefined {
+  const { call, result } = other;
+  if (valueLeft(other) !== undefined) return 'the first item of that list was only added earlier';
+  if (call.kind === 'append' && precedes(other, culprit) && !mayContain(stem, call)) {
+    return `nothing could have removed ${call.value} in between`;
+  }
+  if (call.kind !== 'read' || stem.startsWith(stemOf(result))) return undefined;
+  if (!stemOf(result).startsWith(stem)) return 'no appends turn one of these values into the other';
+  return precedes(other, culprit) ? 'nothing could have shortened it in between' : undefined;
+}
+
+/** For two operations without a delete between them. */
+function versionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
+  const left = versionLeft(other);
+  const found = versionFound(culprit);
+  if (left === undefined || found === undefined) return undefined;
+  if (left === versionLeft(culprit)) {
+    if (isUpdate(other) && isUpdate(culprit)) return `only one update can create version ${left}`;
+    if (leaveOtherValues(other, culprit)) return `version ${left} can have only one value`;
+  }
+  return precedes(other, culprit) && found < left
+    ? `the version had already reached ${left}, and no delete could have reset it`
+    : undefined;
+}
+
+/** Unlike a version, a key's revision never repeats, except for the 0 of a missing key. */
+function modRevisionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
+  const { ifModRevision, modRevision } = culprit.versions ?? {};
+  const found = (isUpdate(culprit) ? ifModRevision : modRevision) ?? 0;
+  if (found === 0) return undefined;
+  if (found === ifModRevision && found === other.versions?.ifModRevision) {
+    return `only one update can find mod_revision ${found}`;
+  }
+  const left = revisionCreated(other) ?? other.versions?.modRevision ?? 0;
+  if (left === found && !isUpdate(culprit) && leaveOtherValues(other, culprit)) {
+    return `mod_revision ${left} can have only one value`;
+  }
+  return precedes(other, culprit) && found < left
+    ? `the key had already changed in revision ${left}`
+    : undefined;
+}
+
+/**
+ * Checks what keys have in common: the store's revision never decreases, and each update creates a
+ * new one. Gaps are allowed, because the history may not include every client or key.
+ */
+export function findRevisionContradiction(
+  all: readonly HistoryOperation[],
+): Contradiction | undefined {
+  const answered = all.filter(
+    (each) =>
+      revisionSeen(each) > 0 &&
+      !each.stale &&
+      (each.outcome === 'ok' || each.outcome === 'mismatch'),
+  );
+  const byReturn = answered.toSorted((a, b) => a.returnedAt - b.returnedAt);
+  const creators = new Map<number, HistoryOperation>();
+  let highest: HistoryOperation | undefined;
+  let returned = 0;
+  for (const culprit of answered.sort((a, b) => a.invokedAt - b.invokedAt)) {
+    while (precedes(byReturn[returned], culprit)) {
+      const next = byReturn[returned++];
+      if (highest === undefined || revisionSeen(next) >= revisionSeen(highest)) highest = next;
+    }
+    const created = revisionCreated(culprit);
+    if (created !== undefined) {
+      const other = creators.get(created);
+      if (other !== undefined)
+        return { culprit, other, rule: `only one update can create revision ${created}` };
+      creators.set(created, culprit);
+    }
+    const found = created === undefined ? culprit.versions?.revision : created - 1;
+    if (highest !== undefined && found !== undefined && found < revisionSeen(highest)) {
+      const rule = `the store had already reached revision ${revisionSeen(highest)}`;
+      return { culprit, other: highest, rule };
+    }
+  }
+  return undefined;
+}
+
+function revisionSeen({ versions }: HistoryOperation): number {
+  return versions?.revision ?? versions?.modRevision ?? 0;
+}
+
+function leaveOtherValues(...pair: [HistoryOperation, HistoryOperation]): boolean {
+  const [a, b] = pair.map((each) => (isUpdate(each) ? valueLeft(each) : valueFound(each)));
+  return a !== undefined && b !== undefined && a !== b;
+}
+
+function precedes(earlier: HistoryOperation, later: HistoryOperation): boolean {
+  return earlier.returnedAt < later.invokedAt;
+}

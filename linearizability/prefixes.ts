@@ -1,0 +1,100 @@
+// Numbers the values of a key that is appended to. Concurrent appends can produce exponentially many
+// values, but only the prefixes of values that some operation looks for need to be told apart.
+
+import { type AppendCall, type HistoryValue, itemsOf } from './operation.ts';
+
+/** The number of nil. */
+export const NIL = 0;
+/** The number of all values that no operation looks for, whatever is appended to them. */
+export const UNSEEN = 1;
+
+/** A value without its closing bracket or quote, so that an append only adds characters. */
+export function stemOf(value: HistoryValue): string {
+  if (value === null) return '';
+  if (value.startsWith('[')) return `[ ${value.slice(1, -1)} `;
+  return value.startsWith('"') ? value.slice(0, -1) : value;
+}
+
+/** The characters that an append adds to a stem. */
+function suffixOf({ value, to }: AppendCall): string {
+  return to === 'list' ? `${value} ` : value.slice(1, -1);
+}
+
+/** False if a stem certainly lacks what an append added. */
+export function mayContain(stem: string, call: AppendCall): boolean {
+  return stem.includes(call.to === 'list' ? ` ${suffixOf(call)}` : suffixOf(call));
+}
+
+/** The first `length` characters of the sorted stems from `first` up to, but not including, `end`. */
+interface Prefix {
+  readonly first: number;
+  readonly end: number;
+  readonly length: number;
+}
+
+/** The prefixes of some values. The cost of an append does not depend on the length of the value. */
+export class Prefixes {
+  /** Sorted. None is a prefix of another. */
+  private readonly stems: readonly string[];
+  private readonly items: ReadonlySet<string>;
+  private readonly prefixes: Prefix[];
+  private readonly numbers = new Map<number, number>();
+
+  constructor(lookedFor: Iterable<HistoryValue>) {
+    const sorted = Array.from(lookedFor, stemOf).sort();
+    this.stems = sorted.filter((stem, at) => sorted.at(at + 1)?.slice(0, stem.length) !== stem);
+    this.items = new Set(this.stems.flatMap(itemsOf));
+    this.prefixes = [
+      { first: 0, end: this.stems.length, length: 0 },
+      { first: 0, end: 0, length: 0 },
+    ];
+  }
+
+  /** The number of a value. */
+  of(value: HistoryValue): number {
+    return this.extended(NIL, stemOf(value));
+  }
+
+  /** The number of a value after an append. */
+  after(number: number, call: AppendCall): number {
+    const suffix = suffixOf(call);
+    if (number !== NIL || suffix === '') return this.extended(number, suffix);
+    return this.extended(NIL, `${call.to === 'list' ? '[ ' : '"'}${suffix}`);
+  }
+
+  /** False if an append always results in `UNSEEN`. */
+  mayShow(call: AppendCall): boolean {
+    if (call.to === 'list') return this.items.has(call.value);
+    return this.stems.some((stem) => mayContain(stem, call));
+  }
+
+  /** Whether appends can turn a value into another one that is looked for. */
+  canGrow(number: number): boolean {
+    const { first, end, length } = this.prefixes[number];
+    return first < end && this.stems[first].length > length;
+  }
+
+  private extended(number: number, suffix: string): number {
+    if (suffix === '') return number;
+    const prefix = this.prefixes[number];
+    const length = prefix.length + suffix.length;
+    const first = this.firstWhere(prefix, length, (part) => part >= suffix);
+    const end = this.firstWhere(prefix, length, (part) => part > suffix);
+    if (first === end) return UNSEEN;
+    const name = length * this.stems.length + first;
+    const extended = this.numbers.get(name) ?? this.prefixes.push({ first, end, length }) - 1;
+    this.numbers.set(name, extended);
+    return extended;
+  }
+
+  /** A binary search among the stems with a prefix, by their next characters up to `length`. */
+  private firstWhere(prefix: Prefix, length: number, holds: (part: string) => boolean): number {
+    let { first, end } = prefix;
+    while (first < end) {
+      const middle = (first + end) >> 1;
+      if (holds(this.stems[middle].slice(prefix.length, length))) end = middle;
+      else first = middle + 1;
+    }
+    return first;
+  }
+}

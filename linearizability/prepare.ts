@@ -1,0 +1,24 @@
+// Chooses the model for the operations on one key.
+
+import type { PreparedModel } from './model.ts';
+import type { HistoryOperation } from './operation.ts';
+import { registerModel, withoutIdle } from './register.ts';
+import { StoreModel, withoutUnseenAppends } from './store.ts';
+
+/** Whether the last written value is all there is to know about a key. */
+export function isRegister(operations: readonly HistoryOperation[]): boolean {
+  return operations.every(({ call, versions }) => call.kind !== 'append' && versions === undefined);
+}
+
+/** The operations that the search must order, and the model for them. */
+export function prepare(operations: readonly HistoryOperation[]): {
+  readonly checked: readonly HistoryOperation[];
+  readonly model: PreparedModel;
+} {
+  if (isRegister(operations)) {
+    const checked = withoutIdle(operations);
+    return { checked, model: registerModel(checked) };
+  }
+  const checked = withoutUnseenAppends(operations);
+  return { checked, model: new StoreModel(checked) };
+}

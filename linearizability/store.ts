@@ -1,0 +1,250 @@
+// One key of a store like etcd: a register that can also be appended to, and has a version and a
+// revision. Its states are too many to list, so they are numbered when the search reaches them.
+// Source: etcd.io/docs/v3.6/learning/data_model and api_guarantees.
+
+import { type PreparedModel, REJECTED, ROLE } from './model.ts';
+import {
+  type HistoryOperation,
+  isUpdate,
+  NO_VERSIONS,
+  revisionCreated,
+  valueFound,
+  valueLeft,
+  valuesNamed,
+  versionFound,
+  type Versions,
+} from './operation.ts';
+import { Prefixes, NIL, UNSEEN } from './prefixes.ts';
+
+/** A value, version or upper bound that is not known. The first response that names it decides. */
+const ANY = -1;
+
+interface State {
+  /** A number from `Prefixes`. */
+  value: number;
+  version: number;
+  /** The bounds of the key's revision. They differ until a response names it. */
+  modMin: number;
+  modMax: number;
+  /** The store's revision is at least this. */
+  revision: number;
+}
+
+/** Removes unknown appends that no operation can have noticed. */
+export function withoutUnseenAppends(
+  all: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
+  if (all.some(({ versions, outcome }) => versions !== undefined || outcome === 'mismatch'))
+    return all;
+  const prefixes = new Prefixes(valuesNamed(all));
+  return all.filter(
+    ({ call, outcome }) =>
+      outcome !== 'unknown' || call.kind !== 'append' || prefixes.mayShow(call),
+  );
+}
+
+/** The model for the operations on one key. */
+export class StoreModel implements PreparedModel {
+  readonly initial: number;
+  readonly learns = true;
+  readonly roles: Uint8Array;
+  readonly effects: Int32Array;
+  private readonly operations: readonly HistoryOperation[];
+  private readonly prefixes: Prefixes;
+  /** By operation: the value that it compares with, the one it writes, and the version it found. */
+  private readonly compared: number[] = [];
+  private readonly written: number[] = [];
+  private readonly versionsFound: number[] = [];
+  /** By operation, the highest revision of the store that it can follow. */
+  private readonly latestRevisions: number[] = [];
+  /** Versions stop counting here, because no operation tells higher ones apart. */
+  private versionMax = 0;
+  private hasRevisions = false;
+  private readonly states: State[] = [];
+  private readonly byHash = new Map<number, number>();
+
+  constructor(operations: readonly HistoryOperation[]) {
+    this.operations = operations;
+    this.prefixes = new Prefixes(valuesNamed(operations));
+    this.roles = new Uint8Array(operations.length);
+    this.effects = new Int32Array(operations.length);
+    const effects = new Map<string, number>();
+    operations.forEach((operation, position) => {
+      this.add(operation);
+      this.roles[position] = roleOf(operation);
+      if (operation.outcome !== 'unknown') return;
+      const effect = this.effectOf(position);
+      if (!effects.has(effect)) effects.set(effect, position);
+      this.effects[position] = effects.get(effect) ?? position;
+    });
+    this.initial = this.numberOf({ value: NIL, version: 0, modMin: 0, modMax: 0, revision: 0 });
+  }
+
+  anyStart(): readonly number[] {
+    const version = this.versionMax === 0 ? 0 : ANY;
+    const modMax = this.hasRevisions ? ANY : 0;
+    return [this.numberOf({ value: ANY, version, modMin: 0, modMax, revision: 0 })];
+  }
+
+  hides(state: number, position: number): boolean {
+    if (this.roles[position] !== ROLE.blind) return false;
+    const isCounting = this.versionMax > 1 && this.states[state].version !== ANY;
+    return !isCounting || this.operations[position].call.kind === 'delete';
+  }
+
+  isPast(state: number, position: number): boolean {
+    const found = this.versionsFound[position];
+    return found !== ANY && this.states[state].version > found;
+  }
+
+  /** Responses reveal the order of updates, by their revisions and by the order of appended items. */
+  spoils(before: number, after: number, pending: number): boolean {
+    const [from, to] = [this.states[before], this.states[after]];
+    const latest = this.latestRevisions[pending];
+    if (from.revision <= latest && latest < to.revision) return true;
+    const { call } = this.operations[pending];
+    if (call.kind !== 'append' || to.value > UNSEEN || to.value === from.value) return false;
+    return (
+      from.value > UNSEEN &&
+      this.prefixes.canGrow(from.value) &&
+      this.prefixes.after(from.value, call) !== UNSEEN
+    );
+  }
+
+  strays(after: number, position: number): boolean {
+    const { call } = this.operations[position];
+    if (call.kind !== 'append' || this.states[after].value !== UNSEEN) return false;
+    return this.prefixes.mayShow(call);
+  }
+
+  step(state: number, position: number): number {
+    const before = this.states[state];
+    const { outcome, versions = NO_VERSIONS } = this.operations[position];
+    let { value, version } = before;
+    if (outcome !== 'mismatch' && this.compared[position] !== ANY) {
+      if (value !== ANY && value !== this.compared[position]) return REJECTED;
+      value = this.compared[position];
+    }
+    if (this.versionsFound[position] !== ANY) {
+      if (version !== ANY && version !== this.versionsFound[position]) return REJECTED;
+      version = this.versionsFound[position];
+    }
+    const { modMin, modMax, revision } = before;
+    const next = { value, version, modMin, modMax, revision };
+    if (this.roles[position] !== ROLE.observer && !this.update(next, position)) return REJECTED;
+    if (!respond(next, versions)) return REJECTED;
+    if (outcome === 'mismatch' && matches(next, this.compared[position], versions)) return REJECTED;
+    return isSame(next, before) ? state : this.numberOf(next);
+  }
+
+  /** Applies an update to a state. Returns whether it is possible there. */
+  private update(state: State, position: number): boolean {
+    const { call, versions = NO_VERSIONS } = this.operations[position];
+    if (!settleModRevision(state, versions.ifModRevision)) return false;
+    state.value =
+      call.kind === 'append' && state.value !== ANY
+        ? this.prefixes.after(state.value, call)
+        : this.written[position];
+    if (call.kind === 'delete') {
+      const existed = state.version > 0;
+      if (state.version !== ANY && versions.deleted === !existed) return false;
+      if (existed && this.hasRevisions) state.revision += 1;
+      state.version = state.modMin = state.modMax = 0;
+      return true;
+    }
+    if (state.version !== ANY) state.version = Math.min(state.version + 1, this.versionMax);
+    if (!this.hasRevisions) return true;
+    state.revision += 1;
+    state.modMin = state.revision;
+    state.modMax = ANY;
+    return settleModRevision(state, versions.revision);
+  }
+
+  private add(operation: HistoryOperation): void {
+    const { call, versions } = operation;
+    const compared = call.kind === 'cas' ? call.from : valueFound(operation);
+    const written = call.kind === 'cas' ? call.to : valueLeft(operation);
+    this.compared.push(compared === undefined ? ANY : this.prefixes.of(compared));
+    this.written.push(written === undefined ? ANY : this.prefixes.of(written));
+    this.versionsFound.push(versionFound(operation) ?? ANY);
+    const created = revisionCreated(operation);
+    this.latestRevisions.push(created === undefined ? (versions?.revision ?? ANY) : created - 1);
+    if (versions === undefined) return;
+    const { version = 0, ifVersion = 0, revision, modRevision, ifModRevision } = versions;
+    this.versionMax = Math.max(this.versionMax, version + 1, ifVersion + 1);
+    this.hasRevisions ||= (revision ?? modRevision ?? ifModRevision) !== undefined;
+  }
+
+  private effectOf(position: number): string {
+    const { call, versions } = this.operations[position];
+    const isShown = call.kind === 'append' && this.prefixes.mayShow(call);
+    const values = [this.compared[position], this.written[position], isShown ? call.value : UNSEEN];
+    return JSON.stringify([call.kind, values, versions]);
+  }
+
+  /** Interns a state, by open addressing. */
+  private numberOf(state: State): number {
+    const { value, version, modMin, modMax, revision } = state;
+    let hash = 0;
+    for (const part of [value, version, modMin, modMax, revision]) {
+      hash = Math.imul(hash ^ (hash >>> 15) ^ part, 0x2c1b3c6d);
+    }
+    for (hash >>>= 3; ; hash++) {
+      const known = this.byHash.get(hash);
+      if (known === undefined) break;
+      if (isSame(this.states[known], state)) return known;
+    }
+    this.byHash.set(hash, this.states.length);
+    return this.states.push(state) - 1;
+  }
+}
+
+function roleOf(operation: HistoryOperation): number {
+  if (!isUpdate(operation)) return ROLE.observer;
+  const { call, versions = NO_VERSIONS } = operation;
+  const hasCondition =
+    (versions.ifVersion ?? versions.ifModRevision ?? versions.deleted) !== undefined;
+  return hasCondition || call.kind === 'cas' || call.kind === 'append'
+    ? ROLE.conditional
+    : ROLE.blind;
+}
+
+/** Whether all conditions of an update certainly hold. */
+function matches(state: State, value: number, { ifVersion, ifModRevision }: Versions): boolean {
+  return (
+    (value === ANY || value === state.value) &&
+    (ifVersion === undefined || ifVersion === state.version) &&
+    (ifModRevision === undefined ||
+      (ifModRevision === state.modMin && ifModRevision === state.modMax))
+  );
+}
+
+/** Narrows a state to what a response says about it. Returns whether they agree. */
+function respond(state: State, { version, modRevision, revision }: Versions): boolean {
+  if (version !== undefined && version !== state.version) return false;
+  if (!settleModRevision(state, modRevision)) return false;
+  if (revision === undefined) return true;
+  if (revision < state.revision) return false;
+  state.revision = revision;
+  if (state.modMax === ANY) state.modMax = revision;
+  return true;
+}
+
+/** Fixes the key's revision, if one is given. Returns whether it is within the bounds. */
+function settleModRevision(state: State, given: number | undefined): boolean {
+  if (given === undefined) return true;
+  if (given < state.modMin || (state.modMax !== ANY && given > state.modMax)) return false;
+  state.modMin = state.modMax = given;
+  state.revision = Math.max(state.revision, given);
+  return true;
+}
+
+function isSame(a: State, b: State): boolean {
+  return (
+    a.value === b.value &&
+    a.version === b.version &&
+    a.modMin === b.modMin &&
+    a.modMax === b.modMax &&
+    a.revision === b.revision
+  );
+}
