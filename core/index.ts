@@ -60,7 +60,13 @@ export {
   promotedIn,
 } from './membership.ts';
 export type { MessageBus, OnResponse, SendError } from './message-bus.ts';
-export { MESSAGE_KINDS, messageText, readMessage, type ReadMessage } from './message-text.ts';
+export {
+  MESSAGE_KINDS,
+  messageText,
+  readMessage,
+  type ReadMessage,
+  readRequestId,
+} from './message-text.ts';
 export {
   type AppendRefusal,
   type AppendRequest,

@@ -1,6 +1,7 @@
 // What a leader does: it begins its term, appends commands, sends heartbeats, and steps down when
 // it loses its quorum. Source: paper 5.2, 5.3, section 8; thesis 6.2.
 
+import { assert } from './assert.ts';
 import { checkNode } from './check.ts';
 import { adoptConfiguration } from './configuration-history.ts';
 import { type EntryContent, makeEntry } from './entry.ts';
@@ -10,6 +11,7 @@ import { isQuorum } from './quorum.ts';
 import { feedPeer, sendHeartbeat } from './replication.ts';
 import { becomeFollower } from './transitions.ts';
 import {
+  isRequestId,
   type LogIndex,
   NO_REQUEST,
   NOBODY,
@@ -48,6 +50,8 @@ export function appendOwn(
   content: EntryContent,
   out: Output,
 ): LogIndex {
+  // Every follower would refuse the entry, and so all later ones.
+  assert(isRequestId(content.request), 'the request id of an entry passes readRequestId');
   const { log } = node;
   const index = log.lastIndex + 1;
   log.append(makeEntry(log.lastChecksum, index, node.currentTerm, content));

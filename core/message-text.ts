@@ -3,6 +3,8 @@
 // lies on purpose: Raft assumes that there is none (paper section 2).
 
 import { ENTRY_KINDS, type Entry } from './entry.ts';
+import type { Configuration } from './configuration.ts';
+import { isRequestId, type RequestId } from './types.ts';
 import type { Message, MessageKind, SnapshotPiece } from './messages.ts';
 
 /** A message that was read, or a sentence that says why the text is not one. */
@@ -17,152 +19,198 @@ export function messageText(message: Message): string {
 
 /**
  * Reads what `messageText` wrote. Any text is safe: if it is not a message of this version, the
- * result names the first invalid field. Unknown fields are dropped. The server must still check
- * that the message is addressed to its node, because `step` asserts that.
+ * result names the first invalid field. Unknown fields are dropped at every level. The server must
+ * still limit the length of the text, and check that it comes from a member and is addressed to its
+ * node.
  */
 export function readMessage(text: string): ReadMessage {
-  const read = parsed(text);
-  if (!isRecord(read)) return refused('it is not a JSON object');
-  const { kind, from, to, id } = read;
-  if (!isKind(kind)) return refused(`there is no kind of message ${JSON.stringify(kind)}`);
-  const shape: Readonly<Record<string, Check>> = { from: isWhole, to: isWhole, id: isWhole };
-  const fields: Readonly<Record<string, Check>> = SHAPES[kind];
-  for (const [field, isSound] of [...Object.entries(shape), ...Object.entries(fields)]) {
-    if (!isSound(read[field])) return refused(`${field} of ${kind} is ${shortened(read[field])}`);
+  const given = parsed(text);
+  if (!isRecord(given)) return refused('it is not a JSON object');
+  const { kind } = given;
+  if (typeof kind !== 'string') return refused(`its kind is ${described(kind)}`);
+  if (!isKind(kind)) return refused(`there is no kind of message ${described(kind)}`);
+  const fields: Record<string, unknown> = { kind };
+  for (const [field, read] of Object.entries<Reader>({ ...ENVELOPE, ...SHAPES[kind] })) {
+    fields[field] = read(given[field]);
+    if (fields[field] === undefined)
+      return refused(`${field} of ${kind} is ${described(given[field])}`);
   }
-  const message: Record<string, unknown> = { kind, from, to, id };
-  for (const field of Object.keys(fields)) message[field] = read[field];
-  // Every field of this kind was checked above, and the type of SHAPES guarantees that none is
-  // missing there.
-  const whole = message as unknown as Message;
-  return startsWhereItSays(whole)
-    ? { ok: true, message: whole }
-    : refused('its entries leave a gap');
+  // The type of SHAPES guarantees that no field is missing.
+  const message = fields as unknown as Message;
+  const problem = contradictionIn(message);
+  return problem === undefined ? { ok: true, message } : refused(problem);
 }
 
-type Check = (value: unknown) => boolean;
+/**
+ * Reads a request id from parsed JSON, without unknown fields. Undefined if it is invalid. Use it
+ * for the requests of clients: it accepts exactly the ids that `propose` and `readMessage` accept.
+ */
+export function readRequestId(value: unknown): RequestId | undefined {
+  if (!isRecord(value)) return undefined;
+  const request = { client: value.client, sequence: value.sequence };
+  return isRequestId(request) ? request : undefined;
+}
+
+/** The highest node id in a message. Ids are offsets into arrays, so a huge one would stall a node. */
+const NODE_ID_MAX = 65_535;
+
+/** Returns the known parts of a value, or undefined if it is invalid. */
+type Reader<Value = unknown> = (value: unknown) => Value | undefined;
 type Body<Kind extends MessageKind> = Omit<
   Extract<Message, { readonly kind: Kind }>,
   'kind' | 'from' | 'to' | 'id'
 >;
-type Shape<Fields> = { readonly [Field in keyof Fields]-?: Check };
+type Shape<Fields> = { readonly [Field in keyof Fields]-?: Reader<Fields[Field]> };
 
-const isWhole: Check = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
-const isInteger: Check = (value) => Number.isSafeInteger(value);
-const isFlag: Check = (value) => typeof value === 'boolean';
-const isText: Check = (value) => typeof value === 'string';
-const isIds: Check = (value) => Array.isArray(value) && value.every(isWhole);
-const isRequestId: Check = (value) =>
-  isRecord(value) && isInteger(value.client) && isWhole(value.sequence);
-const isConfiguration: Check = (value) =>
-  isRecord(value) && CONFIGURATION_PARTS.every((part) => isIds(value[part]));
-const CONFIGURATION_PARTS = ['voters', 'outgoing', 'learners', 'staged'] as const;
-const REFUSALS: readonly unknown[] = ['none', 'stale-term', 'log-mismatch', 'checksum-mismatch'];
+function between(min: number, max = Number.MAX_SAFE_INTEGER): Reader<number> {
+  return (value) =>
+    typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
+      ? value
+      : undefined;
+}
 
-const ASKS = { term: isWhole, lastLogIndex: isWhole, lastLogTerm: isWhole } as const;
-const VOTES = { term: isWhole, granted: isFlag } as const;
+function oneOf<const Value>(values: readonly Value[]): Reader<Value> {
+  return (value) => values.find((each) => each === value);
+}
+
+function orNull<Value>(read: Reader<Value>): Reader<Value | null> {
+  return (value) => (value === null ? null : read(value));
+}
+
+function listOf<Item>(read: Reader<Item>, isValid: (items: Item[]) => boolean): Reader<Item[]> {
+  return (value) => {
+    const items = Array.isArray(value) ? value.map(read) : undefined;
+    return items?.every((item) => item !== undefined) && isValid(items) ? items : undefined;
+  };
+}
+
+function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
+  return (value) => {
+    if (!isRecord(value)) return undefined;
+    const fields = Object.entries<Reader>(shape).map(([field, read]) => [
+      field,
+      read(value[field]),
+    ]);
+    return fields.every(([, read]) => read !== undefined)
+      ? (Object.fromEntries(fields) as Fields)
+      : undefined;
+  };
+}
+
+const whole = between(0);
+const integer = between(Number.MIN_SAFE_INTEGER);
+const flag = oneOf([true, false]);
+const text: Reader<string> = (value) => (typeof value === 'string' ? value : undefined);
+const nodeId = between(0, NODE_ID_MAX);
+const ids = listOf(nodeId, ({ length }) => length <= NODE_ID_MAX + 1);
+const members = listOf(nodeId, (all) => new Set(all).size === all.length);
+const configuration = recordOf<Configuration>({
+  voters: members,
+  outgoing: members,
+  learners: members,
+  staged: members,
+});
+const entry = recordOf<Entry>({
+  index: between(1),
+  term: between(1),
+  kind: oneOf(ENTRY_KINDS),
+  command: text,
+  configuration: orNull(configuration),
+  request: readRequestId,
+  checksum: integer,
+});
+const entries = listOf(entry, isRun);
+
+const ENVELOPE = { from: nodeId, to: nodeId, id: whole } as const;
+const ASKS = { term: whole, lastLogIndex: whole, lastLogTerm: whole } as const;
+const VOTES = { term: whole, granted: flag } as const;
 const PIECE: Shape<SnapshotPiece> = {
-  index: isWhole,
-  indexTerm: isWhole,
-  checksum: isInteger,
-  configuration: isConfiguration,
-  configurationIndex: isWhole,
-  dataChecksum: isInteger,
-  size: isWhole,
-  offset: isWhole,
-  piece: isText,
+  index: whole,
+  indexTerm: whole,
+  checksum: integer,
+  configuration,
+  configurationIndex: whole,
+  dataChecksum: integer,
+  size: whole,
+  offset: whole,
+  piece: text,
 };
 
 const SHAPES: { readonly [Kind in MessageKind]: Shape<Body<Kind>> } = {
-  'pre-vote-request': { ...ASKS, round: isWhole },
-  'pre-vote-response': { ...VOTES, round: isWhole },
-  'vote-request': { ...ASKS, force: isFlag },
+  'pre-vote-request': { ...ASKS, round: whole },
+  'pre-vote-response': { ...VOTES, round: whole },
+  'vote-request': { ...ASKS, force: flag },
   'vote-response': VOTES,
   'append-request': {
-    term: isWhole,
-    prevLogIndex: isWhole,
-    prevLogTerm: isWhole,
-    prevLogChecksum: isInteger,
-    entries: isRun,
-    leaderCommit: isWhole,
-    round: isWhole,
+    term: whole,
+    prevLogIndex: whole,
+    prevLogTerm: whole,
+    prevLogChecksum: integer,
+    entries,
+    leaderCommit: whole,
+    round: whole,
   },
   'append-response': {
-    term: isWhole,
-    success: isFlag,
-    matchIndex: isWhole,
-    refusal: (value) => REFUSALS.includes(value),
-    rejectedIndex: isWhole,
-    hintIndex: isWhole,
-    hintTerm: isWhole,
-    round: isWhole,
+    term: whole,
+    success: flag,
+    matchIndex: whole,
+    refusal: oneOf(['none', 'stale-term', 'log-mismatch', 'checksum-mismatch']),
+    rejectedIndex: whole,
+    hintIndex: whole,
+    hintTerm: whole,
+    round: whole,
   },
-  'snapshot-request': { term: isWhole, ...PIECE, round: isWhole },
+  'snapshot-request': { term: whole, ...PIECE, round: whole },
   'snapshot-response': {
-    term: isWhole,
-    index: isWhole,
-    answeredOffset: isWhole,
-    offset: isWhole,
-    matchIndex: isWhole,
-    round: isWhole,
+    term: whole,
+    index: whole,
+    answeredOffset: whole,
+    offset: whole,
+    matchIndex: whole,
+    round: whole,
   },
-  'timeout-now': { term: isWhole },
-  'read-request': { request: isRequestId },
-  'read-response': { request: isRequestId, ok: isFlag, readIndex: isWhole },
-  'fetch-request': { commitIndex: isWhole, snapshotIndex: isWhole, snapshotOffset: isWhole },
+  'timeout-now': { term: whole },
+  'read-request': { request: readRequestId },
+  'read-response': { request: readRequestId, ok: flag, readIndex: whole },
+  'fetch-request': { commitIndex: whole, snapshotIndex: whole, snapshotOffset: whole },
   'fetch-response': {
-    upstream: isIds,
-    entries: isRun,
-    commitIndex: isWhole,
-    snapshot: isPieceOrNull,
-    members: isIds,
-    staleTicks: isWhole,
+    upstream: ids,
+    entries,
+    commitIndex: whole,
+    snapshot: orNull(recordOf(PIECE)),
+    members: ids,
+    staleTicks: whole,
   },
 };
 
 /** All kinds of messages, each request before its response. */
 export const MESSAGE_KINDS = Object.keys(SHAPES) as readonly MessageKind[];
 
-/** Whether a value is a list of entries with contiguous indexes and terms that never decrease. */
-function isRun(value: unknown): boolean {
-  if (!Array.isArray(value)) return false;
-  let previous: Entry | undefined;
-  for (const entry of value as readonly unknown[]) {
-    if (!isEntry(entry)) return false;
-    const follows = previous === undefined || entry.index === previous.index + 1;
-    if (!follows || entry.term < (previous?.term ?? 1)) return false;
-    previous = entry;
+/** Whether entries fit their kinds, and have contiguous indexes and terms that never decrease. */
+function isRun(all: readonly Entry[]): boolean {
+  return all.every((each, at) => {
+    if ((each.kind === 'configuration') !== (each.configuration !== null)) return false;
+    return at === 0 || (each.index === all[at - 1].index + 1 && each.term >= all[at - 1].term);
+  });
+}
+
+/** Why no node can have sent a message, although each of its fields is valid. */
+function contradictionIn(message: Message): string | undefined {
+  if (message.from === message.to) return 'it is addressed to its sender';
+  if (message.kind === 'append-request') {
+    const { prevLogIndex, prevLogTerm, term } = message;
+    const [first, last] = [message.entries.at(0), message.entries.at(-1)];
+    if (first === undefined || last === undefined) return undefined;
+    if (first.index !== prevLogIndex + 1) return 'its entries leave a gap';
+    if (first.term < prevLogTerm || last.term > term) return 'its terms are out of order';
   }
-  return true;
-}
-
-function isEntry(value: unknown): value is Entry {
-  if (!isRecord(value)) return false;
-  const { index, term, kind, command, configuration, request, checksum } = value;
-  const isPlaced = isWhole(index) && isWhole(term) && index !== 0;
-  const isOfKind = (ENTRY_KINDS as readonly unknown[]).includes(kind);
-  const isFilled =
-    kind === 'configuration' ? isConfiguration(configuration) : configuration === null;
-  return (
-    isPlaced &&
-    isOfKind &&
-    isFilled &&
-    isText(command) &&
-    isRequestId(request) &&
-    isInteger(checksum)
-  );
-}
-
-function isPieceOrNull(value: unknown): boolean {
-  if (value === null) return true;
-  return isRecord(value) && Object.entries(PIECE).every(([field, check]) => check(value[field]));
-}
-
-/** Whether the entries of an append-request start where it says. */
-function startsWhereItSays(message: Message): boolean {
-  if (message.kind !== 'append-request') return true;
-  const first = message.entries.at(0);
-  return first === undefined || first.index === message.prevLogIndex + 1;
+  if (message.kind === 'snapshot-request' && message.indexTerm > message.term)
+    return 'its terms are out of order';
+  const part = message.kind === 'fetch-response' ? message.snapshot : message;
+  if (part !== null && 'piece' in part && part.offset + part.piece.length > part.size) {
+    return 'its piece ends after the snapshot';
+  }
+  return undefined;
 }
 
 function parsed(text: string): unknown {
@@ -185,7 +233,11 @@ function refused(problem: string): ReadMessage {
   return { ok: false, problem };
 }
 
-function shortened(value: unknown): string {
-  const text = value === undefined ? 'missing' : JSON.stringify(value);
-  return text.length <= 60 ? text : `${text.slice(0, 60)}…`;
+/** A value in a few printable characters. `JSON.stringify` would throw on deep nesting. */
+function described(value: unknown): string {
+  if (value === undefined) return 'missing';
+  if (Array.isArray(value)) return 'an invalid list';
+  if (isRecord(value)) return 'an invalid object';
+  if (typeof value !== 'string') return String(value);
+  return `"${value.slice(0, 60).replace(/[^ -~]/g, '?')}${value.length > 60 ? '…' : ''}"`;
 }

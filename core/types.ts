@@ -27,5 +27,12 @@ export interface RequestId {
   readonly sequence: number;
 }
 
+/** Whether the fields of a request id are safe integers, and the sequence is not negative. */
+export function isRequestId(id: Record<keyof RequestId, unknown>): id is RequestId {
+  return (
+    Number.isSafeInteger(id.client) && Number.isSafeInteger(id.sequence) && Number(id.sequence) >= 0
+  );
+}
+
 /** The request id of entries that no client asked for. */
 export const NO_REQUEST: RequestId = { client: -1, sequence: 0 };

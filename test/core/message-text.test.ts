@@ -62,13 +62,36 @@ describe('messages as text', () => {
     ['nonsense', 'not a JSON object'],
     ['[]', 'not a JSON object'],
     ['null', 'not a JSON object'],
-    ['{}', 'no kind of message'],
+    ['{}', 'its kind is missing'],
+    ['{"kind":"timeout-now","from":4000000000,"to":1,"id":0,"term":1}', 'from of timeout-now'],
+    ['{"kind":"timeout-now","from":1,"to":1,"id":0,"term":1}', 'addressed to its sender'],
+    ['{"kind":"a\\n\\u009b"}', 'no kind of message "a??"'],
     ['{"kind":"constructor","from":0,"to":1,"id":0}', 'no kind of message'],
     ['{"kind":"timeout-now","from":-1,"to":1,"id":0,"term":1}', 'from of timeout-now is -1'],
     ['{"kind":"timeout-now","from":0,"to":1,"id":0,"term":"1"}', 'term of timeout-now is "1"'],
   ])('%s is refused: %s', (text, problem) => {
     const read = readMessage(text);
     expect(read.ok ? '' : read.problem).toContain(problem);
+  });
+
+  it('refuses deep nesting in any field, and drops it from unknown ones at any level', () => {
+    const deep = `${'['.repeat(10_000)}${']'.repeat(10_000)}`;
+    const fieldsOf = (message: Message): string =>
+      [...new Set(messageText(message).match(/"\w+":/g))].join();
+    for (const message of new Map(messages.map((each) => [fieldsOf(each), each])).values()) {
+      const written = (replace: (key: string, value: unknown) => unknown): string =>
+        JSON.stringify(message, replace).replaceAll('"DEEP"', deep);
+      for (const field of fieldsOf(message).match(/\w+/g)!) {
+        expect(
+          readMessage(written((key, value) => (key === field ? 'DEEP' : value))).ok,
+          field,
+        ).toBe(false);
+      }
+      const padded = written((_, value) =>
+        value?.constructor === Object ? { ...value, extra: 'DEEP' } : value,
+      );
+      expect(readMessage(padded)).toEqual({ ok: true, message });
+    }
   });
 
   it('refuses entries that do not follow one another, or do not begin where they should', () => {
@@ -84,6 +107,8 @@ describe('messages as text', () => {
       { ...full, entries: [{ ...first, configuration: {} }] },
       { ...full, entries: [{ ...first, command: 5 }] },
       { ...full, entries: [null] },
+      { ...full, entries: [{ ...first, term: full.term + 1 }] },
+      { ...full, entries: [{ ...first, request: { client: 1, sequence: -1 } }] },
       { ...full, prevLogIndex: full.prevLogIndex + 1 },
     ];
     for (const each of broken) expect(readMessage(JSON.stringify(each)).ok).toBe(false);
