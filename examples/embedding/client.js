@@ -5,7 +5,8 @@ import { randomInt } from 'node:crypto';
 import { setInterval, clearInterval } from 'node:timers';
 import { Client } from 'whitewater/client';
 import { Machine } from './machine.js';
-import { connectTo } from './network.js';
+import { connectTo, sendLine } from './network.js';
+import { readResponse } from './requests.js';
 import { MEMBERS } from './settings.js';
 
 /** @import { Ask, Outbox, Outcome } from 'whitewater/client' */
@@ -62,7 +63,9 @@ export class RemoteClient {
   }
 
   #receive(/** @type {number} */ from, /** @type {string} */ line) {
-    const { request, answer } = JSON.parse(line);
+    const response = readResponse(line);
+    if (response === null) return;
+    const { request, answer } = response;
     this.#with((out) => {
       this.#client.receive(from, request, answer, Date.now(), MEMBERS, PATIENCE, out);
     });
@@ -74,7 +77,7 @@ export class RemoteClient {
     const out = { requests: [], ended: [] };
     call(out);
     for (const { to, request, ask } of out.requests) {
-      this.#socketTo(to)?.write(`${JSON.stringify({ kind: 'request', request, ask })}\n`);
+      sendLine(this.#socketTo(to), JSON.stringify({ kind: 'request', request, ask }));
     }
     for (const { request, outcome } of out.ended) {
       const done = this.#waiting.get(request.sequence);

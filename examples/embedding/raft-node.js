@@ -1,16 +1,18 @@
 // Runs a Raft node. It passes ticks, messages and requests to the core, and after each call does
 // what the core asks for, in the order that docs/embedding.md explains.
 
+import { randomInt } from 'node:crypto';
 import * as core from 'whitewater/core';
 import { Machine } from './machine.js';
-import { MEMBERS, SNAPSHOT_EVERY, SNAPSHOT_KEEP } from './settings.js';
+import { BACKLOG_MAX, MEMBERS, REQUEST_TICKS, SNAPSHOT_EVERY, SNAPSHOT_KEEP } from './settings.js';
 
 /** @import { Answer, Ask } from 'whitewater/client' */
 /** @import { Entry, Message, Node, ReadOutcome, RequestId } from 'whitewater/core' */
 /** @import { Peers } from './network.js' */
 /** @import { openStorage } from './storage.js' */
 
-/** @typedef {(answer: Answer) => void} Reply */
+/** @typedef {(answer: Answer | null) => void} Reply Gets null if the outcome is unknown. */
+/** @typedef {{ since: number, reply: Reply }} Waiting */
 
 export class RaftNode {
   #out = new core.Output();
@@ -19,14 +21,19 @@ export class RaftNode {
   #storage;
   #peers;
   #say;
-  /**
-   * Clients that wait for an entry, by its index. @type {Map<number, { term: number, reply: Reply
-   * }>}
-   */
+  #ticks = 0;
+  /** Clients that wait for an entry, by its index. @type {Map<number, Waiting & { term: number }>} */
   #proposals = new Map();
-  /** Clients that wait for a read. `readIndex` is -1 until the core grants it. */
-  #reads =
-    /** @type {{ request: RequestId, query: string, readIndex: number, reply: Reply }[]} */ ([]);
+  /**
+   * Clients that wait for a read, by its sequence. `readIndex` is infinite until the core grants it.
+   * @type {Map<number, Waiting & { query: string, readIndex: number }>}
+   */
+  #reads = new Map();
+  /**
+   * Each process numbers its reads itself. A client could repeat an id, and a late grant for the
+   * earlier read would then make the later one stale.
+   */
+  #lastRead = { client: randomInt(2 ** 47), sequence: 0 };
 
   /**
    * @param {number} id @param {Awaited<ReturnType<typeof openStorage>>} storage
@@ -63,42 +70,55 @@ export class RaftNode {
     const timeout = min + Math.floor(Math.random() * (max - min + 1));
     core.tick(this.#node, timeout, this.#out);
     this.#carryOut();
+    this.#ticks += 1;
+    // A read can get lost on its way to the leader, and an entry can arrive inside a snapshot.
+    for (const waiting of [this.#proposals, this.#reads]) {
+      for (const [key, { since, reply }] of waiting) {
+        if (this.#ticks - since < REQUEST_TICKS) continue;
+        waiting.delete(key);
+        reply(null);
+      }
+    }
   }
 
   /**
    * Handles a message from a member. A message for another node was sent to an old address and is
-   * dropped.
+   * dropped. So is any message while the disk is far behind.
    */
   receive(/** @type {Message} */ message) {
-    if (message.to !== this.#node.id) return;
+    if (message.to !== this.#node.id || this.#storage.backlog >= BACKLOG_MAX) return;
     core.step(this.#node, message, this.#out);
     this.#carryOut();
   }
 
   /** Handles a client's request. Calls `reply` once, unless the process ends before. */
   serve(/** @type {RequestId} */ request, /** @type {Ask} */ ask, /** @type {Reply} */ reply) {
-    if (ask.kind === 'command') this.#propose(request, ask.command, reply);
-    else if (ask.kind === 'read') this.#read(request, ask.query, reply);
+    const { log, commitIndex } = this.#node;
+    const waiting = this.#proposals.size + this.#reads.size;
+    const backlog = Math.max(waiting, log.lastIndex - commitIndex, this.#storage.backlog);
+    if (backlog >= BACKLOG_MAX) reply({ ok: false, reason: 'refused', why: 'too many requests' });
+    else if (ask.kind === 'command') this.#propose(request, ask.command, reply);
+    else if (ask.kind === 'read') this.#read(ask.query, reply);
     this.#carryOut();
   }
 
   /** @param {RequestId} request @param {string} command @param {Reply} reply */
   #propose(request, command, reply) {
     const outcome = core.propose(this.#node, command, request, this.#out);
+    if (!outcome.ok) return reply(outcome);
     // The entry is only in the log now. The client gets its response when the entry is committed
     // and applied.
-    if (outcome.ok) this.#proposals.set(outcome.index, { term: outcome.term, reply });
-    else reply(outcome);
+    this.#proposals.get(outcome.index)?.reply(null);
+    this.#proposals.set(outcome.index, { term: outcome.term, since: this.#ticks, reply });
   }
 
-  /** @param {RequestId} request @param {string} query @param {Reply} reply */
-  #read(request, query, reply) {
-    const read = { request, query, readIndex: -1, reply };
-    this.#reads.push(read);
-    const start = core.readIndex(this.#node, request, 'index', this.#out);
-    if (start.ok) return;
-    this.#reads = this.#reads.filter((each) => each !== read);
-    reply(start);
+  /** @param {string} query @param {Reply} reply */
+  #read(query, reply) {
+    const sequence = this.#lastRead.sequence + 1;
+    this.#lastRead = { ...this.#lastRead, sequence };
+    const start = core.readIndex(this.#node, this.#lastRead, 'index', this.#out);
+    if (!start.ok) return reply(start);
+    this.#reads.set(sequence, { query, readIndex: Infinity, since: this.#ticks, reply });
   }
 
   /** Does what the last call of the core asks for. */
@@ -126,12 +146,7 @@ export class RaftNode {
     const [committed, reads, events] = [[...out.committed], [...out.reads], [...out.events]];
     out.clear();
     // 4. The state machine: install a snapshot, then apply the committed entries in order.
-    if (install !== null) {
-      this.#machine = Machine.ofText(install.data);
-      // The entries in the snapshot are not applied here, so their clients have to repeat their
-      // requests.
-      this.#proposals.clear();
-    }
+    if (install !== null) this.#machine = Machine.ofText(install.data);
     for (const entry of committed) this.#apply(entry);
     // 5. Answer reads whose index is applied. 6. Log events.
     for (const read of reads) this.#noteRead(read);
@@ -161,26 +176,21 @@ export class RaftNode {
   /** The core grants a read, or cannot confirm it. */
   #noteRead(/** @type {ReadOutcome} */ outcome) {
     const { client, sequence } = outcome.request;
-    const read = this.#reads.find(
-      ({ request }) => request.client === client && request.sequence === sequence,
-    );
-    if (read === undefined) return;
+    const read = this.#reads.get(sequence);
+    if (read === undefined || client !== this.#lastRead.client) return;
     if (outcome.ok) {
       read.readIndex = outcome.readIndex;
       return;
     }
-    this.#reads = this.#reads.filter((each) => each !== read);
+    this.#reads.delete(sequence);
     read.reply({ ok: false, reason: 'not-leader', leader: this.#node.leaderId });
   }
 
   #answerReads() {
     const { lastApplied: index } = this.#node;
-    const isReady = (/** @type {{ readIndex: number }} */ { readIndex }) =>
-      readIndex >= 0 && readIndex <= index;
-    const ready = this.#reads.filter(isReady);
-    if (ready.length === 0) return;
-    this.#reads = this.#reads.filter((read) => !isReady(read));
-    for (const { query, reply } of ready) {
+    for (const [sequence, { query, readIndex, reply }] of this.#reads) {
+      if (readIndex > index) continue;
+      this.#reads.delete(sequence);
       const value = this.#machine.read(query);
       reply({ ok: true, kind: 'read', value, index, staleTicks: -1 });
     }

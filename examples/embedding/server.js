@@ -8,13 +8,15 @@ import { setInterval } from 'node:timers';
 import { readMessage } from 'whitewater/core';
 import { RaftNode } from './raft-node.js';
 import { listen, Peers } from './network.js';
-import { addressFile, CLIENT_LINE_MAX, MEMBERS, TICK_MS } from './settings.js';
+import { readRequest } from './requests.js';
+import { addressFile, MEMBERS, readPort, TICK_MS } from './settings.js';
+import { Signer } from './signer.js';
 import { openStorage } from './storage.js';
 
 const [idText = '', folder = '', portText = '0'] = process.argv.slice(2);
 const id = Number(idText);
-const isPort = /^[0-9]{1,5}$/.test(portText) && Number(portText) < 65_536;
-if (!MEMBERS.includes(id) || idText === '' || folder === '' || !isPort) {
+const wantedPort = readPort(portText);
+if (!MEMBERS.includes(id) || idText === '' || folder === '' || wantedPort === null) {
   console.error(`usage: node server.js ${MEMBERS.join('|')} FOLDER [PORT]`);
   process.exit(2);
 }
@@ -27,8 +29,10 @@ const { term, entries, base } = storage.state;
 const torn =
   storage.tornBytes === 0 ? '' : `; removed an incomplete write of ${storage.tornBytes} bytes`;
 say(`starts in term ${term} with the log up to entry ${base.index + entries.length}${torn}`);
-const node = new RaftNode(id, storage, new Peers(folder), say);
-const port = await listen(Number(portText), take).catch(refuse);
+const signer = await Signer.open(folder).catch(refuse);
+const node = new RaftNode(id, storage, new Peers(folder, signer), say);
+let ignored = 0;
+const port = await listen(wantedPort, signer, receive, respond).catch(refuse);
 // Renaming a complete file ensures that no other process reads half a number.
 writeFileSync(`${addressFile(folder, id)}.new`, `${port}`);
 renameSync(`${addressFile(folder, id)}.new`, addressFile(folder, id));
@@ -47,44 +51,26 @@ function refuse(/** @type {unknown} */ error) {
   return process.exit(1);
 }
 
-/** Handles a line from a member or a client. Anything else is ignored. */
-function take(/** @type {string} */ line, /** @type {(line: string) => void} */ answer) {
-  const read = readMessage(line);
-  if (read.ok) {
-    node.receive(read.message);
-    return;
-  }
-  const asked = line.length <= CLIENT_LINE_MAX ? clientLine(line) : null;
-  if (asked === null) return say(`ignores a line that is not a message: ${read.problem}`);
-  if (asked.kind === 'status') return answer(JSON.stringify(node.status));
-  const { request, ask } = asked;
-  node.serve(request, ask, (said) => answer(JSON.stringify({ request, answer: said })));
+/** Handles a text from a member. */
+function receive(/** @type {string} */ text) {
+  const read = readMessage(text);
+  if (read.ok) node.receive(read.message);
+  else ignore(read.problem);
 }
 
-/** Reads a client's request and checks every field. Null if it is not a known request. */
-function clientLine(/** @type {string} */ line) {
-  /** @type {unknown} */
-  let read;
-  try {
-    read = JSON.parse(line);
-  } catch {
-    return null;
-  }
-  const { kind, request, ask } = /** @type {Record<string, any>} */ (read ?? {});
-  if (kind === 'status') return { kind: /** @type {const} */ ('status') };
-  if (kind !== 'request' || typeof request !== 'object' || typeof ask !== 'object') return null;
-  const { client, sequence } = request ?? {};
-  if (!Number.isSafeInteger(client) || !Number.isSafeInteger(sequence)) return null;
-  if (ask?.kind === 'command' && isCommand(ask.command)) return { kind, request, ask };
-  return ask?.kind === 'read' && typeof ask.query === 'string' ? { kind, request, ask } : null;
+/** The response to a client's line. Null if there is none. */
+async function respond(/** @type {string} */ line) {
+  const read = readRequest(line);
+  if (read === null) return ignore('it is neither a valid request nor signed by a member');
+  if (read === 'status') return JSON.stringify(node.status);
+  const { request, ask } = read;
+  const answer = await new Promise((reply) => node.serve(request, ask, reply));
+  return answer === null ? null : JSON.stringify({ request, answer });
 }
 
-/** Whether the state machine knows a command. Others must not get into the log. */
-function isCommand(/** @type {unknown} */ command) {
-  try {
-    const parts = typeof command === 'string' ? JSON.parse(command) : null;
-    return Array.isArray(parts) && parts.length === 2 && parts.every((x) => typeof x === 'string');
-  } catch {
-    return false;
-  }
+/** Reports only the 1st, 10th, 100th … invalid line, so that a stranger cannot flood the output. */
+function ignore(/** @type {string} */ problem) {
+  ignored += 1;
+  if (/^10*$/.test(`${ignored}`)) say(`ignores a line (${ignored} so far): ${problem}`);
+  return null;
 }

@@ -12,12 +12,30 @@ export const TICK_MS = 20;
 /** A node takes a snapshot after this many entries, and keeps the last few of them in its log. */
 export const SNAPSHOT_EVERY = 25;
 export const SNAPSHOT_KEEP = 5;
-/**
- * The longest lines of a member and of a client, in UTF-16 code units. Members forward the commands
- * of clients.
- */
-export const MEMBER_LINE_MAX = 1_000_000;
-export const CLIENT_LINE_MAX = 50_000;
+
+// The limits on what others can make a server hold. Lengths count UTF-16 code units.
+
+/** The longest line of a client, and of a server. Any batch of commands and any list fit the second. */
+export const REQUEST_LINE_MAX = 50_000;
+export const LINE_MAX = 1_000_000;
+/** The most text that waits for a slow server. Further lines are lost. */
+export const UNSENT_MAX = 4_000_000;
+/** The most connections of clients. A new one replaces the least active. */
+export const CLIENTS_MAX = 128;
+/** A connection is closed after this many milliseconds without traffic. */
+export const IDLE_MS = 30_000;
+/** The most requests in progress, uncommitted entries, and writes that wait for the disk. */
+export const BACKLOG_MAX = 256;
+/** A request without an outcome is forgotten after this many ticks. Its client repeats it. */
+export const REQUEST_TICKS = 50;
+/** The largest list, and about the largest state, as JSON. */
+export const LIST_MAX = 500_000;
+export const STATE_MAX = 4_000_000;
+
+/** The port in a text, or null. */
+export function readPort(/** @type {string} */ text) {
+  return /^[0-9]{1,5}$/.test(text) && Number(text) < 65_536 ? Number(text) : null;
+}
 
 /**
  * The file that says where a node listens: its port, in decimal. A node that starts again may listen elsewhere.

@@ -13,6 +13,7 @@ import { mkdir, open, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { inspectDisk, LOG_START, NOBODY } from 'whitewater/core';
+import { lockFolder } from './lock.js';
 
 /** @import { DurableState, Entry, Node, Snapshot, Write } from 'whitewater/core' */
 /** @import { FileHandle } from 'node:fs/promises' */
@@ -25,17 +26,23 @@ import { inspectDisk, LOG_START, NOBODY } from 'whitewater/core';
 
 const FILE = 'state.log';
 
-/** Opens the disk of a node, or creates it. Throws if the node must not start with it. */
+/** Opens or creates the disk of a node, and locks it. Throws if the node must not start with it. */
 export async function openStorage(/** @type {string} */ folder) {
   await mkdir(folder, { recursive: true });
-  const path = join(folder, FILE);
-  // An unfinished checkpoint. The old file is still valid.
-  rmSync(`${path}.new`, { force: true });
-  const { state, tornBytes } = readState(path);
-  const file = await open(path, 'a');
-  await file.sync();
-  await syncFolder(folder);
-  return new Storage(folder, path, file, state, tornBytes);
+  const unlock = await lockFolder(folder);
+  try {
+    const path = join(folder, FILE);
+    // An unfinished checkpoint. The old file is still valid.
+    rmSync(`${path}.new`, { force: true });
+    const { state, tornBytes } = readState(path);
+    const file = await open(path, 'a');
+    await file.sync();
+    await syncFolder(folder);
+    return new Storage(folder, path, file, state, tornBytes, unlock);
+  } catch (error) {
+    unlock();
+    throw error;
+  }
 }
 
 class Storage {
@@ -46,15 +53,17 @@ class Storage {
   #folder;
   #path;
   #file;
+  #unlock;
   /** @type {{ stored: StoredWrite | null, done: () => void }[]} */
   #queue = [];
   #isBusy = false;
 
   /**
    * @param {string} folder @param {string} path @param {FileHandle} file
-   * @param {DurableState} state @param {number} tornBytes
+   * @param {DurableState} state @param {number} tornBytes @param {() => void} unlock
    */
-  constructor(folder, path, file, state, tornBytes) {
+  constructor(folder, path, file, state, tornBytes, unlock) {
+    this.#unlock = unlock;
     this.#folder = folder;
     this.#path = path;
     this.#file = file;
@@ -81,9 +90,15 @@ class Storage {
     else done();
   }
 
-  /** Closes the disk. No write may be in progress. */
+  /** The number of calls that wait for the disk. */
+  get backlog() {
+    return this.#queue.length;
+  }
+
+  /** Closes and unlocks the disk. No write may be in progress. */
   async close() {
     await this.#file.close();
+    this.#unlock();
   }
 
   /** @param {StoredWrite | null} stored @param {() => void} done */

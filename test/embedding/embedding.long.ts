@@ -5,7 +5,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { home } from './built-example.ts';
+import { home, useExample } from './built-example.ts';
+
+useExample();
 
 describe('three processes over TCP and files', () => {
   it('elect, replicate, are killed with SIGKILL, restart, and lose nothing that was acknowledged', () => {

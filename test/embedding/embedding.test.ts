@@ -6,7 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { blocksOf } from '../docs/pages.ts';
-import { home } from './built-example.ts';
+import { home, useExample } from './built-example.ts';
+
+useExample();
 
 describe('docs/embedding.md', () => {
   const excerpts = blocksOf('docs/embedding.md').filter(({ language }) => language === 'js');
@@ -33,12 +35,14 @@ interface Storage {
 }
 
 let opened: Storage[] = [];
-afterEach(async () => {
+async function closeAll(): Promise<void> {
   for (const storage of opened) await storage.close();
   opened = [];
-});
+}
+afterEach(closeAll);
 
 async function openStorage(folder: string): Promise<Storage> {
+  await closeAll();
   const module = (await import(pathToFileURL(join(home, 'storage.js')).href)) as {
     openStorage: (folder: string) => Promise<Storage>;
   };

@@ -1,0 +1,144 @@
+// Attacks on one server of the example, and on its parts. None needs an election, so none depends on
+// the speed of the machine. `attacks.long.ts` attacks a whole cluster.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Answer, Applied, Ask } from '../../client/index.ts';
+import * as core from '../../core/index.ts';
+import {
+  DEEP,
+  exchange,
+  hostileLines,
+  kill,
+  load,
+  open,
+  request,
+  rest,
+  type Server,
+  start,
+  STATUS,
+  stopAll,
+} from './attacks.ts';
+import { home, useExample } from './built-example.ts';
+
+useExample();
+afterAll(stopAll);
+
+describe('a server', () => {
+  // Longer than the path of a socket may be.
+  const folder = join(home, 'long'.repeat(30));
+  const untouched = [{ id: 0, term: 0 }];
+  let server: Server;
+  beforeAll(async () => {
+    server = await start(0, folder);
+  });
+
+  it('ignores invalid and forged lines, and reports only a few', async () => {
+    const lines = [...hostileLines(0), '\n'.repeat(2000), STATUS];
+    expect(await exchange(server, lines)).toMatchObject(untouched);
+    expect(server.output.split('\n').length).toBeLessThan(10);
+  });
+
+  it('drops unknown fields of a request', async () => {
+    expect(await exchange(server, [request(`"client":1,"sequence":1,"x":${DEEP}`)])).toEqual([
+      {
+        request: { client: 1, sequence: 1 },
+        answer: { ok: false, reason: 'not-leader', leader: -1 },
+      },
+    ]);
+  });
+
+  it('closes the connection of a line that is too long', async () => {
+    expect(await exchange(server, [STATUS.padEnd(50_000)])).toMatchObject(untouched);
+    expect(await exchange(server, [STATUS.padEnd(50_001), STATUS])).toEqual([]);
+  });
+
+  it('closes idle connections to make room', async () => {
+    const first = await open(server);
+    for (let count = 0; count < 130; count++) await open(server);
+    expect(await exchange(server, [STATUS])).toMatchObject(untouched);
+    expect(await rest(first.end(`${STATUS}\n`))).toBe('');
+  });
+
+  it('keeps its folder while it is paused, but not after it is killed', async () => {
+    server.child.kill('SIGSTOP');
+    expect((await start(0, folder)).output).toContain(
+      'n0 does not start: another process is using',
+    );
+    await kill(server.child);
+    expect(await exchange(await start(0, folder), [STATUS])).toMatchObject(untouched);
+    expect(readdirSync(join(folder, 'n0'))).toHaveLength(2);
+  });
+});
+
+it('a follower bounds the reads that its leader does not answer, and forgets them', async () => {
+  interface RaftNode {
+    tick(): void;
+    receive(message: object): void;
+    serve(request: core.RequestId, ask: Ask, reply: (answer: Answer | null) => void): void;
+  }
+  const { RaftNode } = await load<{ RaftNode: new (...parts: unknown[]) => RaftNode }>(
+    'raft-node.js',
+  );
+  const nothing = (): void => undefined;
+  const state = { term: 1, votedFor: 1, snapshot: null, base: core.LOG_START, entries: [] };
+  const node = new RaftNode(
+    0,
+    { state, backlog: 0, afterWrites: nothing },
+    { send: nothing },
+    nothing,
+  );
+  node.receive({
+    kind: 'append-request',
+    from: 1,
+    to: 0,
+    id: 0,
+    term: 1,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    prevLogChecksum: 0,
+    entries: [],
+    leaderCommit: 0,
+    round: 0,
+  });
+  const answers: (Answer | null)[] = [];
+  for (let count = 0; count < 257; count++) {
+    node.serve(core.NO_REQUEST, { kind: 'read', query: 'a', manner: 'index' }, (answer) =>
+      answers.push(answer),
+    );
+  }
+  expect(answers).toMatchObject([{ reason: 'refused' }]);
+  for (let tick = 0; tick < 50; tick++) node.tick();
+  expect(answers).toHaveLength(257);
+});
+
+it('the state machine bounds each list and the whole state, also after a snapshot', async () => {
+  interface Machine {
+    apply(entry: object): Applied;
+    toText(): string;
+  }
+  const { Machine } = await load<{ Machine: { new (): Machine; ofText(text: string): Machine } }>(
+    'machine.js',
+  );
+  let machine = new Machine();
+  const fits = (name: string): boolean => {
+    const command = JSON.stringify([name, 'x'.repeat(300_000)]);
+    return machine.apply({ kind: 'command', command, request: core.NO_REQUEST }).outcome === 'done';
+  };
+  expect([...'aabcdefghijklmn'].filter(fits).join('')).toBe('abcdefghijklm');
+  machine = Machine.ofText(machine.toText());
+  expect(fits('z')).toBe(false);
+});
+
+it('a client ignores what is not a response', async () => {
+  const { readResponse } = await load<{ readResponse: (line: string) => unknown }>('requests.js');
+  const answers = [
+    'null',
+    DEEP,
+    '{"ok":true,"kind":"applied","index":1}',
+    '{"ok":false,"reason":"not-leader","leader":"../x"}',
+  ];
+  const lines = answers.map((answer) => `{"request":{"client":1,"sequence":1},"answer":${answer}}`);
+  for (const line of [...hostileLines(0), ...lines]) expect(readResponse(line)).toBeNull();
+});
