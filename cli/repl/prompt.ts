@@ -32,6 +32,9 @@ import { PROMPT_WORDS, type PromptWord, promptWord } from './words-of-prompt.ts'
 /** On narrower terminals, the prompt is shorter. */
 const NARROW = 50;
 
+/** In a block of more lines, a new line is first checked without the others. */
+const LONG_BLOCK = 50;
+
 /** What a prompt needs. */
 export interface PromptTools {
   readonly session: Session;
@@ -52,6 +55,8 @@ export class Prompt {
   private readonly session: Session;
   /** Lines of an open block. */
   private block: string[] = [];
+  /** Those of them that still need an `end`. */
+  private openers: readonly string[] = [];
   private isBusy = false;
   private isStopped = false;
 
@@ -114,6 +119,7 @@ export class Prompt {
     if (!this.isBusy && hadBlock) {
       this.say(`discarded an open block of ${counted(this.block.length, 'line')}`);
       this.block = [];
+      this.openers = [];
     }
     return this.isBusy || hadBlock;
   }
@@ -147,7 +153,7 @@ export class Prompt {
 
   /** The number of open blocks. */
   private get missing(): number {
-    return chunksOf(this.block.join('\n')).at(-1)?.open ?? 0;
+    return this.openers.length;
   }
 
   private async understand(line: string): Promise<void> {
@@ -185,12 +191,13 @@ export class Prompt {
   }
 
   private async addToBlock(line: string, word?: PromptWord): Promise<void> {
-    const lines = [...this.block, line];
-    const text = lines.join('\n');
-    if (lines.length === 1 && chunksOf(text).every(({ open }) => open === 0)) {
-      return this.offer(text);
-    }
-    const diagnostics = this.session.mistakesIn(text);
+    const outline = [...this.openers, line];
+    const open = chunksOf(outline.join('\n')).at(-1)?.open ?? 0;
+    if (this.block.length === 0 && open === 0) return this.offer(line);
+    // Checking the whole block for each line would take quadratic time. `offer` checks it at the end.
+    const isFine =
+      this.block.length > LONG_BLOCK && this.session.mistakesIn(outline.join('\n')).length === 0;
+    const diagnostics = isFine ? [] : this.session.mistakesIn([...this.block, line].join('\n'));
     if (diagnostics.length > 0) {
       this.refuse(
         word === undefined ? diagnostics : diagnostics.map((each) => inBlock(each, word)),
@@ -198,10 +205,9 @@ export class Prompt {
       if (this.block.length > 0) this.say('this line was not added; the block is still open');
       return;
     }
-    this.block = lines;
-    if (this.missing > 0) return;
-    this.block = [];
-    await this.offer(text);
+    this.block.push(line);
+    this.openers = outline.slice(0, open);
+    if (open === 0) await this.offer(this.block.splice(0).join('\n'));
   }
 
   /** Carries out whole statements. */

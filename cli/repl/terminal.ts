@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { hanging } from '../../view/index.ts';
-import { type Host, lineWidth } from '../host.ts';
+import { breathe, type Host, lineWidth } from '../host.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Prompt } from './prompt.ts';
 
@@ -37,6 +37,8 @@ async function fromPipe(prompt: Prompt, { input }: Streams, host: Host): Promise
   for await (const line of reader) {
     await prompt.take(line);
     await host.out.ready();
+    // Lines that have already arrived would otherwise keep Ctrl-C waiting.
+    await breathe();
     if (prompt.hasEnded || host.interrupted.aborted) break;
   }
   reader.close();

@@ -111,9 +111,23 @@ function withStatement(
   statements: readonly Statement[],
   statement: Statement,
 ): readonly Statement[] {
+  if (statement.action.kind === 'cluster') return [...forNextTest(statements), statement];
   const last = statements.at(-1);
   const isCovered = last !== undefined && !isHeader(last) && !isHeader(statement);
   return [...(isCovered ? statements.slice(0, -1) : statements), statement];
+}
+
+/** What a new test needs: its own header lines, and the last `define` or `use` of each name. */
+function forNextTest(statements: readonly Statement[]): readonly Statement[] {
+  const end = statements.findLastIndex((each) => !isHeader(each) || each.action.kind === 'cluster');
+  const names = statements.map(({ action }) => {
+    if (action.kind === 'define') return action.name.text.toLowerCase();
+    return action.kind === 'use' ? `use ${action.path.text}` : undefined;
+  });
+  const last = new Map(names.map((name, at) => [name, at]));
+  return statements.filter(
+    (_, at) => at > end || (names[at] !== undefined && last.get(names[at]) === at),
+  );
 }
 
 /** Whether a statement begins or describes a test, instead of doing something in it. */

@@ -270,8 +270,12 @@ export class Session {
    * are not counted and go along. Returns what was taken back, in order; less when there is no more.
    */
   undo(count: number): readonly string[] {
-    const counted = this.entries.flatMap((entry, at) => (countsForUndo(entry) ? [at] : []));
-    const from = counted.at(-Math.min(count, counted.length));
+    let from: number | undefined;
+    for (let at = this.entries.length - 1, left = count; at >= 0 && left > 0; at--) {
+      if (!countsForUndo(this.entries[at])) continue;
+      from = at;
+      left -= 1;
+    }
     if (from === undefined) return [];
     const taken = this.entries.slice(from).filter(countsForUndo);
     this.goBackTo(from);

@@ -44,6 +44,8 @@ export function parseFile(
   const grouper = new TestGrouper(source, accept);
   grouper.run();
   for (const definition of loader.definitions()) {
+    // Those above were checked when they were typed.
+    if (definition.file === path && definition.name.span.line <= (above?.lines ?? 0)) continue;
     checkDefinition(definition, sink.errorsIn(definition.file), all);
   }
   for (const template of grouper.templates) {

@@ -368,3 +368,13 @@ test('whatever is typed, fails or is undone, the saved scenario has the same has
     { numRuns: 40 },
   );
 });
+
+test('a line is parsed without the earlier tests, but with their last definitions', () => {
+  const session = sessionWith('define wait\ntick 2\nend\ncluster of 3');
+  for (const ticks of [1, 2, 3])
+    feed(session, `define go\ntick ${ticks}\nend\nseed ${ticks}\ncluster of 3\ngo`);
+  expect(feed(session, 'cluster of 5')).toMatchObject([{ kind: 'test', test: { index: 1 } }]);
+  feed(session, 'go\nwait');
+  expect(session.status.tick).toBe(5);
+  expectSaved(session);
+});

@@ -503,3 +503,11 @@ describe('run --repl-on-failure', () => {
     expect(host.err.text()).toContain('--repl-on-failure needs a file');
   });
 });
+
+test('a long block refuses a wrong line at its place, and runs the others', async () => {
+  const { prompt, type } = open();
+  await type('cluster of 3', 'repeat 2 times', ...Array<string>(100).fill('tick'));
+  expect(await type('crash 9')).toContain('prompt:103:');
+  expect(await type('repeat 3 times', 'tick', 'end', 'end')).toBe('');
+  expect(prompt.text).toContain('tick 206');
+});
