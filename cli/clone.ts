@@ -14,7 +14,7 @@ const TOOL = new URL(`../tools/planting/index.${ending}`, import.meta.url);
 export function bugOption(): Option<'--bug <folder>'> {
   const option = new Option(
     '--bug <folder>',
-    'plant a known bug, such as fixtures/bugs/vote-not-persisted',
+    'plant a bug and run its code, such as fixtures/bugs/vote-not-persisted',
   );
   return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
 }
