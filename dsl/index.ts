@@ -26,6 +26,7 @@ export {
 } from './syntax/diagnostics.ts';
 export { type Formatted, formatSource } from './syntax/format.ts';
 export { DEFAULT_LIMITS, limitProblems, type Limits } from './syntax/limits.ts';
+export { CONDITION_HELP } from './conditions/help.ts';
 export { OPTION_NAMES } from './conditions/properties.ts';
 export { quoted } from './syntax/operands.ts';
 export { type ParsedFile, parseFile, parseStatement } from './syntax/parse-file.ts';

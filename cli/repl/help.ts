@@ -1,6 +1,6 @@
 // `help` at the prompt: the commands of the language by family, and those of the prompt itself.
 
-import { type CommandHelp, commands, suggestion } from '../../dsl/index.ts';
+import { type CommandHelp, commands, CONDITION_HELP, suggestion } from '../../dsl/index.ts';
 import { type Style, wrapped } from '../../view/index.ts';
 import { PROMPT_WORDS } from './words-of-prompt.ts';
 
@@ -28,6 +28,7 @@ function listed(head: string, names: readonly string[], room: number, style: Sty
 function explained(topic: string, columns: number, style: Style): readonly string[] {
   const wanted = topic.toLowerCase().replace(/\s+/g, ' ');
   const room = Math.max(16, columns - 2);
+  if (/^conditions?$/.test(wanted)) return optionLines(CONDITION_HELP, 'conditions:', room);
   const own = PROMPT_WORDS.filter(({ forms, name }) => [name, ...forms].includes(wanted));
   const found = [
     ...own.map(({ forms, help }) => ({ forms, help, usage: forms, options: {}, example: '' })),
@@ -52,6 +53,9 @@ function explained(topic: string, columns: number, style: Style): readonly strin
     ...(example === '' || forms.includes(example)
       ? []
       : example.split('\n').map((line) => `  ${line}`)),
+    ...(usage.some((form) => form.includes('CONDITION'))
+      ? wrapped('Type `help conditions` for a list.', room)
+      : []),
   ]);
 }
 

@@ -3,9 +3,15 @@
 import type { Operand, Path } from '../syntax/ast.ts';
 import { suggestion } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { operandText } from '../syntax/operands.ts';
+import { inBrackets, operandText } from '../syntax/operands.ts';
 import { compared, comparison, pathText, properties, selector } from '../syntax/values.ts';
-import { nodeIndex, NOBODY_WORDS, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
+import {
+  NOBODY_WORDS,
+  nodeIndex,
+  NUMBER_WORDS,
+  SELECTOR_WORDS,
+  STATES,
+} from '../syntax/vocabulary.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import type { ReadKind } from './properties.ts';
 import { compares, kindOf, readPath, type Reading, rightValues } from './readings.ts';
@@ -88,10 +94,20 @@ function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandCh
       check.wrong(right, value, 'a state such as `leader`', suggestion(text, STATES));
     if (kind === 'node' && !NOBODY_WORDS.includes(text)) check.node(right);
     if (kind === 'terms' && value.kind !== 'list') {
-      check.wrong(right, value, 'a list of terms', 'write it like `1.log is [1 1 2]`');
+      check.wrong(
+        right,
+        value,
+        'a list of terms',
+        inBrackets(value, 'list') ?? 'for example `[1 1 2]`',
+      );
     }
     if (kind === 'nodes' && value.kind !== 'set') {
-      check.wrong(right, value, 'a set of nodes', 'write it like `2.config is {0 1 2}`');
+      check.wrong(
+        right,
+        value,
+        'a set of nodes',
+        inBrackets(value, 'set') ?? 'for example `{0 1 2}`',
+      );
     }
     if (kind === 'range' && value.kind !== 'range' && value.kind !== 'number') {
       check.wrong(right, value, 'a range such as 10..20');
@@ -107,6 +123,8 @@ function hintOfNumber(left: Path, right: Operand): string | undefined {
   if (right.kind !== 'word' || property === undefined) return undefined;
   const isNode =
     SELECTOR_WORDS.includes(right.text.toLowerCase()) || nodeIndex(right.text) !== undefined;
+  const spelt = NUMBER_WORDS.indexOf(right.text.toLowerCase());
+  if (spelt >= 0) return `did you mean \`${spelt}\`?`;
   if (!isNode) return 'write a number such as `1`';
   return `write a number such as \`1\`, or \`${right.text}.${property.text}\``;
 }

@@ -2,7 +2,7 @@
 
 import type { Entry } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
-import { properties, selector } from '../syntax/values.ts';
+import { pathText, properties, selector } from '../syntax/values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import { entriesOf } from './properties.ts';
 import { readPath } from './readings.ts';
@@ -15,7 +15,7 @@ export const match = term({
     const [name] = path.names;
     if (kind === undefined || kind === 'terms' || name === undefined) return;
     const message = `only logs can \`match\`, but \`${name.text}\` is not a log`;
-    const hint = 'compare it with `is`, or ask for `all.log match`';
+    const hint = `to ask whether all are equal, compare them with each other, as in \`${pathText(path)} is ${pathText(path)}\``;
     by.accept('wrong-kind', name.span, message, hint);
   },
   holds(path, { scope, withoutNodes }) {

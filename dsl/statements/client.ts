@@ -5,7 +5,7 @@ import { textOf } from '../run/scope.ts';
 import { list, statement, valueCalled } from '../syntax/index.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText, quoted } from '../syntax/operands.ts';
-import { clientIndex } from '../syntax/vocabulary.ts';
+import { clientIndex, NUMBER_WORDS } from '../syntax/vocabulary.ts';
 
 export const client = statement({
   family: 'clients',
@@ -50,8 +50,9 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): void {
       number === undefined
         ? `a client is named by a number, not by \`${name.text}\``
         : `\`${name.text}\` is the name used in reports; here, write \`client ${number}\``;
+    const spelt = NUMBER_WORDS.indexOf(name.text.toLowerCase());
     const request = requestOf(commands.slice(1).map(operandText));
-    const hint = `write \`client ${number ?? 1} ${request}\`. ${howToQuote(commands)}`;
+    const hint = `write ${/ (?:KEY|VALUE)\b/.test(request) ? 'it like ' : ''}\`client ${number ?? (spelt < 0 ? 1 : spelt)} ${request}\`. ${howToQuote(commands)}`;
     by.accept('client-number', name.span, message, hint.trimEnd());
   } else if (name.kind === 'word' && VERBS.includes(name.text.toLowerCase())) {
     warnOfCommands(name, verb, `client 1 ${name.text} …`, `client "${name.text}" …`, by);
@@ -63,7 +64,8 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): void {
 
 /** The request that some words were meant as. They hold no `=`, or they would not have been read as commands. */
 function requestOf(words: readonly string[]): string {
-  const [verb = '', key = 'x', value = '5'] = words;
+  const [verb = '', key = 'KEY', ...rest] = words;
+  const value = rest.join(' ').replace(/^to /i, '') || 'VALUE';
   return verb.toLowerCase() === 'writes' ? `writes ${key} = ${value}` : words.join(' ');
 }
 

@@ -9,6 +9,6 @@ export const dropIt = statement({
   check: (_, by, { span, after }) => {
     if (after === 'atEvent') return;
     const message = '`drop it` can only follow `at event …:`, which says which message to drop';
-    by.accept('drop-it', span, message, 'write `at event 17 of tick 40: drop it`');
+    by.accept('drop-it', span, message, 'write `drop next` to lose the next message that arrives');
   },
 });

@@ -31,7 +31,12 @@ export const allowError = statement({
     if (!isOperation(action)) needsOperation('allow', span, by);
     if (action.kind !== 'clientReads' || action.expecting === null) return;
     const message = 'a read with `expecting` must succeed, so it cannot follow `allow error`';
-    by.accept('wrong-kind', span, message, 'write `allow error timed-out: client 1 reads x`');
+    by.accept(
+      'wrong-kind',
+      span,
+      message,
+      'leave out `allow error` to require the value, or `expecting` to allow the error',
+    );
   },
   act: ({ errors, statement }, run) => {
     const allowed = errors.map(({ text }) => text.toLowerCase());
@@ -59,7 +64,7 @@ function isOperation(action: Action): boolean {
 
 function needsOperation(verb: string, span: Statement['span'], by: OperandChecker): void {
   const message = `\`${verb} error\` needs exactly one request after the colon`;
-  const hint = `write \`${verb} error not-leader: client 1 sends foo to 2 without redirects\``;
+  const hint = `for example \`${verb} error not-leader: client 1 sends foo to 2 without redirects\``;
   by.accept('wrong-kind', span, message, hint);
 }
 

@@ -13,11 +13,12 @@ export const partition = statement({
   help: 'Splits the cluster. Nodes that are not named form one more group.',
   options: FOR,
   example: 'partition 0 1 | 2 3 4',
-  check: ({ groups }, by, { span }) => {
+  check: ({ groups, duration }, by, { span, after }) => {
     const [only = [], second] = groups;
     if (second === undefined && only.length > 1 && only.some(({ kind }) => kind === 'set')) {
       const message = 'separate the groups of a partition with `|`';
-      const hint = `write \`partition ${withBars(only)}\``;
+      const end = duration === null ? '' : ` for ${operandText(duration)}`;
+      const hint = `${after === null ? '' : 'after the colon, '}write \`partition ${withBars(only)}${end}\``;
       by.accept('wrong-kind', only[1]?.span ?? span, message, hint);
     }
     const seen = new Set<string>();

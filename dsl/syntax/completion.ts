@@ -24,6 +24,7 @@ import {
   SELECTOR_WORDS,
   STATES,
 } from './vocabulary.ts';
+import { candidatesFor } from './read-statement.ts';
 
 /** What is there to be named. */
 export interface Surroundings {
@@ -50,7 +51,10 @@ export function complete(line: string, around: Surroundings): Completion {
   const hasTail = ['when', 'whenever', 'after', 'every', 'at', 'expect'].includes(head);
   if (hasTail && colon >= 0) return complete(line.slice(colon + 1), around);
   const word = /[^\s,({|]*$/.exec(line)?.[0] ?? '';
-  const before = line.slice(0, line.length - word.length).replace(/[,({|]/g, ' ');
+  const before = line
+    .slice(0, line.length - word.length)
+    .replace(/[,({]/g, ' ')
+    .replaceAll('|', ' | ');
   const words = before.split(/\s+/).filter((each) => each !== '');
   const candidates = new Set(following(words, word, around));
   const start = word.toLowerCase();
@@ -66,7 +70,9 @@ function following(words: readonly string[], word: string, around: Surroundings)
   const lower = words.map((each) => each.toLowerCase());
   const [first = ''] = lower;
   // The prompt's `watch` takes a condition like `check`.
-  const forms = commandsAt(first === 'watch' ? 'check' : first).flatMap((command) => command.forms);
+  const forms = candidatesFor(first === 'watch' ? 'check' : first).flatMap(({ form }) =>
+    allForms(form),
+  );
   return forms.flatMap((form) => {
     const parts = form.split(' ');
     const at = parts.findIndex((part) => part.startsWith('CONDITION'));

@@ -180,6 +180,8 @@ export function nearest(
   let best: string | undefined;
   let bestDistance = most + 1;
   for (const candidate of candidates) {
+    // `uncommitted` is close to `committed`, but means the opposite.
+    if (wanted === `un${candidate.toLowerCase()}`) continue;
     const distance = editDistance(wanted, candidate.toLowerCase(), bestDistance);
     if (distance < bestDistance) {
       best = candidate;
@@ -192,7 +194,15 @@ export function nearest(
 /** `did you mean …?`, or else what begins alike, or else all that is possible if that is a short list. */
 export function suggestion(word: string, candidates: readonly string[]): string | undefined {
   const near = nearest(word, candidates);
-  if (near !== undefined) return `did you mean \`${near}\`?`;
+  if (near !== undefined) {
+    const distance = editDistance(word.toLowerCase(), near.toLowerCase(), Infinity);
+    const tied = nearest(
+      word,
+      candidates.filter((other) => other !== near),
+      distance,
+    );
+    return `did you mean \`${near}\`${tied === undefined ? '' : ` or \`${tied}\``}?`;
+  }
   const start = word.slice(0, 4).toLowerCase();
   const alike = candidates.filter((candidate) => candidate.toLowerCase().startsWith(start));
   if (alike.length === 1) return `did you mean \`${alike.join('')}\`?`;

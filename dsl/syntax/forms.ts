@@ -52,9 +52,33 @@ export function writeItLike(
   const shown = tokens.length > 1 ? nearestForms(forms, tokens, isUnfinished) : [];
   const chosen = shown.length > 0 && shown.length < 4 ? shown : forms.flatMap(formsOf);
   if (chosen.every((form) => form.includes('CONDITION') && !form.includes(':')))
-    return 'a condition reads like `0.state is leader`, `one leader` or `0 has committed foo`';
+    return `a condition reads like ${conditionsLike(tokens)}`;
   const all = chosen.map((form) => `\`${form}\``);
   return `write it like ${[all.slice(0, -1).join(', '), ...all.slice(-1)].filter(Boolean).join(' or ')}`;
+}
+
+/** Examples of conditions, after the words that show which kind is meant. */
+const CONDITIONS: readonly (readonly [RegExp, string])[] = [
+  [/\bclient\b/i, '`client 1 is answered`, `client 1 is waiting` or `client 1 got not-leader`'],
+  [/\bhears?\b/i, '`leader hears a quorum` or `leader hears no quorum`'],
+  [/->|\blink\b/i, '`0 -> 1 is cut` or `0 <-> 1 was not cut`'],
+  [
+    /\b(?:least|most|than|exactly|nodes)\b/i,
+    '`2 followers`, `at most 2 nodes are down` or `at least 3 nodes have committed foo`',
+  ],
+  [/\bin\b/i, '`leader in {3 4 5}` or `0.state in {follower candidate}`'],
+  [
+    /\blog\b/i,
+    '`0.log is [1 1 2]` for terms, `0.lastIndex >= 3` for indexes or `0 has foo` for commands',
+  ],
+];
+
+function conditionsLike(tokens: readonly IToken[]): string {
+  const line = tokens.map(({ image }) => image).join(' ');
+  return (
+    CONDITIONS.find(([words]) => words.test(line))?.[1] ??
+    '`0.state is leader`, `one leader` or `0 has committed foo`'
+  );
 }
 
 /** The forms with the most of the line's words and the fewest that it lacks; of those the ones of its length. */

@@ -5,7 +5,7 @@ import type { Name, Operand } from './ast.ts';
 import { type Accept, nearest, suggestion } from './diagnostics.ts';
 import { grouped } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
-import { operandText } from './operands.ts';
+import { inBrackets, operandText } from './operands.ts';
 import type { SetKind } from '../conditions/properties.ts';
 import { clientIndex, nodeIndex, SELECTOR_ALIASES, SELECTOR_WORDS } from './vocabulary.ts';
 
@@ -175,7 +175,8 @@ export class OperandChecker {
       const word = value.text.toLowerCase();
       if (SELECTOR_WORDS.includes(word) || SELECTOR_ALIASES.has(word)) return;
     }
-    const hint = this.hintOfNode(operandText(value));
+    const hint =
+      (many ? inBrackets(value, 'set') : undefined) ?? this.hintOfNode(operandText(value));
     if (value.kind === 'word') {
       const message = `there is no node \`${value.text}\``;
       return this.accept('wrong-kind', value.span, message, hint);

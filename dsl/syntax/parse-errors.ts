@@ -41,6 +41,7 @@ export function describeToken(token: IToken | undefined): string {
 /** `a number`, or `a comparison such as is`, or `a, b or c`. */
 export function describeTypes(types: readonly TokenType[]): string {
   const expected = new Set(types);
+  if (expected.has(t.OpenRound)) return 'a condition';
   const labels: string[] = [];
   // Groups first: what belongs to a group is named by the group.
   for (const [name, members] of GROUPS) {

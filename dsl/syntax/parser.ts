@@ -46,7 +46,17 @@ export function parseLine(
     } else if (rules.length > 1 && first !== undefined && last !== undefined) {
       const list = `this line breaks ${rules.length} rules: ${rules.join('; ')}`;
       accept(code, t.spanBetween(first, last), list, found.hint);
-    } else accept(code, span, rules[0] ?? message, found.hint);
+    } else {
+      // The parser may read on for some words after the mistake.
+      const changed =
+        found.changed === undefined || found.changed === first ? span : t.spanOf(found.changed);
+      accept(
+        code,
+        changed.endColumn < span.column - 1 ? changed : span,
+        rules[0] ?? message,
+        found.hint,
+      );
+    }
   });
 }
 
@@ -121,6 +131,15 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
   accept('unknown-command', t.spanOf(first), `there is no command \`${first.image}\``, hint);
 }
 
+/** How a line of its own gets the timing that it would have after the colon of a statement. */
+const WAITS: Readonly<Record<string, string>> = {
+  when: ', after a `tick until` with this condition',
+  whenever: ', after a `tick until` with this condition; `repeat` can repeat both',
+  atTick: ', after a `tick to` with this tick',
+  after: ', after a `tick` with this number',
+  every: ', after a `tick` with this number; `repeat` can repeat both',
+};
+
 /** Refuses blocks, header lines and colons after a colon, and between two events whatever lets time pass. */
 function mayFollowColon(
   action: Action,
@@ -138,7 +157,7 @@ function mayFollowColon(
   if (first === undefined || (isSimple && !takesTime && action.kind !== 'call')) return true;
   const message = `\`${first.image}\` cannot follow a colon`;
   const why = takesTime ? 'time must not pass here; ' : '';
-  const place = isHeader ? 'above the `cluster of`' : 'on a line of its own';
+  const place = isHeader ? 'above the `cluster of`' : `on a line of its own${WAITS[after] ?? ''}`;
   const hint = `${why}put \`${lineText(tokens)}\` ${place}`;
   accept('not-after-colon', t.spanOf(first), message, hint);
   return false;

@@ -14,13 +14,16 @@ export interface Repair {
   readonly hint: string;
   /** The misspelt word, when that is all that is wrong. */
   readonly misspelt: IToken | undefined;
+  /** The first word that a habit changes. */
+  readonly changed?: IToken | undefined;
 }
 
 /** One change of a line's text. */
 interface Step {
   readonly text: string;
   readonly because: string;
-  readonly or?: string | undefined;
+  readonly or?: Habit['or'] | undefined;
+  readonly instead?: string | undefined;
   /** The word that was corrected and what it became; undefined for a habit. */
   readonly word?: { readonly at: number; readonly meant: string };
 }
@@ -49,7 +52,10 @@ export function repair(
   return undefined;
 }
 
-/** For a line that is complete before `place`: what it would be without the rest, or the two lines that it holds. */
+/** Words that can be left out without changing what a line means. */
+const FILLER = /^(?:now|again|immediately|at once|quickly|please|[.,:])$/i;
+
+/** For a line that is complete before `place`: what it would be without a filler, or the two lines that it holds. */
 export function split(
   tokens: readonly IToken[],
   place: Span,
@@ -58,8 +64,12 @@ export function split(
   const at = tokens.findIndex((token) => t.spanOf(token).column === place.column);
   const [first, second] = [lineText(tokens.slice(0, at)), lineText(tokens.slice(at))];
   if (at < 1 || first.length + second.length > LENGTH_MAX || !fits(first)) return undefined;
-  if (!fits(second)) return { rules: [], hint: `write \`${first}\``, misspelt: undefined };
-  const hint = `write \`${first}\`, then \`${second}\``;
+  if (FILLER.test(second)) return { rules: [], hint: `write \`${first}\``, misspelt: undefined };
+  const colon = tokens.slice(0, at).findLastIndex(({ tokenType }) => tokenType === t.Colon);
+  const next =
+    `${lineText(tokens.slice(0, colon + 1))} ${second.replace(/^(?:and |then )+/i, '')}`.trim();
+  if (!fits(next)) return undefined;
+  const hint = `write \`${first}\`, then \`${next}\``;
   return { rules: ['write one statement per line'], hint, misspelt: undefined };
 }
 
@@ -94,8 +104,15 @@ function describe(steps: readonly Step[], line: HiddenLine, tokens: readonly ITo
   }
   const rules = [...new Set(steps.map((step) => step.because))];
   const written = text.split('\n').join('`, then `');
-  const more = steps.flatMap((step) => (step.or === undefined ? [] : ` ${step.or}`)).join('');
-  return { rules, hint: `write \`${written}\`${more}`, misspelt: undefined };
+  const more = steps.flatMap(({ or }) => (typeof or === 'function' ? or(written) : (or ?? [])));
+  const hint =
+    steps.find(({ instead }) => instead !== undefined)?.instead ??
+    [`write \`${written}\``, ...more.slice(-1)].join(' ');
+  const repaired = steps.at(-1)?.text ?? '';
+  const changed = tokens.findLast((_, at) =>
+    repaired.startsWith(line.text.slice(0, line.starts[at])),
+  );
+  return { rules, hint, misspelt: undefined, changed };
 }
 
 /** All single changes of a text: spelling, then habits of the line and of the statement after its colon. */
@@ -110,17 +127,20 @@ function stepsFrom(text: string): readonly Step[] {
 }
 
 function addStep(steps: Step[], habit: Habit, before: string, text: string): void {
-  const { on, wrong, right, because, or } = habit;
+  const { on, wrong, right, because, or, instead } = habit;
   if (on !== undefined && !on.test(text)) return;
   // Two calls, since `replace` takes a text or a function, and not either.
   const changed =
     typeof right === 'string' ? text.replace(wrong, right) : text.replace(wrong, right);
-  if (changed !== text) steps.push({ text: before + changed.trimEnd(), because, or });
+  if (changed === text) return;
+  // Each statement stays after its colon.
+  steps.push({ text: changed.trimEnd().replace(/^/gm, () => before), because, or, instead });
 }
 
 /** Words of conditions, for lines whose forms hold one. */
 const CONDITION_WORDS: readonly string[] = [
   ...['not', 'and', 'one', 'has', 'committed', 'applied', 'quorum', 'match', 'event', 'within'],
+  ...['least', 'most', 'exactly', 'hears', 'answered', 'waiting', 'client'],
 ];
 
 /** Every word of the line that is no keyword and is near one that the command's forms have, corrected. */

@@ -231,13 +231,17 @@ export function expandTests(
   return tests;
 }
 
-/** The `cluster of` line without the last option that contradicts others. */
+/** The `cluster of` line without one or the other of the options that contradict each other. */
 function hintOfSettings(cluster: ClusterAction, variables: Variables): string | undefined {
   const changed = cluster.options
     .map((_, at) => ({ ...cluster, options: cluster.options.toSpliced(at, 1) }))
-    .findLast((one) => setupProblems(clusterSetup({ cluster: one, variables })).length === 0);
-  if (changed === undefined) return undefined;
-  return `write \`${printStatements([{ action: changed, span: NOWHERE }]).join('')}\``;
+    .filter((one) => setupProblems(clusterSetup({ cluster: one, variables })).length === 0)
+    .map((action) => `\`${printStatements([{ action, span: NOWHERE }]).join('')}\``);
+  const [first, second] = changed.toReversed();
+  if (first === undefined) return undefined;
+  return second === undefined
+    ? `change the setting, or do without it: ${first}`
+    : `write ${first}, or keep the other setting: ${second}`;
 }
 
 function refuseCombinations(

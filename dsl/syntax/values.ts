@@ -138,7 +138,11 @@ export const word = valueOf('PROPERTY', 'name', ({ text }) => text);
 export const clientName = valueOf('c1', 'node', operandText, (one, by) => {
   for (const value of by.valuesOf(one)) {
     if (value.kind === 'word' && clientIndex(value.text) !== undefined) continue;
-    by.wrong(one, value, 'a client', 'write `show request c1.3`: the third request of client 1');
+    const hint =
+      value.kind === 'number'
+        ? `did you mean \`c${value.text}\`?`
+        : '`c1.3` is the third request of client 1';
+    by.wrong(one, value, 'a client', hint);
   }
 });
 

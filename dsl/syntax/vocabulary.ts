@@ -30,6 +30,10 @@ export const COUNTED_PLURALS: readonly string[] = COUNTED_ROLES.map((role) =>
   role === 'read-only' ? role : `${role}s`,
 );
 
+/** Numbers as words, each at its own index. */
+export const NUMBER_WORDS: readonly string[] =
+  'zero one two three four five six seven eight nine'.split(' ');
+
 /** Kinds of messages. */
 export const MESSAGES: readonly string[] = PACKET_KINDS;
 

@@ -2,8 +2,9 @@
 
 import { termsOf } from '../conditions/condition.ts';
 import { leavesOf } from '../statements/kinds.ts';
-import type { Action, Statement, Term } from './ast.ts';
+import type { Action, Operand, Statement, Term } from './ast.ts';
 import { type Accept, nearest } from './diagnostics.ts';
+import { operandText, quoted } from './operands.ts';
 
 const STAGES = ['committed', 'applied'] as const;
 
@@ -14,19 +15,37 @@ export function warnOf(
   warn: Accept,
 ): void {
   if ('condition' in action)
-    for (const term of termsOf(action.condition)) warnOfStage(term, spoken, warn);
+    for (const term of termsOf(action.condition)) warnOfCommand(term, spoken, warn);
   if ('statement' in action) warnOf(action.statement, spoken, warn);
 }
 
-/** `0 has commited`: a command of that name, which no client sends. */
-function warnOfStage(condition: Term, spoken: () => ReadonlySet<string>, warn: Accept): void {
-  if (!('command' in condition) || condition.command.kind !== 'word') return;
-  const { text, span } = condition.command;
-  const meant = nearest(text, STAGES);
-  if (meant === undefined || spoken().has(text.toLowerCase())) return;
+/** `0 has commited`, `2 has [1 2]`: a command of that name, which no client sends. */
+function warnOfCommand(term: Term, spoken: () => ReadonlySet<string>, warn: Accept): void {
+  const asked = 'which' in term ? term.which : term;
+  if (asked === null || !('command' in asked)) return;
+  const text = operandText(asked.command);
+  const meant = meantBy(asked.command);
+  if (meant === undefined || [text, quoted(text)].some((one) => spoken().has(one.toLowerCase())))
+    return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
-  const hint = `did you mean \`has ${meant} COMMAND\`? For the command itself write \`"${text}"\``;
-  warn('has-stage', span, message, hint);
+  warn(
+    'has-stage',
+    asked.command.span,
+    message,
+    `${meant} For the command itself write \`${quoted(text)}\``,
+  );
+}
+
+function meantBy(command: Operand): string | undefined {
+  if (command.kind === 'list')
+    return `for the terms of a log, use \`NODE.log is ${operandText(command)}\`.`;
+  if (command.kind === 'number')
+    return 'for an index, compare `lastIndex`, `commitIndex` or `lastApplied`.';
+  if (command.kind !== 'word') return undefined;
+  if (/^(?:quorum|majority)$/i.test(command.text))
+    return 'for contact with the voters, use `NODE hears a quorum`.';
+  const stage = nearest(command.text, STAGES);
+  return stage && `did you mean \`has ${stage} COMMAND\`?`;
 }
 
 /** Adds the words that a statement may bring into logs, in lower case: all but those of conditions. */

@@ -11,7 +11,14 @@ import {
   type Property,
   WORLD_PROPERTIES,
 } from '../../dsl/conditions/properties.ts';
-import { commands, DEFAULT_LIMITS, FAULT_HELP, parseFile, runTest } from '../../dsl/index.ts';
+import {
+  commands,
+  CONDITION_HELP,
+  DEFAULT_LIMITS,
+  FAULT_HELP,
+  parseFile,
+  runTest,
+} from '../../dsl/index.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
@@ -55,6 +62,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
         ]),
       ],
     ),
+  conditions: () => words('example', 'true if', CONDITION_HELP),
   states: () => words('state', 'meaning', glossary.STATES),
   events: () => words('event', 'meaning', glossary.EVENTS),
   messages: () => words('message', 'content', glossary.MESSAGES),

@@ -1,6 +1,7 @@
 // Lines with habits from other languages get a valid line as a hint, and every habit in the table
 // is covered.
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { HABITS } from '../../dsl/syntax/advice.ts';
 import { parse, problems } from './helpers.ts';
@@ -24,7 +25,7 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['tick 5 ticks', 'tick 5'],
   ['restart 0 after 30 ticks', 'restart 0 after 30'],
   ['eventually one leader within 50 ticks', 'eventually one leader within 50'],
-  ['tick 1.5', 'tick 1'],
+  ['tick 1.5', 'tick 2'],
   ['lose 0.5%', 'lose 1%'],
   ['check node 0.state is leader', 'check 0.state is leader'],
   [
@@ -48,17 +49,12 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['check leader is 0 and follower is 1', 'check 0.state is leader and 1.state is follower'],
   ['check 0 1 2 recover alone', 'check {0 1 2} recover alone'],
   ['check 0 and 1 recover alone', 'check {0 1} recover alone'],
-  ['always {0 1} recover alone', 'check {0 1} recover alone'],
-  ['tick until voters recover alone within 50', 'check voters recover alone'],
-  ['when {0 1} recover alone: crash 0', 'check {0 1} recover alone`, then `crash 0'],
   [
     'check {0 1} recover alone and one leader',
     'check {0 1} recover alone`, then `check one leader',
   ],
-  ['check not {0 1} recover alone', 'check {0 1} recover alone'],
   ['check {0 1} recover by themselves', 'check {0 1} recover alone'],
   ['check {0 1} recover', 'check {0 1} recover alone'],
-  ['check recover alone', 'check {0 1 2} recover alone'],
   ['delay bimodal 1..20', 'delay 1..20 bimodal'],
   ['delay 1..20 gaussian on 0 -> 1', 'delay 1..20 on 0 -> 1'],
   ['check {0 1} recover on their own', 'check {0 1} recover alone'],
@@ -70,7 +66,7 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['check 0.log contains foo', 'check 0 has foo'],
   ['check leader.log has foo', 'check leader has foo'],
   ['check 0 contains foo', 'check 0 has foo'],
-  ['always one leader within 5', 'eventually one leader within 5'],
+  ['check one leader within 5', 'eventually one leader within 5'],
   ['set heartbeat to 4', 'set all.heartbeat to 4'],
   ['set latency to 4', 'set network.latency to 4'],
   ['set timeout to 4', 'set client.timeout to 4'],
@@ -97,11 +93,11 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['crash 0, 1, and 2', 'crash 0 1 2'],
   ['isolate leader and 1', 'isolate leader 1'],
   ['when 0.term is 1 and one leader: crash 0, 1', 'when 0.term is 1 and one leader: crash 0 1'],
-  ['cut 0 - 1', 'cut 0 -> 1'],
-  ['cut 0-1', 'cut 0 -> 1'],
+  ['cut 0 - 1', 'cut 0 <-> 1'],
+  ['cut 0-1', 'cut 0 <-> 1'],
   ['cut 0 to 1', 'cut 0 -> 1'],
-  ['cut 0, leader', 'cut 0 -> leader'],
-  ['clog 0 1 for 5', 'clog 0 -> 1 for 5'],
+  ['cut 0, leader', 'cut 0 <-> leader'],
+  ['clog 0 1 for 5', 'clog 0 <-> 1 for 5'],
   ['reconfigure to 1 2 3', 'reconfigure to {1 2 3}'],
   ['reconfigure to 1, 2 and 3', 'reconfigure to {1 2 3}'],
   ['corrupt 1 term zeroed', 'corrupt 1 term with zeros'],
@@ -118,8 +114,9 @@ const REPAIRS: readonly (readonly [wrong: string, right: string])[] = [
   ['client 1 writes x to 5', 'client 1 writes x = 5'],
   ['client 1 cas x 5 6', 'client 1 cas x from 5 to 6'],
   ['client 1 cas x 5 -> 6', 'client 1 cas x from 5 to 6'],
+  ['client 1 sends two words', 'client 1 sends "two words"'],
+  ['partition 0,1 / 2,3', 'partition 0 1 | 2 3'],
   ['client 1 sends foo at leader', 'client 1 sends foo to leader'],
-  ['client 1 sends foo and bar', 'client 1 sends "foo and bar"'],
 ];
 
 /** The same for lines that start a test or come before it. */
@@ -180,6 +177,9 @@ describe('a line with the habits of another language', () => {
   it('covers every habit in the table', () => {
     const all = [
       ...REPAIRS.map(([wrong]) => rulesOf(`cluster of 5\n${wrong}\n`)),
+      ...readdirSync('fixtures/errors')
+        .filter((name) => name.endsWith('.error'))
+        .map((name) => readFileSync(`fixtures/errors/${name}`, 'utf8')),
       ...HEADS.map(([wrong]) => rulesOf(wrong)),
     ].join('\n');
     for (const { because } of HABITS) expect(all).toContain(because);
@@ -189,7 +189,14 @@ describe('a line with the habits of another language', () => {
 describe('a line that matches no habit', () => {
   it.each([
     ...['client a&b', 'client a;b!', 'check 0.state is leader &&', 'tick 5 / 6'],
-    ...['partition 0 || 1', 'show log'],
+    ...[
+      'partition 0 || 1',
+      'show log',
+      'heal 0 -> 1',
+      'crash 0 until tick 9',
+      'tick 5 seconds',
+      'check 0.term > 1.5',
+    ],
   ])('%s gets no suggestion that is also wrong', (line) => {
     const [hint] = hintsOf(`cluster of 3\n${line}\n`);
     expect(hint).not.toMatch(/(^|: )write `/);

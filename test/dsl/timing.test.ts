@@ -1,7 +1,13 @@
 // Statements that act later, message filters, and conditions about counts, clients and links.
 
 import { describe, expect, it } from 'vitest';
-import { recordingText, TestRun, type TestResult } from '../../dsl/index.ts';
+import {
+  complete,
+  CONDITION_HELP,
+  recordingText,
+  type TestResult,
+  TestRun,
+} from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { parse, run } from './helpers.ts';
 
@@ -173,4 +179,27 @@ it('`show links` names the links that a random run cut', () => {
   const [before, after] = run(text, { random: createRandomPort() }).output;
   expect(before.text).toEqual(['no link has been cut']);
   expect(after.text[0]).toMatch(/^n\d <-> n\d was cut in ticks \d+\.\.\d+/);
+});
+
+it.each(Object.keys(CONDITION_HELP))('the example `%s` in help is a condition', (example) => {
+  expect(parse(`cluster of 5\ncheck ${example}`).diagnostics).toEqual([]);
+});
+
+it.each([
+  ['crash 0 ', 'for'],
+  ['crash 0 with torn tail ', 'for'],
+  ['cut 0 <-> 1 ', 'for'],
+  ['partition 0 1 | 2 ', 'for'],
+  ['lose 5% ', 'for'],
+  ['at ', 'tick'],
+  ['every 5 ticks: cr', 'crash'],
+  ['drop all append-request ', 'with'],
+  ['drop all append-request to 1 without ', 'entries'],
+  ['hold of ', 'term'],
+  ['whenever at least 2 f', 'followers'],
+  ['check the leader hears a ', 'quorum'],
+  ['eventually client 1 is ', 'answered'],
+  ['check client 1 got ', 'not-leader'],
+])('`%s` can be completed with `%s`', (line, word) => {
+  expect(complete(line, { nodes: [0, 1, 2], names: [], keys: [] }).candidates).toContain(word);
 });

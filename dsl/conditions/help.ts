@@ -1,0 +1,20 @@
+// The kinds of conditions, for help and the reference.
+
+/** An example of each kind of condition, and when it is true. */
+export const CONDITION_HELP: Readonly<Record<string, string>> = {
+  '0.state is leader': 'a property has a value; also `is not`, `<`, `<=`, `>`, `>=`',
+  '0.term in {1 2}': 'a property has one of some values; also `not in`',
+  'all.log match': 'the logs are identical',
+  '0 has foo': 'a log has a command; also `has not`, `has committed`, `has applied`',
+  'quorum of all has foo': 'the same is true of a majority of these nodes',
+  'one leader': 'there is one leader in the highest term; also `no leader`',
+  '2 followers': 'exactly so many nodes have a role; also `voters`, `learners`',
+  'at least 3 nodes': 'so many nodes are up; also `at most`, `more than`, `fewer than`',
+  '2 nodes are down': 'so many nodes are in a state; also `have foo`, `in {0 1}`',
+  'leader in {3 4}': 'nodes are among others; also `not in`, `in voters`, `in 0.config`',
+  'leader hears a quorum': 'a majority answers a leader; also `hears no quorum`',
+  'client 1 is answered': 'its last request has an answer; also `is waiting`',
+  'client 1 got ok': 'its last request has ended with `ok`, an error, or a value that it read',
+  '0 -> 1 is cut': 'a link is cut now; `was cut` includes earlier cuts',
+  'event stepped-down on 2': 'an event has happened',
+};
