@@ -32,7 +32,8 @@ export const partition = statement({
   },
   changes: ({ groups }, run) => {
     // Naming a node that joins later makes room for it, so its links count, too.
-    for (const one of groups.flat()) nodesOf(one, run);
+    const members = groups.map((group) => group.flatMap((one) => nodesOf(one, run)));
+    if (members.some((group) => group.length === 0)) return [];
     const ids = run.world.nodes.map(({ id }) => id);
     return cuts(linksAround(ids, run), run);
   },

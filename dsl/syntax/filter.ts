@@ -68,7 +68,7 @@ export const filter = checked(
   shared(
     made(
       written,
-      // While Chevrotain records the grammar, these are no lists.
+      // While Chevrotain records the grammar, these are not arrays, so they cannot be spread.
       ({ first, second, last, ...rest }) => ({ ...rest, contents: [first, second, last].flat() }),
       ({ contents, ...rest }) => ({ ...rest, first: [], second: [], last: contents }),
     ),

@@ -35,6 +35,27 @@ function thrownBy(call: () => unknown): RaftFailure {
 }
 
 describe('a cluster', () => {
+  it('has timed faults and message filters like the language', () => {
+    const [called, written] = [led(), led()];
+    called.forTicks(5, 'isolate 1');
+    called.atTick(20, 'crash 2');
+    called.whenever('2.state is down', 'restart 2');
+    called.after(3, 'client foo');
+    called.every(9, 'pause 1 for 2');
+    called.dropAll({ term: [1, 2], hasEntries: true, to: 2 });
+    called.hold({ largerThan: 1, smallerThan: 4 });
+    written.do(`isolate 1 for 5
+      at tick 20: crash 2
+      whenever 2.state is down: restart 2
+      after 3 ticks: client foo
+      every 9 ticks: pause 1 for 2
+      drop all of term 1..2 with entries to 2
+      hold larger than 1 smaller than 4`);
+    called.tick(40);
+    written.tick(40);
+    expect(called.hash).toBe(written.hash);
+  });
+
   it('is the same for the same setup, seed and calls, and different for another seed', () => {
     const hashOf = (seed: string): string => {
       const cluster = createCluster({ seed });
