@@ -26,8 +26,10 @@ describe('run --seeds', () => {
     const { seeds, shrunk } = JSON.parse(out.split('\n')[0]) as TestOutcome;
     expect(status).toBe(1);
     expect(shrunk?.after).toBeLessThan(6);
-    expect((await whitewater(folder, ['run', '--seeds', `1..${seeds?.passed}`])).status).toBe(0);
-    expect((await whitewater(folder, ['run', '--seed', `${seeds?.last}`])).status).toBe(1);
+    expect((await whitewater(folder, ['run', '--seeds', `1..${seeds?.passed ?? 0}`])).status).toBe(
+      0,
+    );
+    expect((await whitewater(folder, ['run', '--seed', `${seeds?.last ?? 0}`])).status).toBe(1);
     expect((await whitewater(folder, ['run', shrunk?.file ?? ''])).out).toContain(
       'there is no leader',
     );
