@@ -109,7 +109,9 @@ class Search {
     const lines = best.flatMap(({ without }) => without);
     const others = cures
       .flatMap(({ without }) => without)
-      .filter((each) => !lines.includes(each) && each.role !== 'routine');
+      .filter((each) => !lines.includes(each) && each.role !== 'routine')
+      // The report of a wrong answer lists the requests anyway.
+      .filter(({ role }) => role !== 'request' || failure.request === undefined);
     const passing = yield* this.eventsWith(best.at(0));
     const divergence = passing === undefined ? null : divergenceOf(failure.events, passing);
     const reference = yield* this.reference();

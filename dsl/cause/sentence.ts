@@ -7,7 +7,7 @@ import type { BlamedLine, Cause, Failure } from '../run/result.ts';
 export type Findings = Omit<Cause, 'sentence' | 'facts'>;
 
 /** The most items of a list. The others are counted. */
-const LISTED = 4;
+const LISTED = 6;
 
 /** The first line of the report, and what else the search has found. `obstacle` is what blocks the whole cluster. */
 export function wordsOf(
@@ -34,9 +34,7 @@ function symptomOf({ message, observed, statement }: Failure): string {
 
 function blameOf({ lines, remove, broken, plan, reference }: Findings, failure: Failure): string {
   const goal =
-    failure.property === undefined
-      ? `line ${failure.span.line} passes`
-      : `${failure.property.name} holds`;
+    failure.property === undefined ? `line ${failure.span.line} passes` : 'the violation goes away';
   const passes = broken.length === 0 ? 'the test passes' : goal;
   const role = reference?.passes === true ? 'trigger' : 'cause';
   const named = listed(lines.map((line) => `\`${line.text}\` at ${placeOf(line, failure)}`));

@@ -246,6 +246,12 @@ function commitReason(
     const details = missing.map((id) => `${endpointName(id)} ${matchReason(world, leader, id)}`);
     return `${head} yet: the leader knows it to be durable on ${endpointNames(holders)}, ${holders.length} of the ${majorityOf(voters)} voters needed${label}; ${details.join('; ')}`;
   }
+  const isStored = hasMajority(
+    core.configuration,
+    (id) => log.termAt(matchIndex[id] ?? 0) === currentTerm,
+  );
+  if (isStored)
+    return `${head}, although a quorum has acknowledged an entry of term ${currentTerm}`;
   return log.lastTerm < currentTerm
     ? `${head}: entries from older terms are committed with the first entry of term ${currentTerm} (5.4.2), and there is none yet`
     : `${head}: no later entry of term ${currentTerm} is on a quorum yet`;

@@ -85,7 +85,7 @@ function ruleReason({ network }: World, from: NodeId, other: NodeId): string | u
     .map(({ packet }) => packet.kind);
   if (held.length > 0) {
     const kinds = [...new Set(held)].join(', ');
-    return `does not get through to ${endpointName(from)}: ${countIs(held.length, 'message')} held between them (${kinds})`;
+    return `is held up on its link to ${endpointName(from)}: ${countIs(held.length, 'message')} held between them (${kinds})`;
   }
   const rule = network.rules.find(
     ({ filter, remaining }) =>

@@ -1,7 +1,7 @@
 // The few events that explain a failure. They are chosen from those that happened before it in
 // Lamport's sense, with a preference for those that a passing run does not have.
 
-import type { RequestId } from '../../core/index.ts';
+import type { CoreEvent, RequestId } from '../../core/index.ts';
 import { endpointName, endpointNames, requestName, WORLD } from '../common/endpoint.ts';
 import { grouped } from '../common/grouped.ts';
 import { isHeartbeat, packetBody } from './describe.ts';
@@ -23,6 +23,7 @@ export interface Ending {
   readonly message: string;
   readonly expected: string;
   readonly observed: string;
+  readonly why: readonly string[];
   /** The request whose answer was wrong. The steps then end with that answer. */
   readonly request?: RequestId;
 }
@@ -49,12 +50,14 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
   const isViolation = last?.kind === 'violation';
   const past = last === undefined ? events : pastOf(last, events);
   const usual = new Set(passing.map(sentenceOf));
-  const named = namesIn(`${ending.message} ${ending.expected} ${ending.observed}`);
+  const named = namesIn(
+    `${ending.message} ${ending.expected} ${ending.observed} ${ending.why.at(0) ?? ''}`,
+  );
   const scoreOf = (event: TraceEvent): number => {
     if (event.change?.kind === 'fault' && lines.includes(event.line)) return 20;
     const weight = weightOf(event);
     if (weight === 0) return 0;
-    if (event.i === contrast.divergence && weight > 2) return 15;
+    if (event.i === contrast.divergence && weight > 2 && last === undefined) return 15;
     const sentence = sentenceOf(event);
     const mentions = [...namesIn(sentence)].filter((name) => named.has(name)).length;
     return weight + Math.min(mentions, 3) + (usual.has(sentence) ? 0 : 3);
@@ -65,19 +68,21 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
   for (const event of past) {
     const score = event.i < from || event.i >= until ? 0 : scoreOf(event);
     if (score === 0) continue;
-    const key = seriesKey(event, named);
-    const known = series.get(key) ?? { events: [], score };
+    const keys = seriesKeys(event, named);
+    const known = keys.map((key) => series.get(key)).find(Boolean) ?? { events: [], score };
     known.events.push(event);
     known.score = Math.max(known.score, score);
-    series.set(key, known);
+    for (const key of keys) series.set(key, known);
   }
-  const ranked = [...series.values()].reverse().sort((one, other) => other.score - one.score);
+  const ranked = [...new Set(series.values())]
+    .reverse()
+    .sort((one, other) => other.score - one.score);
   // Five steps of one kind would leave the rest of the story out.
   const seen = new Map<TraceKind, number>();
   for (const each of ranked) {
     const { kind } = each.events[0];
     const before = seen.get(kind) ?? 0;
-    each.score -= before * (kind === 'fault' ? 5 : kind === 'role' || kind === 'note' ? 2 : 4);
+    each.score -= before * (kind === 'lose' || kind === 'refuse' || each.score >= 20 ? 4 : 2);
     seen.set(kind, before + 1);
   }
   const end = final.length === 0 ? [] : [reactionStep(final)];
@@ -116,15 +121,25 @@ function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly Trace
     if (event.i > last.i) continue;
     if (causes.has(event.i)) nodes.add(event.node);
     if (nodes.has(event.node)) causes.add(event.cause);
-    if (nodes.has(event.node) || weightOf(event) >= 4) past.push(event);
+    if (nodes.has(event.node) || weightOf(event) >= 3) past.push(event);
   }
   return past.reverse();
 }
 
+const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
+  'stepped-down': 6,
+  'transfer-aborted': 7,
+  'configuration-rolled-back': 7,
+  'configuration-adopted': 5,
+  'vote-refused': 5,
+  'append-refused': 3,
+  'learner-caught-up': 2,
+};
+
 /** How much an event tends to explain, from 0 for one that only carries or repeats another. */
 function weightOf({ kind, change, message, text, line }: TraceEvent): number {
   if (message !== null) {
-    if (kind === 'lose' || kind === 'hold') return isHeartbeat(message) ? 3 : 4;
+    if (kind === 'lose' || kind === 'hold') return isHeartbeat(message) ? 2 : 3;
     if (kind === 'duplicate') return 2;
     if (kind !== 'send' || message.kind !== 'client-response') return 0;
     return message.answer.ok || message.answer.reason !== 'not-leader' ? 4 : 0;
@@ -133,16 +148,16 @@ function weightOf({ kind, change, message, text, line }: TraceEvent): number {
     case 'role':
       return change.to === 'leader' ? 6 : change.from === 'leader' ? 4 : 0;
     case 'truncate':
-    case 'stop':
       return 7;
     case 'fault':
       // An order or a restart is followed by its effect.
       return line === 0 || /^is (instructed|restarted)/.test(text) ? 0 : 5;
+    case 'stop':
     case 'start':
     case 'install':
       return 5;
     case 'core':
-      return change.event.kind === 'stepped-down' ? 6 : kind === 'refuse' ? 5 : 4;
+      return CORE_WEIGHTS[change.event.kind] ?? 4;
     case 'ended':
       return change.status === 'unknown' ? 5 : 0;
     case 'append':
@@ -164,16 +179,18 @@ function namesIn(text: string): ReadonlySet<string> {
   return new Set(text.match(/\b(?:n\d+|c\d+(?:\.\d+)?|\d+@\d+|term \d+)\b/g));
 }
 
-/** The same for events that make one step: repetitions, and the same event at several nodes. */
-function seriesKey(event: TraceEvent, named: ReadonlySet<string>): string {
-  const { kind, text, message, line, change } = event;
-  if (change?.kind === 'fault') return `line ${line} ${change.code}`;
+/** Events that share a key make one step: the same event at several nodes, and repetitions at one node. */
+function seriesKeys(event: TraceEvent, named: ReadonlySet<string>): readonly string[] {
+  const { kind, node, text, message, line } = event;
+  if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
-    return `${message.from} ${message.kind} ${fateOf(event)}`;
-  const isDecision = kind === 'role' || kind === 'vote' || kind === 'append' || kind === 'commit';
+    return [`${message.from} ${message.kind} ${fateOf(event)}`];
   const isNamed = [...namesIn(text)].some((name) => name.includes('@') && named.has(name));
-  const isAnswer = message?.kind === 'client-response' && message.answer.ok;
-  return isDecision || isNamed || isAnswer ? text : text.replace(/\b\d+/g, '');
+  const isAttempt =
+    kind === 'note' ||
+    kind === 'refuse' ||
+    (message?.kind === 'client-response' && !message.answer.ok);
+  return isAttempt && !isNamed ? [text, `${node} ${text.replace(/\b\d+/g, '')}`] : [text];
 }
 
 function seriesStep(events: readonly TraceEvent[]): Step {
@@ -187,7 +204,7 @@ function seriesStep(events: readonly TraceEvent[]): Step {
       ? []
       : `also ${first.message === null ? '' : 'to '}${endpointNames(others)}`,
     events.length > others.length + 1 && (tick > first.tick || first.kind !== 'fault') ? times : [],
-    first.change?.kind === 'fault' && first.line > 0 ? `line ${first.line}` : [],
+    isOrdered(first) && first.line > 0 ? `line ${first.line}` : [],
   ].flat();
   const sentence = sentenceOf(first);
   const text = remarks.length === 0 ? sentence : `${sentence} (${remarks.join('; ')})`;
@@ -258,56 +275,70 @@ export interface Divergence {
   readonly passing: string | null;
 }
 
-/** The first difference in what the cluster does, apart from the faults themselves; null if there is none. */
+/** The first difference in what the cluster does, apart from what the scenario does to it; null if there is none. */
 export function divergenceOf(
   failingRun: readonly TraceEvent[],
   passingRun: readonly TraceEvent[],
 ): Divergence | null {
-  const isEffect = ({ kind, change, node }: TraceEvent): boolean =>
-    node !== WORLD && kind !== 'violation' && change?.kind !== 'fault';
-  const keyOf = (event?: TraceEvent): string => `${event?.tick} ${event?.node} ${event?.text}`;
   const [ours, theirs] = [failingRun.filter(isEffect), passingRun.filter(isEffect)];
   let at = 0;
   while (at < ours.length && keyOf(ours[at]) === keyOf(theirs.at(at))) at += 1;
-  const tick = Math.min(ours.at(at)?.tick ?? Infinity, theirs.at(at)?.tick ?? Infinity);
+  const next = [ours.at(at) ?? [], theirs.at(at) ?? []].flat();
+  const tick = Math.min(...next.map((event) => event.tick));
+  const due = next.filter((event) => event.tick === tick);
+  // The node that acts differently. In the other run, the next event may be an unrelated one.
+  const first = due.find((event) => isSameCall(ours[at - 1], event)) ?? due.at(0);
   // A run that only ends earlier has not done anything else.
-  const isCutShort =
-    at === ours.length ? failingRun.at(-1)?.kind === 'violation' : at === theirs.length;
-  if (tick === Infinity || isCutShort) return null;
-  /** The rest of the call in which a run differs. */
+  const isHalted = at === ours.length && failingRun.at(-1)?.kind === 'violation';
+  if (first === undefined || isHalted) return null;
+  const isReaction = isSameCall(ours[at - 1], first);
+  if (at === theirs.length && !isReaction) return null;
   const callOf = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
-    const rest = events.slice(at).filter((event) => event.tick === tick);
-    const end = rest.findIndex((event, place) => place > 0 && event.kind === 'deliver');
-    return end < 0 ? rest : rest.slice(0, end);
+    let end = events.at(at) === first ? at + 1 : at;
+    while (end < events.length && isSameCall(first, events[end])) end += 1;
+    return events.slice(at, end);
   };
-  const onlyIn = (events: typeof ours, others: typeof ours): readonly TraceEvent[] => {
-    const shared = new Set(others.slice(at).map(keyOf));
-    const call = callOf(events);
-    return shared.has(keyOf(call.at(0))) && call[0].kind === 'deliver'
-      ? []
-      : call.filter((event) => event.node === call[0].node && !shared.has(keyOf(event)));
-  };
-  let [failing, passing] = [onlyIn(ours, theirs), onlyIn(theirs, ours)];
-  // The same events in another order.
-  if (failing.length + passing.length === 0) [failing, passing] = [callOf(ours), callOf(theirs)];
-  const triggerOf = ([first]: readonly TraceEvent[], run: readonly TraceEvent[]): TraceEvent[] =>
-    run.filter(({ i, kind }) => i === first?.cause && kind === 'deliver');
-  const trigger = [...triggerOf(failing, failingRun), ...triggerOf(passing, passingRun)].at(0);
-  const told = (events: readonly TraceEvent[]): string | null => {
-    const [first, ...rest] = events;
-    // The next delivery is not a reaction to the trigger.
-    if (events.length === 0 || (trigger !== undefined && first.kind === 'deliver')) return null;
-    const isMain = (event: TraceEvent): boolean => weightOf(event) > 3 && event.kind !== 'lose';
-    return reactionStep([first, ...(isMain(first) ? [] : rest.filter(isMain).slice(0, 1))]).text;
-  };
-  // That a lost message otherwise arrives goes without saying.
-  const isUndelivered =
-    ['lose', 'hold'].includes(failing.at(0)?.kind ?? '') && passing.at(0)?.kind === 'deliver';
+  const [failing, passing] = [callOf(ours), callOf(theirs)];
+  const told = [onlyIn(failing, passing), onlyIn(passing, failing)];
+  const isReordered = told.every((text) => text === null);
+  let start = at - 1;
+  while (start > 0 && isSameCall(ours[start - 1], ours[start])) start -= 1;
   return {
     event: (ours.at(at) ?? failingRun.at(-1))?.i ?? 0,
     tick,
-    after: trigger === undefined ? null : sentenceOf(trigger),
-    failing: told(failing),
-    passing: isUndelivered ? null : told(passing),
+    after: isReaction && ours[start].kind === 'deliver' ? sentenceOf(ours[start]) : null,
+    failing: isReordered ? onlyIn(failing, []) : told[0],
+    passing: isReordered ? onlyIn(passing, []) : told[1],
   };
+}
+
+function isEffect(event: TraceEvent): boolean {
+  return event.node !== WORLD && event.kind !== 'violation' && !isOrdered(event);
+}
+
+/** Whether a statement did this directly. */
+function isOrdered({ change, cause }: TraceEvent): boolean {
+  return change?.kind === 'fault' && cause < 0;
+}
+
+function keyOf(event: TraceEvent | undefined): string {
+  return `${event?.tick} ${event?.node} ${event?.text}`;
+}
+
+/** Whether a node is still reacting to the same thing as in an earlier event. */
+function isSameCall(
+  earlier: TraceEvent | undefined,
+  { node, tick, kind, message }: TraceEvent,
+): boolean {
+  return (
+    earlier?.node === node && earlier.tick === tick && kind !== 'timer' && message?.to !== node
+  );
+}
+
+/** What a node does in one call but not in another: the first thing, and the one that matters most. */
+function onlyIn(call: readonly TraceEvent[], other: readonly TraceEvent[]): string | null {
+  const shared = new Set(other.map(keyOf));
+  const own = call.filter((event) => !shared.has(keyOf(event)));
+  const main = own.find((event) => weightOf(event) >= 3 && event.kind !== 'lose');
+  return own.length === 0 ? null : reactionStep([...new Set([own[0], main ?? own[0]])]).text;
 }

@@ -148,7 +148,7 @@ describe('no leader', () => {
     faults.addRule(world, 'hold', { kind: 'vote-request' }, Infinity);
     run(world, 30);
     expect(explainStall(world).join('\n')).toMatch(
-      /n\d does not get through to n\d: \d messages? (is|are) held between them \(vote-request\)/,
+      /n\d is held up on its link to n\d: \d messages? (is|are) held between them \(vote-request\)/,
     );
   });
 

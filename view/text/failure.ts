@@ -24,7 +24,6 @@ export interface ShownFailure extends Ending {
   readonly file: string;
   readonly span: { readonly line: number };
   readonly statement: string;
-  readonly why: readonly string[];
   readonly property?: {
     readonly name: string;
     readonly statement: string;
@@ -103,7 +102,8 @@ function factsOf(failure: ShownFailure): readonly Fact[] {
     reasons.slice(0, at).map(shapeOf).includes(shapeOf(reason));
   // After the last statement, failures are reported at `cluster of`.
   const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
-  const isSaid = (text: string): boolean => text.includes(' ') && headline.includes(text);
+  const isSaid = (text: string): boolean =>
+    headline.includes(text.includes(' ') ? text : `(got ${text})`);
   const isPlain =
     property === undefined
       ? statement.includes(expected)
