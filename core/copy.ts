@@ -61,6 +61,8 @@ function copyLeader(role: Leader): Leader {
     targets: role.targets,
     contacted: role.contacted.slice(),
     quorumCheckTicks: role.quorumCheckTicks,
+    progress: role.progress,
+    progressTick: role.progressTick,
     ticks: role.ticks,
     round: role.round,
     answeredRound: role.answeredRound.slice(),

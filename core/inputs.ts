@@ -5,7 +5,7 @@ import { assert } from './assert.ts';
 import { checkNode } from './check.ts';
 import { advanceCommitIndex } from './commit.ts';
 import { countOwnVote, tickElectionTimer } from './election.ts';
-import { hasLostQuorum, stopLeading, tickHeartbeats } from './leadership.ts';
+import { hasLostQuorum, isStalledByDisk, stopLeading, tickHeartbeats } from './leadership.ts';
 import { mustSettle, settleConfiguration, tickLearners } from './membership.ts';
 import type { Message } from './messages.ts';
 import { type Leader, type Node, UNDRAWN } from './node.ts';
@@ -60,6 +60,10 @@ function tickLeader(node: Node, leader: Leader, out: Output): void {
   leader.ticks += 1;
   if (node.options.checkQuorum && hasLostQuorum(node, leader)) {
     stopLeading(node, 'lost-quorum', out);
+    return;
+  }
+  if (node.options.checkQuorum && isStalledByDisk(node, leader)) {
+    stopLeading(node, 'stalled-disk', out);
     return;
   }
   tickTransfer(node, leader, out);

@@ -122,3 +122,20 @@ export function hasLostQuorum(node: Node, leader: Leader): boolean {
   leader.contacted.fill(false);
   return !reached;
 }
+
+/**
+ * Counts one tick. Returns whether the leader has neither written nor committed any of its waiting
+ * entries for two of the longest election timeouts, and the other voters are a quorum without it.
+ * They may be able to commit, but its heartbeats keep them from electing a leader (thesis 6.2).
+ */
+export function isStalledByDisk(node: Node, leader: Leader): boolean {
+  const { stableIndex, commitIndex, log, options } = node;
+  const progress = stableIndex + commitIndex;
+  if (progress !== leader.progress || Math.max(stableIndex, commitIndex) === log.lastIndex) {
+    leader.progress = progress;
+    leader.progressTick = leader.ticks;
+  }
+  if (leader.ticks - leader.progressTick < 2 * options.electionTimeoutTicksMax) return false;
+  const others = leader.peers.map((peer) => peer !== undefined);
+  return isQuorum(node.configuration, others);
+}

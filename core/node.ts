@@ -138,6 +138,10 @@ export interface Leader {
   readonly contacted: (boolean | undefined)[];
   /** Ticks since the last quorum check. In [0, electionTimeoutTicksMin). */
   quorumCheckTicks: number;
+  /** stableIndex + commitIndex at the last tick. It rises when either does. */
+  progress: number;
+  /** `ticks` when `progress` last rose, or no entry was both unwritten and uncommitted. */
+  progressTick: number;
   /** Ticks since it was elected. */
   ticks: number;
   /**
@@ -175,6 +179,8 @@ export function newLeader(): Leader {
     targets: [],
     contacted: [],
     quorumCheckTicks: 0,
+    progress: 0,
+    progressTick: 0,
     ticks: 0,
     round: 1,
     answeredRound: [],

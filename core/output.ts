@@ -84,7 +84,7 @@ export type ReadOutcome =
 export type VoteRefusal = 'stale-term' | 'hears-leader' | 'voted' | 'log-behind';
 
 /** Why a leader stepped down although it saw no higher term. */
-export type StepDownReason = 'lost-quorum' | 'requested' | 'removed';
+export type StepDownReason = 'lost-quorum' | 'stalled-disk' | 'requested' | 'removed';
 
 /** What a comparison of the node before and after the call would not show. For diagnosis. */
 export type CoreEvent =

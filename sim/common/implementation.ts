@@ -30,6 +30,7 @@ export const CAPABILITIES = {
   progress: 'say how far it has replicated to each peer',
   'read-only-peers': 'have read-only peers',
   recovery: 'restart survivors as a new cluster',
+  'stalled-disks': 'step down when its disk stalls',
   'step-down': 'step down when told to',
   'transfer-to-candidates': 'transfer leadership to a node that is asking for pre-votes',
 } as const;

@@ -179,8 +179,9 @@ export class DisruptionWatch implements Listener {
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // It may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
-      // A leader that was removed must step down, so that another can be elected.
-      if (mayVote(node.configuration, id)) this.checkStepDown(server, node);
+      // A leader that was removed or cannot write steps down, so that another can be elected.
+      if (mayVote(node.configuration, id) && !isStalled(this.world, server))
+        this.checkStepDown(server, node);
       else this.forgetLeader();
     }
     if (currentTerm <= before.term) return;
@@ -301,4 +302,14 @@ export class DisruptionWatch implements Listener {
 function loseContact(contact: Contact): void {
   contact.since = NEVER;
   contact.heardAt = -1;
+}
+
+/** Whether a leader steps down because of its disk, which does have a write to finish. */
+function isStalled({ out }: WorldView, { disk }: Server): boolean {
+  return (
+    disk.pending.length > 0 &&
+    [...out.events].some(
+      (event) => event.kind === 'stepped-down' && event.reason === 'stalled-disk',
+    )
+  );
 }

@@ -99,6 +99,7 @@ function appendText(packet: Extract<Packet, { kind: 'append-request' }>): string
 
 const STEP_DOWN: Readonly<Record<StepDownReason, string>> = {
   requested: ', as requested',
+  'stalled-disk': ': it has neither written nor committed for two election timeouts',
   'lost-quorum': ': no quorum answered for an election timeout',
   removed: ': it is no longer a voter',
 };
