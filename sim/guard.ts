@@ -4,7 +4,6 @@
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { WORLD } from './common/endpoint.ts';
 import { grouped } from './common/grouped.ts';
-import { OwnCodeFailure } from './server/custom-state-machine.ts';
 import type { World } from './world.ts';
 
 /** Leaves a tick in the middle, from wherever it goes in circles. */
@@ -21,17 +20,14 @@ export function guarded<Result>(world: World, run: () => Result): Result | undef
       reportEndlessTick(world);
       return undefined;
     }
-    // A lenient world continues after a failed assertion, so anything may follow.
-    const isOurs = error instanceof AssertionFailure || isLenient;
-    if (!isOurs || error instanceof OwnCodeFailure) throw error;
-    const message = error instanceof Error ? error.message : String(error);
+    if (!(error instanceof AssertionFailure)) throw error;
     world.out.clear();
     world.reportViolation({
       property: 'assertion',
       node: WORLD,
-      message: `an assertion of the core fails: ${message}`,
-      expected: error instanceof AssertionFailure ? error.sentence : 'no failure inside the core',
-      observed: error instanceof AssertionFailure ? String(error.observed) : message,
+      message: `an assertion of the core fails: ${error.message}`,
+      expected: error.sentence,
+      observed: String(error.observed),
     });
     return undefined;
   }

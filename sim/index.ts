@@ -134,4 +134,5 @@ export { type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
+export { IS_PLANTED } from './common/planted.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';

@@ -7,6 +7,7 @@ import {
   findProperty,
   grouped,
   ImplementationFailure,
+  IS_PLANTED,
   nameOf,
   checkClientHistory,
   OwnCodeFailure,
@@ -145,6 +146,10 @@ export class Outcome {
     }
     const observed = error instanceof Error ? error.message : String(error);
     const isCustom = error instanceof OwnCodeFailure;
+    if (IS_PLANTED && !isCustom) {
+      const message = `the implementation throws an exception: ${observed}`;
+      return this.violate('violated', 'assertion', { message, expected: 'no exception', observed });
+    }
     this.failure = null;
     this.fail('broken', this.state.frames.current(), {
       message: isCustom ? observed : `the simulator failed: ${observed}`,

@@ -1,4 +1,4 @@
-// The hunt for a planted bug: random runs, one after another, until one violates a property with
+// The hunt for a planted bug: random runs, one after another, until one fails or throws with
 // the bug but not without it. Neither the hunt nor the generator knows which bug is planted.
 
 import type { TestResult } from '../../dsl/index.ts';
@@ -20,6 +20,8 @@ export interface HuntOptions {
    * find.
    */
   readonly clean?: HuntEngine;
+  /** Whether violated assertions end a run even so. */
+  readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
   readonly first?: number;
 }
@@ -60,10 +62,6 @@ export class Hunt {
   find: Find | null = null;
   /** Runs that also fail on the clean engine, which shows a bug in Whitewater itself. */
   readonly falseAlarms: RunFailure[] = [];
-  /** How many runs of the engine with the bug threw an error or looped, without a violation. */
-  errors = 0;
-  /** The first of these runs. */
-  firstError: RunFailure | null = null;
   private readonly engine: HuntEngine;
   private readonly options: HuntOptions;
   private run: RandomRun;
@@ -92,19 +90,21 @@ export class Hunt {
     if (!hasEnded) return;
     if (!hasFailed(run.result())) this.run = this.start();
     else if (this.options.clean === undefined) this.take();
-    else this.cleanRun = this.startClean(true);
+    else this.cleanRun = this.startClean(this.options.assertions !== true);
   }
 
   private advanceCleanRun({ run, isLenient }: CleanRun, ticks: number): void {
     if (!advanceToEnd(run, ticks)) return;
     const result = run.result();
     this.cleanRun = null;
-    if (!isLenient) {
+    const isTwin = isLenient || this.options.assertions === true;
+    if (isTwin && result.verdict === 'passed') this.take();
+    // Without its assertions, the clean engine may fail as well, so it gets a second run with them.
+    else if (isLenient) this.cleanRun = this.startClean(false);
+    else {
       if (hasFailed(result)) this.falseAlarms.push(failureOf(run.spec, result));
       this.run = this.start();
-    } else if (result.verdict === 'passed') this.take();
-    // Without its assertions, the clean engine may fail as well, so it gets a second run with them.
-    else this.cleanRun = this.startClean(false);
+    }
   }
 
   private startClean(isLenient: boolean): CleanRun | null {
@@ -115,28 +115,18 @@ export class Hunt {
 
   private take(): void {
     const { run } = this;
-    const failure = failureOf(run.spec, run.result());
-    // With a clean engine, assertions end no run, so these failures are exceptions or endless
-    // loops.
-    const isError = failure.property === null || failure.property === 'assertion';
-    if (this.options.clean === undefined || !isError) {
-      this.find = { ...failure, plan: run.planText() };
-      return;
-    }
-    this.errors += 1;
-    this.firstError ??= failure;
-    this.run = this.start();
+    this.find = { ...failureOf(run.spec, run.result()), plan: run.planText() };
   }
 
   private start(): RandomRun {
-    const { seed, first = 0, clean } = this.options;
+    const { seed, first = 0, clean, assertions = false } = this.options;
     const spec = {
       seed: `${seed}.${first + this.runs}`,
       profile: 'everything',
       overrides: {},
     } as const;
     this.runs += 1;
-    return new this.engine.RandomRun(spec, { lenient: clean !== undefined });
+    return new this.engine.RandomRun(spec, { lenient: clean !== undefined && !assertions });
   }
 }
 

@@ -68,12 +68,23 @@ const breaksAt = (number: number, what = 'log matching'): Story => {
 };
 
 describe('a hunt', () => {
-  test.each(['halt', 'assertion'])('continues after an error of the engine: %s', (what) => {
-    const story: Story = (run) => (run < 3 ? what : run === 3 ? 'log matching' : undefined);
-    const hunt = hunted(new Hunt(engineOf(story), { seed: '4', clean: holds }));
-    expect(hunt.find).toMatchObject({ property: 'log-matching', spec: { seed: '4.3' } });
-    expect(hunt).toMatchObject({ errors: 3, firstError: { spec: { seed: '4.0' } } });
-    expect(hunt.falseAlarms).toEqual([]);
+  test.each(['halt', 'assertion'])('finds an error that the clean engine lacks: %s', (what) => {
+    const clean = engineOf(breaksAt(0, what));
+    const hunt = hunted(
+      new Hunt(
+        engineOf(() => what),
+        { seed: '4', clean },
+      ),
+    );
+    expect(hunt.find).toMatchObject({ message: `${what} breaks`, spec: { seed: '4.1' } });
+    expect(hunt.falseAlarms).toMatchObject([{ spec: { seed: '4.0' } }]);
+  });
+
+  test('finds a violated assertion only if asked to', () => {
+    const engine = engineOf((_, isLenient) => (isLenient ? undefined : 'assertion'));
+    expect(hunted(new Hunt(engine, { seed: '4', clean: holds })).find).toBeNull();
+    const { find } = hunted(new Hunt(engine, { seed: '4', clean: holds, assertions: true }));
+    expect(find).toMatchObject({ property: 'assertion' });
   });
 
   test('starts run after run with the profile `everything`, seed by seed', () => {

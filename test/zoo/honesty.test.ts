@@ -32,7 +32,7 @@ function honest(order: Order): Answer {
   return order.bug === null ? missed(order.runsMax + 1) : find(order, 'elected-by-quorum');
 }
 
-const CLEAR = { falseAlarms: [], errors: 0, firstError: null } as const;
+const CLEAR = { falseAlarms: [] } as const;
 
 const missed = (runs: number): Answer => ({
   ...{ kind: 'hunted', runs, ticks: 100 * runs, seconds: 1, find: null, ...CLEAR },
@@ -148,20 +148,6 @@ describe('a hunt', () => {
     expect(err).toContain('the run with seed 1.1.0 fails: no-disruption: a term rises');
     expect(err.match(/without a bug/g)).toHaveLength(1);
     expect(out).toMatch(/3 of 3 planted bugs found/);
-  });
-
-  test('in which the engine fails finds nothing, and names the run', async () => {
-    const { status, out } = await visit((order) => {
-      if (!isHuntFor(order, 'two')) return undefined;
-      const spec = { seed: '1.1.0', profile: 'everything', overrides: {} } as const;
-      const firstError = { spec, property: 'assertion', message: 'x is not defined' } as const;
-      return { ...missed(9), errors: 8, firstError } as Answer;
-    });
-    expect(status).toBe(1);
-    expect(out).toMatch(/^two +election +0\/3/m);
-    expect(out).toContain('broke no property, but the engine breaks down in 8 of them');
-    expect(out).toContain('first in that of seed 1.1.0: x is not defined');
-    expect(out).toMatch(/2 of 3 planted bugs found/);
   });
 
   test('that loses its thread or hangs finds nothing, and the others continue', async () => {

@@ -24,11 +24,10 @@ const MISSED: Trial = {
       ...{ property: 'election-safety', message: 'two leaders' },
     },
   ],
-  errors: 2,
 };
 
 const FOUND: Trial = {
-  ...{ seed: '1.1', reason: null, runs: 7, ticks: 900, seconds: 0.25, errors: 0 },
+  ...{ seed: '1.1', reason: null, runs: 7, ticks: 900, seconds: 0.25 },
   falseAlarms: [],
   catch: {
     ...{ run: '1.1.6', property: 'election-safety', message: 'two leaders', isOwn: true },

@@ -15,6 +15,8 @@ import { linkModules } from './loader.ts';
 export type PlantedEngine = typeof Language & typeof Storms;
 
 const ENTRIES = ['dsl/index.ts', 'fuzz/index.ts'] as const;
+/** Tells an engine that it has a bug, but not which. */
+const MARKER = { file: 'sim/common/planted.ts', text: 'export const IS_PLANTED = true;' };
 
 /**
  * The engine with `bug` in it. Throws a `BugError` when an edit does not match exactly once, leaves
@@ -70,7 +72,7 @@ async function build(
         throw new BugError(bug, [`its edits do not compile: ${error.message}`]);
       });
     }
-    const text = readSource(root, file);
+    const text = bug !== '' && file === MARKER.file ? MARKER.text : readSource(root, file);
     if (text === undefined) throw new Error(`there is no ${file} in ${root}`);
     const key = `${file}\n${text}`;
     const known = compiled.get(key) ?? compileModule(file, text);

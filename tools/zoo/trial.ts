@@ -1,7 +1,7 @@
 // One hunt for one bug with one seed, and what was shrunk of what it caught.
 
 import { type RunFailure, type Find, isViolationOf } from '../../fuzz/index.ts';
-import { counted, grouped } from '../../view/index.ts';
+import { counted } from '../../view/index.ts';
 import type { Answered } from '../../cli/workers/index.ts';
 import { statementsIn } from '../../cli/fuzz/tasks.ts';
 import type { Target } from './bugs.ts';
@@ -18,8 +18,6 @@ export interface Trial {
   readonly catch: Catch | null;
   /** Runs that fail without the bug as well, because of a mistake in the checks or in the core. */
   readonly falseAlarms: readonly RunFailure[];
-  /** Runs that ended with an exception. They do not count as a find, because they violated no property. */
-  readonly errors: number;
 }
 
 /** What was found. Sizes are statements: lines that are neither comment nor blank. */
@@ -200,24 +198,18 @@ const UNSHRUNK = { shrunk: null, shrinkSeconds: null, scenario: null, remark: nu
 
 function numbersOf(
   seed: string,
-  { runs, ticks, seconds, falseAlarms, errors }: Hunted,
+  { runs, ticks, seconds, falseAlarms }: Hunted,
 ): Omit<Trial, 'reason' | 'catch' | 'falseAlarms'> & { falseAlarms: RunFailure[] } {
-  return { seed, runs, ticks, seconds, falseAlarms: [...falseAlarms], errors };
+  return { seed, runs, ticks, seconds, falseAlarms: [...falseAlarms] };
 }
 
 function missed(seed: string, hunted: Hunted): Trial {
-  const { runs, seconds, errors, firstError } = hunted;
-  const spent = `${counted(runs, 'run')} in ${seconds.toFixed(0)} s`;
-  const reason =
-    firstError === null
-      ? `${spent} showed nothing`
-      : `${spent} broke no property, but the engine breaks down in ${grouped(errors)} of them, ` +
-        `first in that of seed ${firstError.spec.seed}: ${firstError.message}`;
+  const reason = `${counted(hunted.runs, 'run')} in ${hunted.seconds.toFixed(0)} s showed nothing`;
   return { ...numbersOf(seed, hunted), reason, catch: null };
 }
 
 function lost(seed: string, seconds: number, reason: string): Trial {
-  return { seed, reason, seconds, runs: 0, ticks: 0, catch: null, falseAlarms: [], errors: 0 };
+  return { seed, reason, seconds, runs: 0, ticks: 0, catch: null, falseAlarms: [] };
 }
 
 function reasonOf(

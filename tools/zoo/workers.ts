@@ -37,9 +37,6 @@ export interface Hunted {
   readonly find: Find | null;
   /** Runs that fail without the bug as well. */
   readonly falseAlarms: readonly RunFailure[];
-  /** Runs that ended with an exception, and the first of them. */
-  readonly errors: number;
-  readonly firstError: RunFailure | null;
 }
 
 export interface Shrunken {

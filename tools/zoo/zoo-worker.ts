@@ -9,12 +9,14 @@ import {
   type PlantedEngine,
 } from '../planting/index.ts';
 import { type Pulse, serve } from '../../cli/workers/index.ts';
-import type { Answer, HuntOrder, Order, ShrinkOrder } from './workers.ts';
+import type { Answer, Hunted, HuntOrder, Order, ShrinkOrder } from './workers.ts';
 
 /** Ticks between two looks at the clock. */
 const SLICE_TICKS = 200;
 /** Runs of the shrinker between two looks at the clock. */
 const SLICE_RUNS = 5;
+/** The time for a second hunt with assertions, as a share of the budget. */
+const ASSERTIONS_SHARE = 0.25;
 
 let cleanEngine: Promise<PlantedEngine> | null = null;
 /** The last bug that was planted: what it is shrunk with is mostly what it was hunted with. */
@@ -46,19 +48,34 @@ function engineWith(bug: Bug | null): Promise<PlantedEngine> {
   return planted.engine;
 }
 
+/** A violated property says more than an assertion of the core, so assertions get their turn last. */
 function hunt(engine: PlantedEngine, clean: PlantedEngine, order: HuntOrder, pulse: Pulse): Answer {
-  const { bug, seed, first, seconds, runsMax } = order;
+  const { bug, seed, first, seconds } = order;
+  if (bug === null) return pursue(new Hunt(engine, { seed, first }), order, pulse);
+  const lenient = pursue(new Hunt(engine, { seed, first, clean }), order, pulse);
+  if (lenient.find !== null || lenient.seconds < seconds) return lenient;
+  const hunting = new Hunt(engine, { seed, first, clean, assertions: true });
+  const strict = pursue(hunting, { ...order, seconds: seconds * ASSERTIONS_SHARE }, pulse);
+  if (strict.find === null) return lenient;
+  return {
+    ...lenient,
+    find: strict.find,
+    runs: lenient.runs + strict.runs,
+    ticks: lenient.ticks + strict.ticks,
+    seconds: lenient.seconds + strict.seconds,
+  };
+}
+
+function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, pulse: Pulse): Hunted {
   const started = performance.now();
-  const hunting = new Hunt(engine, bug === null ? { seed, first } : { seed, first, clean });
   const passed = (): number => (performance.now() - started) / 1000;
   while (!hunting.advance(SLICE_TICKS)) {
     pulse.beat();
     // A run more was begun already.
     if (pulse.isStopped || hunting.runs > runsMax || passed() >= seconds) break;
   }
-  const { runs, ticks, find, falseAlarms, errors, firstError } = hunting;
-  const seen = { find, falseAlarms, errors, firstError };
-  return { kind: 'hunted', runs, ticks, ...seen, seconds: passed() };
+  const { runs, ticks, find, falseAlarms } = hunting;
+  return { kind: 'hunted', runs, ticks, find, falseAlarms, seconds: passed() };
 }
 
 function shrink(
@@ -73,7 +90,8 @@ function shrink(
   const options = { clean, lenient: true, expect: true };
   try {
     const wanted = property === null ? options : { ...options, property };
-    const shrinker = new Shrinker(engine, plan, wanted);
+    let shrinker = new Shrinker(engine, plan, wanted);
+    if (!shrinker.fails) shrinker = new Shrinker(engine, plan, { ...wanted, lenient: false });
     if (!shrinker.fails) {
       return { kind: 'unshrinkable', problem: 'run as a scenario, it does not fail' };
     }
