@@ -44,7 +44,7 @@ export type Refusal =
   | Extract<TransferOutcome, { readonly ok: false }>
   /** The implementation refused for a reason of its own. Try again soon. */
   | { readonly ok: false; readonly reason: 'refused'; readonly why: string }
-  /** Another entry was committed at the proposal's index, so this attempt will not take effect. */
+  /** Committed entries have replaced the proposal, so this attempt will not take effect. */
   | { readonly ok: false; readonly reason: 'superseded' }
   /** The session was forgotten, so it is no longer known whether earlier attempts took effect. */
   | { readonly ok: false; readonly reason: 'session-expired' };

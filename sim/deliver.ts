@@ -85,7 +85,14 @@ function take(
   before.capture(core, peer);
   switch (packet.kind) {
     case 'client-request':
-      serveRequest(world, server, core, packet);
+    case 'read-request':
+      for (const listener of on.requested) listener.requested(server, core, packet);
+      if (packet.kind === 'client-request') serveRequest(world, server, core, packet);
+      else world.raft.step(core, packet, out);
+      break;
+    case 'read-response':
+      for (const listener of on.readReturned) listener.readReturned(server, from, packet.request);
+      world.raft.step(core, packet, out);
       break;
     case 'vote-request':
       for (const listener of on.voteRequested) listener.voteRequested(server, core, packet);
@@ -109,7 +116,7 @@ function take(
       const { term } = packet;
       world.raft.step(core, packet, out);
       for (let offset = 0; offset < on.answered.length; offset++) {
-        on.answered[offset].answered(server, core, from, term);
+        on.answered[offset].answered(server, core, from, term, packet);
       }
       break;
     }

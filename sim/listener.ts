@@ -11,6 +11,7 @@ import type {
   NodeId,
   Options,
   Output,
+  RequestId,
   Snapshot,
   Term,
   TimeoutNow,
@@ -26,6 +27,11 @@ import type { Before } from './server/before.ts';
 import type { PendingWrite } from './server/disk.ts';
 import type { PendingRead, RunningServer, Server } from './server/server.ts';
 import type { ApplyResult } from './server/state-machine.ts';
+
+/** What a peer answers its leader. */
+export type PeerResponse = Extract<Packet, { kind: 'append-response' | 'snapshot-response' }>;
+/** What a node must answer for a client. */
+export type Request = Extract<Packet, { kind: 'client-request' | 'read-request' }>;
 
 /** The events of a world. */
 export interface Events {
@@ -77,7 +83,11 @@ export interface Events {
   /** A node took entries, a heartbeat or a snapshot from the leader of a term. */
   heardLeader(server: Server, core: Node, term: Term): void;
   /** A node took another node's answer to such a message. */
-  answered(server: Server, core: Node, by: NodeId, term: Term): void;
+  answered(server: Server, core: Node, by: NodeId, term: Term, response: PeerResponse): void;
+  /** A node is about to take a client's request, or a read that another node forwards. */
+  requested(server: Server, core: Node, request: Request): void;
+  /** A node is about to take the response to a read that it forwarded. */
+  readReturned(server: Server, by: NodeId, request: RequestId): void;
   /** A client asks a node for a read by lease. */
   leaseUsed(server: Server): void;
   /** A node was called by anything. What it wants done is still to be carried out, also in the next two events. */
@@ -102,8 +112,10 @@ export interface Events {
   written(server: Server, core: Node, write: PendingWrite): void;
   /** A write failed, and its node is about to crash. */
   writeFailed(server: Server): void;
-  /** A node took a snapshot. */
-  snapshotTaken(server: Server, core: Node, snapshot: Snapshot): void;
+  /** A node took a snapshot of `state`, the text of its state machine. */
+  snapshotTaken(server: Server, core: Node, snapshot: Snapshot, state: string): void;
+  /** A state machine is about to parse a snapshot, from the disk or from another node. */
+  restoring(server: Server, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
   applying(server: Server, core: Node, entry: Entry): void;
   /** A node applied an entry. `hadEffect`: its state machine did what the entry says. */
@@ -184,6 +196,8 @@ export function audienceOf(listeners: readonly (Listener | null)[]): Audience {
     voteConsidered: those('voteConsidered'),
     heardLeader: those('heardLeader'),
     answered: those('answered'),
+    requested: those('requested'),
+    readReturned: those('readReturned'),
     leaseUsed: those('leaseUsed'),
     called: those('called'),
     installed: those('installed'),
@@ -195,6 +209,7 @@ export function audienceOf(listeners: readonly (Listener | null)[]): Audience {
     written: those('written'),
     writeFailed: those('writeFailed'),
     snapshotTaken: those('snapshotTaken'),
+    restoring: those('restoring'),
     applying: those('applying'),
     applied: those('applied'),
     readAllowed: those('readAllowed'),

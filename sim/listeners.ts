@@ -3,17 +3,22 @@
 import { ClientHistory } from './clients/client-history.ts';
 import { CoverageWatch } from './coverage/watch.ts';
 import type { Listener } from './listener.ts';
+import { CommitWatch } from './liveness/commit-watch.ts';
 import { LeadershipWatch } from './liveness/leadership-watch.ts';
 import { PromotionWatch } from './liveness/promotion-watch.ts';
+import { RequestWatch } from './liveness/request-watch.ts';
+import { CatchUpWatch } from './safety/catch-up-watch.ts';
 import { SafetyChecker } from './safety/checker.ts';
 import { DisruptionWatch } from './safety/disruption.ts';
 import { LeaseWatch } from './safety/lease-assumptions.ts';
+import { SnapshotWatch } from './safety/snapshot-watch.ts';
 import type { WorldSetup } from './setup.ts';
 import { Tracer } from './trace/tracer.ts';
 import type { World } from './world.ts';
 
 /** The listeners of a new world. Each event reaches them in this order, which decides what is reported first. */
 export function createListeners(world: World, { coverage, trace, off = [] }: WorldSetup) {
+  const isOurs = world.raft.about.isAlwaysCurrent;
   return {
     coverage: coverage === true ? new CoverageWatch(world) : null,
     disruption: new DisruptionWatch(world),
@@ -23,6 +28,10 @@ export function createListeners(world: World, { coverage, trace, off = [] }: Wor
     checker: new SafetyChecker(world, off),
     leadership: new LeadershipWatch(world),
     promotions: new PromotionWatch(world),
+    snapshots: new SnapshotWatch(world),
+    catchUps: isOurs ? new CatchUpWatch(world) : null,
+    requests: isOurs ? new RequestWatch(world) : null,
+    commits: isOurs ? new CommitWatch(world) : null,
   };
 }
 

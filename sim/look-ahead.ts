@@ -8,7 +8,7 @@ import { isClient } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import type { Ahead, AheadPacket } from './common/raft.ts';
 import { matches } from './network/network.ts';
-import { isDurableBy } from './server/output-handler.ts';
+import { isDurableBy, isSnapshotDue } from './server/output-handler.ts';
 import { isRunning, type RunningServer, type Server } from './server/server.ts';
 import { ticksOnce } from './server/timers.ts';
 import type { World } from './world.ts';
@@ -74,8 +74,7 @@ function isCertain({ nodes, generation, onArrival }: World, packet: AheadPacket)
 }
 
 /** Whether a server may call its node after a packet: at the end of a write, or with a snapshot. */
-function mayInterrupt({ settings, now }: World, { core, disk }: RunningServer): boolean {
-  if (disk.pending.some((write) => write.due <= now)) return true;
-  const { snapshotEvery } = settings;
-  return snapshotEvery > 0 && core.log.lastIndex - (core.snapshot?.index ?? 0) >= snapshotEvery;
+function mayInterrupt(world: World, { core, disk }: RunningServer): boolean {
+  if (disk.pending.some((write) => write.due <= world.now)) return true;
+  return isSnapshotDue(world, core, core.log.lastIndex);
 }

@@ -18,6 +18,7 @@ import { type Endpoint, WORLD } from './common/endpoint.ts';
 import { RollingHash } from './common/hash.ts';
 import type { Packet } from './common/packet.ts';
 import { ImplementationFailure, Unsupported } from './common/implementation.ts';
+import { IS_PLANTED } from './common/planted.ts';
 import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
 import { Shuffle } from './common/shuffle.ts';
@@ -40,8 +41,15 @@ import { runTick } from './tick.ts';
 /** Sees an event before it happens. Returning false suppresses it; only deliveries can be suppressed. */
 export type BeforeEvent = (ordinal: number, packet: Packet | null) => boolean;
 
-/** Properties that depend on what only the implementation that ships reports. */
-export const ONLY_OURS: readonly PropertyId[] = ['no-disruption', 'replication-progress'];
+/** Properties that depend on what only the implementation that ships reports or promises. */
+export const ONLY_OURS: readonly PropertyId[] = [
+  'no-disruption',
+  'replication-progress',
+  'responsiveness',
+  'commit-progress',
+  'learner-catch-up',
+  'orderly-removal',
+];
 
 /** Events that a tick may have, unless a setup says otherwise. */
 const EVENTS_PER_TICK = 1_000_000;
@@ -102,7 +110,7 @@ export class World implements WorldView {
   onArrival: ((message: Message) => boolean) | null = null;
 
   /** Id of the last request that was sent. */
-  private lastMessageId = 0;
+  lastMessageId = 0;
   /** One output for all calls of nodes: it is emptied after each. */
   readonly out = new Output();
   /** The node as it was before the call. */
@@ -146,7 +154,8 @@ export class World implements WorldView {
         for (const server of this.nodes) startNode(this, server);
       });
     } catch (error) {
-      if (!(error instanceof ImplementationFailure || error instanceof Unsupported)) throw error;
+      const isExpected = error instanceof ImplementationFailure || error instanceof Unsupported;
+      if (!(isExpected || (IS_PLANTED && error instanceof Error))) throw error;
       this.startFailure = error;
     }
   }

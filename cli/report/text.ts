@@ -71,7 +71,7 @@ export class TextReporter implements Reporter {
     this.seed = printable(header.seed);
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
-      const unchecked = ONLY_OURS.map((id) => propertyOf(id).name).join(' and ');
+      const unchecked = ONLY_OURS.map((id) => propertyOf(id).name).join(', ');
       const what = `tests ${printable(nameOf(header.implementation))}; not checked: ${unchecked}`;
       this.print(hanging(what, this.width));
     }

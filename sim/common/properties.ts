@@ -136,6 +136,41 @@ const TEXTS = {
     source: 'paper section 6, thesis sections 4.1 and 4.3',
     guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
   },
+  'learner-catch-up': {
+    name: 'learner catch-up',
+    statement:
+      'A learner becomes a voter only if it has the log that its leader had two election timeouts before.',
+    source: 'thesis section 4.2.1',
+  },
+  'orderly-removal': {
+    statement:
+      'A leader that is being removed does not step down for that reason until its removal is committed.',
+    source: 'paper section 6, thesis section 4.2.2',
+    guards: ['convergence'],
+  },
+  'snapshot-integrity': {
+    statement:
+      'A snapshot that a node stores or loads has exactly the content that was taken at its index.',
+    source: 'paper section 7, Figure 13; checked before the content is parsed',
+    guards: ['state-machine-safety'],
+  },
+  'bounded-log': {
+    statement:
+      'With a snapshot policy, the applied part of a log does not keep growing, in memory or on disk.',
+    source: 'paper section 7, thesis section 5.1.2',
+  },
+  responsiveness: {
+    statement:
+      'A running node answers or refuses every request within an election timeout, once it needs nothing more from other nodes.',
+    source: 'thesis sections 6.2 and 6.4; checked at each node, so retries elsewhere do not count',
+    guards: ['convergence'],
+  },
+  'commit-progress': {
+    statement:
+      'A leader commits or steps down if a quorum is ready to store its entries. With check-quorum, so does a leader with a full disk if a quorum of other nodes can write.',
+    source: 'thesis sections 6.2 and 10.2.1; checked while faults last',
+    guards: ['convergence'],
+  },
   'exactly-once': {
     statement: 'A client’s request takes effect at one index only, however often it is sent.',
     source: 'paper section 8, thesis section 6.3',

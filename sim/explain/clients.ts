@@ -41,7 +41,7 @@ function targetReason(world: World, client: Client, target: number): string | un
   if (there !== undefined) return `its link to ${name} has been cut since tick ${there}`;
   const back = world.network.cutSince(target, endpoint);
   if (back !== undefined) return `the link from ${name} back to it has been cut since tick ${back}`;
-  const [index] = [...server.proposals].find(([, { packet }]) => packet.from === endpoint) ?? [];
+  const index = server.proposals.find(({ packet }) => packet.from === endpoint)?.index;
   return index === undefined
     ? undefined
     : `${name} proposed it as entry ${index}, which is not applied yet`;

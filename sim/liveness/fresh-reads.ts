@@ -29,6 +29,9 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   const copy = world.copy();
   // A membership change could take the quorum away in the meantime.
   silenceOperators(copy);
+  // These would stop the copy, and so hide the read that it fails to serve.
+  copy.checker.suspend('responsiveness');
+  copy.checker.suspend('commit-progress');
   const others = copy.nodes.filter(({ id }) => id !== leader.id && isServing(copy, id));
   const asked = [leader, ...others.slice(0, MEMBERS_MAX)].map(({ id }) => id);
   const until = copy.now + ticks;

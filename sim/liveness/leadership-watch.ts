@@ -1,6 +1,6 @@
 // Checks how leadership ends, as a part of "convergence". With check-quorum, a leader steps down
 // when no quorum answers it (thesis 6.2). A leadership transfer succeeds if nothing fails (thesis
-// 3.10).
+// 3.10). Also checks "orderly removal" (thesis 4.2.2).
 
 import type {
   Configuration,
@@ -11,9 +11,11 @@ import type {
   Term,
   TimeoutNow,
 } from '../../core/index.ts';
+import { configurationText } from '../common/describe-requests.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import type { Listener } from '../listener.ts';
+import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { hasUnknownChange } from './isolated-quorum.ts';
@@ -88,6 +90,38 @@ export class LeadershipWatch implements Listener {
   /** Whether another node than `target` was ordered to campaign in a term. */
   private hasRival(term: Term, target: NodeId): boolean {
     return this.order?.term === term && this.order.to !== target;
+  }
+
+  /** A leader that is being removed stays until the members without it are committed. */
+  changed(server: Server, core: Node, before: Before): void {
+    if (before.role !== 'leader' || core.role.kind === 'leader') return;
+    if (core.currentTerm !== before.term || server.generation !== this.world.generation) return;
+    const newest = server.configurations.at(-1);
+    if (newest === undefined || newest.configuration.voters.includes(server.id)) return;
+    const { index, configuration } = newest;
+    const isRemoved = index <= core.commitIndex && !isJoint(configuration);
+    if (isRemoved || this.hasOtherReason(server, core)) return;
+    this.world.reportViolation({
+      property: 'orderly-removal',
+      node: server.id,
+      message: `${server.name} steps down in term ${before.term} before its removal is committed`,
+      expected: 'it leads until it has committed members in which it has no vote',
+      observed: `entry ${index} has the members ${configurationText(configuration)}, and its commitIndex is ${core.commitIndex}`,
+    });
+  }
+
+  /** Whether a leader that steps down gives another reason than its removal, and that can be true. */
+  private hasOtherReason({ id, disk, ownTicks }: Server, core: Node): boolean {
+    const { out, now, lastFaultAt } = this.world;
+    const reason = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
+    if (reason === 'requested') return lastFaultAt === now;
+    if (reason === 'stalled-disk') return disk.pending.length > 0;
+    if (reason !== 'lost-quorum' || !core.options.checkQuorum) return false;
+    const known = this.leaderships[id];
+    if (known?.configuration !== core.configuration) return true;
+    const from = Math.max(known.since, ownTicks - core.options.electionTimeoutTicksMin);
+    const answeredAt = this.answeredAt.at(id) ?? [];
+    return !hasMajority(core.configuration, (other) => other === id || answeredAt[other] > from);
   }
 
   tickEnded(): void {

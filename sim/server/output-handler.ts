@@ -20,10 +20,9 @@ import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
-import { answerApplied, answerReads, takeReadOutcome } from './request-handler.ts';
-import { crashNode, retire } from './server-lifecycle.ts';
+import { answerApplied, answerInstalled, answerReads, takeReadOutcome } from './request-handler.ts';
+import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
-import { StateMachine } from './state-machine.ts';
 
 /** Code of what the hash covers of a call: a node that changed; the node's id is added to it. */
 const HASH_STEP = 102;
@@ -87,7 +86,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */
 function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
   const { before, hash } = world;
-  server.machine = StateMachine.ofText(snapshot.data, world.setup.machine);
+  restoreMachine(world, server, snapshot);
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
   before.lastIndex = snapshot.index;
   before.lastTerm = snapshot.term;
@@ -136,6 +135,7 @@ function carryOut(world: World, server: Server, core: Node): void {
     if (last === undefined) send(world, message);
     else last.waiting.push(message);
   }
+  if (out.install !== null) answerInstalled(world, server, out.install);
   for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
     apply(world, server, core, out.committed.items[offset]);
   }
@@ -178,9 +178,24 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
   if (!hasAll && lastApplied >= configurationIndex) snapshotNow(world, server, core);
 }
 
+/**
+ * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
+ * compaction does not postpone the next one, or frequent backups would let the log grow for ever.
+ */
+export function isSnapshotDue(
+  { settings }: World,
+  { snapshot, log }: Node,
+  index: LogIndex,
+): boolean {
+  const { snapshotEvery, snapshotKeep } = settings;
+  const covered = snapshot?.index ?? 0;
+  if (snapshotEvery === 0 || index === covered) return false;
+  return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
+}
+
 function snapshotByPolicy(world: World, server: Server, core: Node): void {
-  const { snapshotEvery, snapshotKeep } = world.settings;
-  if (core.lastApplied - (core.snapshot?.index ?? 0) < snapshotEvery) return;
+  const { snapshotKeep } = world.settings;
+  if (!isSnapshotDue(world, core, core.lastApplied)) return;
   snapshotNow(world, server, core);
   // The disk may have failed over it.
   if (server.core === core) compactNow(world, server, core, core.lastApplied - snapshotKeep);
@@ -189,9 +204,12 @@ function snapshotByPolicy(world: World, server: Server, core: Node): void {
 /** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
 export function snapshotNow(world: World, server: Server, core: Node): boolean {
   return callNode(world, server, core, (out) => {
-    const snapshot = world.raft.takeSnapshot(core, server.machine.toText(), out);
+    const state = server.machine.toText();
+    const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
-    for (const listener of world.on.snapshotTaken) listener.snapshotTaken(server, core, snapshot);
+    for (const listener of world.on.snapshotTaken) {
+      listener.snapshotTaken(server, core, snapshot, state);
+    }
     return true;
   });
 }

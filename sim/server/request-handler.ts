@@ -15,6 +15,7 @@ import {
   type LogIndex,
   type Node,
   type ReadOutcome,
+  type Snapshot,
   staleTicks,
 } from '../../core/index.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
@@ -155,7 +156,11 @@ export function answerApplied(
   result: ApplyResult,
 ): void {
   if (server.unplaced.length > 0) place(server, entry);
-  if (server.proposals.size > 0) answerProposal(world, server, entry, result);
+  if (server.proposals.length > 0) {
+    for (const proposal of takeDecided(server, entry)) {
+      answerProposal(world, server, proposal, entry, result);
+    }
+  }
   if (entry.kind !== 'configuration') return;
   // Other implementations know the members only once they apply the entry.
   const applied = server.core?.configurations.find(({ index }) => index === entry.index);
@@ -164,21 +169,63 @@ export function answerApplied(
 }
 
 /** The client is answered when this entry is applied. */
-function expectEntry(server: Server, index: LogIndex, proposal: PendingProposal): void {
-  if (index === UNPLACED) server.unplaced.push(proposal);
-  else server.proposals.set(index, proposal);
+function expectEntry(
+  server: Server,
+  index: LogIndex,
+  { packet, term }: Omit<PendingProposal, 'index'>,
+): void {
+  (index === UNPLACED ? server.unplaced : server.proposals).push({ packet, index, term });
 }
 
 /** The request of an entry shows which proposal it is. */
 function place({ unplaced, proposals }: Server, { index, term, request }: Entry): void {
   const at = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
-  if (at >= 0) proposals.set(index, { ...unplaced.splice(at, 1)[0], term });
+  if (at >= 0) proposals.unshift({ ...unplaced.splice(at, 1)[0], index, term });
 }
 
-function answerProposal(world: World, server: Server, entry: Entry, result: ApplyResult): void {
-  const proposal = server.proposals.get(entry.index);
-  if (proposal === undefined) return;
-  server.proposals.delete(entry.index);
+/**
+ * Removes the proposals whose outcome is known once a position is committed: those up to its index,
+ * and those of earlier terms, which can no longer follow it.
+ */
+function takeDecided(
+  server: Server,
+  { index, term }: Entry | Snapshot,
+): readonly PendingProposal[] {
+  const { proposals } = server;
+  const isDecided = (proposal: PendingProposal): boolean =>
+    proposal.index <= index || proposal.term < term;
+  if (proposals.at(0)?.term !== proposals.at(-1)?.term) {
+    server.proposals = proposals.filter((proposal) => !isDecided(proposal));
+    return proposals.filter(isDecided);
+  }
+  // Within one term, they are decided in order.
+  const count = proposals.findIndex((proposal) => !isDecided(proposal));
+  return proposals.splice(0, count < 0 ? proposals.length : count);
+}
+
+/** A snapshot replaced entries that clients wait for. Its sessions show what became of them. */
+export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
+  const { index, term, configuration, configurationIndex } = snapshot;
+  for (const { packet } of takeDecided(server, snapshot)) {
+    if (packet.ask.kind !== 'command') continue;
+    const result = server.machine.resultFor(packet.request);
+    if (result !== undefined && result.outcome !== 'expired') {
+      answer(world, server, packet, { ok: true, kind: 'applied', result, index, term });
+    } else {
+      const reason = result === undefined ? 'superseded' : 'session-expired';
+      answer(world, server, packet, { ok: false, reason });
+    }
+  }
+  answerChanges(world, server, configurationIndex, configuration);
+}
+
+function answerProposal(
+  world: World,
+  server: Server,
+  proposal: PendingProposal,
+  entry: Entry,
+  result: ApplyResult,
+): void {
   const { packet } = proposal;
   const { index, term } = entry;
   // The place alone proves nothing: another leader may have filled it with another entry.

@@ -6,6 +6,7 @@ import {
   completeOptions,
   type DiskVerdict,
   type DurableState,
+  type Snapshot,
 } from '../../core/index.ts';
 import type { Boot } from '../common/raft.ts';
 import { saltOf } from '../common/random.ts';
@@ -66,11 +67,15 @@ function run(world: World, server: Server, durable: DurableState): void {
   server.reason = '';
   server.roleSince = world.now;
   const { sessionsMax, machine } = world.setup;
-  server.machine =
-    core.snapshot === null
-      ? new StateMachine(sessionsMax, machine)
-      : StateMachine.ofText(core.snapshot.data, machine);
+  if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
+  else restoreMachine(world, server, core.snapshot);
   for (const listener of world.on.started) listener.started(server, core);
+}
+
+/** Replaces the state machine by a snapshot, unless a check has stopped the world. */
+export function restoreMachine(world: World, server: Server, snapshot: Snapshot): void {
+  for (const listener of world.on.restoring) listener.restoring(server, snapshot);
+  if (!world.halted) server.machine = StateMachine.ofText(snapshot.data, world.setup.machine);
 }
 
 function bootOf(world: World, server: Server): Boot {
@@ -129,7 +134,7 @@ function isOurFault(
 
 /** A node that starts or crashes does not remember the clients that wait for an answer. */
 function forgetAskers(server: Server): void {
-  server.proposals.clear();
+  server.proposals = [];
   server.unplaced = [];
   server.changes = [];
   server.reads = [];

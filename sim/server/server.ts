@@ -36,6 +36,7 @@ export type Condition = 'up' | 'down' | 'wiped' | 'corrupt' | 'fenced' | 'absent
 /** A client's request whose entry is not applied yet. */
 export interface PendingProposal {
   readonly packet: ClientRequest;
+  readonly index: LogIndex;
   readonly term: Term;
 }
 
@@ -133,8 +134,8 @@ export class Server {
   chain: number[] = [0];
   /** The configurations in the running log by the simulator's own account, oldest first. */
   configurations: ConfigurationAt[] = [];
-  /** Clients waiting for an entry to be applied, by index. */
-  proposals = new Map<LogIndex, PendingProposal>();
+  /** Clients waiting for an entry to be applied, by term and then by index. */
+  proposals: PendingProposal[] = [];
   /** The same for entries whose index is not known yet. */
   unplaced: PendingProposal[] = [];
   changes: PendingChange[] = [];
@@ -229,7 +230,7 @@ export class Server {
       machine: this.machine.copy(),
       chain: this.chain.slice(),
       configurations: this.configurations.slice(),
-      proposals: new Map(this.proposals),
+      proposals: this.proposals.slice(),
       unplaced: this.unplaced.slice(),
       changes: this.changes.slice(),
       reads: this.reads.map((read) => ({ ...read })),

@@ -76,6 +76,13 @@ export class StateMachine {
     return result;
   }
 
+  /** What the sessions remember of a request; undefined if it has not been applied. */
+  resultFor(request: RequestId): ApplyResult | undefined {
+    const known = this.sessions.check(request);
+    if (known.kind === 'duplicate') return resultOf(known.response);
+    return known.kind === 'expired' ? EXPIRED : undefined;
+  }
+
   /** The whole state as text; equal states have equal texts. */
   toText(): string {
     const { data = null, lastApplied, effects } = this;

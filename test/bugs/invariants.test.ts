@@ -25,10 +25,16 @@ const SEEN_ALONE: Readonly<Record<Exclude<PropertyId, 'assertion'>, string>> = {
   'elected-by-quorum': 'duplicate-votes-counted',
   'only-voters-campaign': 'learner-campaigns',
   'one-change-at-a-time': 'concurrent-config-changes-allowed',
+  'learner-catch-up': 'lagging-learner-promoted',
+  'orderly-removal': 'removed-leader-steps-down-early',
+  'snapshot-integrity': 'snapshot-piece-appended-twice',
+  'bounded-log': 'compaction-waits-for-slowest-peer',
+  responsiveness: 'reads-dropped-on-stepdown',
+  'commit-progress': 'commit-waits-for-own-disk',
   'exactly-once': 'duplicate-apply-on-retry',
   'no-split-brain': 'fence-lost-on-restart',
   linearizability: 'leader-local-read-no-quorum',
-  convergence: 'commit-scan-stops-at-old-term',
+  convergence: 'promotion-never-fires-after-snapshot-only-catchup',
 };
 
 describe('invariants', () => {
@@ -49,7 +55,12 @@ describe('invariants', () => {
         PROPERTIES.find((candidate) => candidate.id === property)?.name,
       ]);
       const escaped = runText(planted, twin, { lenient: true, disabled: [property] });
-      expect([escaped.verdict, escaped.failure?.message]).toEqual(['passed', undefined]);
+      // The state machine cannot parse a damaged snapshot, which says nothing about the cause.
+      const end =
+        property === 'snapshot-integrity'
+          ? ['violated', expect.stringContaining('JSON')]
+          : ['passed', undefined];
+      expect([escaped.verdict, escaped.failure?.message]).toEqual(end);
     },
   );
 

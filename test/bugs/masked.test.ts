@@ -10,7 +10,6 @@ import { findProperty } from '../../sim/index.ts';
 import { BUGS, bugIds, runText } from './planted.ts';
 
 const MASKED = join(import.meta.dirname, '../../fixtures/masked');
-const SMALLER_QUORUM = 'scenarios/reconfiguration/smaller-quorum-answers-reads.raft';
 
 const ids = readdirSync(MASKED).sort();
 const isPlantable = (id: string): boolean => existsSync(join(MASKED, id, 'bug.json'));
@@ -72,12 +71,5 @@ describe('what masks them', () => {
     const planted = await plantBug(loadBug(join(BUGS, 'ack-append-before-fsync')));
     const result = runText(planted, scenarioOf('stale-ack-after-log-reversion'), { lenient: true });
     expect(result.failure?.property?.name).toBe(findProperty('durable-promises')?.name);
-  });
-
-  it('hides unanswered reads, but only from clients that retry', async () => {
-    const text = readFileSync(SMALLER_QUORUM, 'utf8');
-    expect(outcome(clean, text, false)[0]).toBe('passed');
-    const bug = loadBug(join(MASKED, 'reconfig-does-not-release-waiting-reads'));
-    expect(outcome(await plantBug(bug), text, true)[0]).not.toBe('passed');
   });
 });

@@ -186,8 +186,7 @@ export const REQUEST_REFUSALS: Refusals<
     scenarios: ['errors/a-refused-transfer'],
   },
   superseded: {
-    meaning:
-      'Another entry was committed at the index of the request, so this attempt had no effect.',
+    meaning: 'Committed entries have replaced that of the request, so this attempt had no effect.',
     next: 'Repeat the request under the same number.',
     scenarios: ['clients/superseded', 'errors/a-change-is-superseded'],
   },

@@ -1,0 +1,162 @@
+// Checks "commit progress" while faults last: a leader does not keep a quorum from committing. The
+// check counts round trips that did happen, so it needs no assumptions about latency or loss.
+// Source: thesis sections 6.2 and 10.2.1.
+
+import type { Configuration, LogIndex, Node, NodeId, Term } from '../../core/index.ts';
+import { endpointNames, positionName } from '../common/endpoint.ts';
+import { hasMajority, mayVote } from '../common/majority.ts';
+import type { Listener, PeerResponse } from '../listener.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** A time in which a leader has entries of its own term to commit, and commits none. */
+interface Stall {
+  readonly term: Term;
+  readonly commitIndex: LogIndex;
+  readonly configuration: Configuration;
+  /** The end of the leader's log when this began. */
+  readonly lastIndex: LogIndex;
+  /** By peer. */
+  readonly trips: (Trips | undefined)[];
+  /** The leader's own clock when it last had no quorum that was ready. */
+  unreadyAt: number;
+  /** The same for when it last had no write that waited for room on its disk. */
+  writableAt: number;
+}
+
+/** Consecutive round trips in which a peer accepted the request and had nothing to write. */
+interface Trips {
+  readonly count: number;
+  readonly matchIndex: LogIndex;
+  /** The next one starts with a message whose id is above this. */
+  readonly after: number;
+}
+
+/** After so many such round trips, a peer has the entries, or the leader does not send them. */
+const IDLE_TRIPS = 3;
+/** How long a leader with a full disk may block the others, in longest election timeouts. */
+const FULL_DISK_TIMEOUTS = 3;
+
+/** Remembers which leaders do not commit, and what their peers answer meanwhile. */
+export class CommitWatch implements Listener {
+  private readonly world: World;
+  /** By leader. */
+  private stalls: (Stall | undefined)[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  answered(server: Server, core: Node, from: NodeId, term: Term, response: PeerResponse): void {
+    const stall = this.stalls[server.id];
+    if (stall?.term !== term || stall.commitIndex !== core.commitIndex) return;
+    if (response.kind !== 'append-response' || !response.success) return;
+    const { id, matchIndex } = response;
+    const known = stall.trips[from];
+    if (known !== undefined && id <= known.after) return;
+    const { nodes, lastMessageId: after } = this.world;
+    const isIdle = known?.matchIndex === matchIndex && nodes[from].disk.pending.length === 0;
+    const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : isIdle ? known.count + 1 : 0;
+    stall.trips[from] = { count, matchIndex, after };
+  }
+
+  /** A peer that crashes may lose what it was writing, so it only seems to have been idle. */
+  crashing({ id }: Server): void {
+    for (const stall of this.stalls) if (stall !== undefined) stall.trips[id] = undefined;
+  }
+
+  optionsChanged({ id }: Server): void {
+    this.stalls[id] = undefined;
+  }
+
+  tickEnded(): void {
+    for (const server of this.world.nodes) {
+      const { core, id, ownTicks, generation } = server;
+      if (core === null || !hasUncommitted(core) || generation !== this.world.generation) {
+        this.stalls[id] = undefined;
+        continue;
+      }
+      const { currentTerm: term, commitIndex, configuration, log } = core;
+      const stall = this.stalls[id];
+      const isSame =
+        stall?.term === term &&
+        stall.commitIndex === commitIndex &&
+        stall.configuration === configuration;
+      if (isSame) {
+        this.checkPeers(server, core, stall);
+        this.checkDisk(server, core, stall);
+        continue;
+      }
+      this.stalls[id] = {
+        term,
+        commitIndex,
+        configuration,
+        lastIndex: log.lastIndex,
+        trips: [],
+        unreadyAt: ownTicks,
+        writableAt: ownTicks,
+      };
+    }
+  }
+
+  /** A leader commits with any quorum that takes its entries, with or without its own disk. */
+  private checkPeers(server: Server, { options }: Node, stall: Stall): void {
+    const { id, ownTicks, disk } = server;
+    const isReady = (other: NodeId): boolean =>
+      other === id ? disk.pending.length === 0 : (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS;
+    if (!hasMajority(stall.configuration, isReady)) stall.unreadyAt = ownTicks;
+    const bound = options.electionTimeoutTicksMin;
+    if (ownTicks - stall.unreadyAt <= bound) return;
+    const quorum = this.votersText(stall, isReady);
+    this.report(server, stall, bound, `a quorum (${quorum}) has it or is ready to store it`);
+  }
+
+  /** With check-quorum, followers protect their leader, so one that cannot write must make way. */
+  private checkDisk(server: Server, { options }: Node, stall: Stall): void {
+    const { ownTicks, disk } = server;
+    const isBlocked = disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
+    if (!isBlocked || !options.checkQuorum) stall.writableAt = ownTicks;
+    const bound = FULL_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
+    if (ownTicks - stall.writableAt <= bound) return;
+    const canWrite = (id: NodeId): boolean => {
+      const other = this.world.nodes.at(id);
+      return other?.isLive === true && other.disk.fullSince < 0;
+    };
+    if (!hasMajority(stall.configuration, canWrite)) return;
+    const quorum = this.votersText(stall, canWrite);
+    this.report(server, stall, bound, `a quorum (${quorum}) is running and can write`);
+  }
+
+  /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
+  written({ id, ownTicks }: Server): void {
+    const stall = this.stalls[id];
+    if (stall !== undefined) stall.writableAt = ownTicks;
+  }
+
+  private votersText({ configuration }: Stall, counts: (id: NodeId) => boolean): string {
+    const ids = this.world.nodes.map(({ id }) => id);
+    return endpointNames(ids.filter((id) => mayVote(configuration, id) && counts(id)));
+  }
+
+  private report({ id, name, disk }: Server, stall: Stall, bound: number, although: string): void {
+    const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
+    this.world.reportViolation({
+      property: 'commit-progress',
+      node: id,
+      message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although ${although}`,
+      expected: `it commits or steps down within ${bound} ticks`,
+      observed: `its commitIndex stays at ${stall.commitIndex}${full}`,
+    });
+  }
+
+  copy(world: World): CommitWatch {
+    const copy = new CommitWatch(world);
+    copy.stalls = this.stalls.map((stall) => stall && { ...stall, trips: stall.trips.slice() });
+    return copy;
+  }
+}
+
+/** Entries of earlier terms do not count, because a leader may not commit them alone (5.4.2). */
+function hasUncommitted({ role, log, commitIndex, currentTerm }: Node): boolean {
+  return role.kind === 'leader' && commitIndex < log.lastIndex && log.lastTerm === currentTerm;
+}

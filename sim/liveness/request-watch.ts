@@ -1,0 +1,235 @@
+// Checks "responsiveness": a node answers or refuses every request that reaches it. The check looks
+// at nodes, not at clients, because a client that retries elsewhere hides a silent node. A node may
+// wait for other nodes for as long as faults last, so its time starts when it needs nothing more
+// from them. Source: thesis sections 6.2 and 6.4.
+
+import { type Ask, isDone, type MemberChange } from '../../client/index.ts';
+import type { Configuration, LogIndex, Node, RequestId, Term } from '../../core/index.ts';
+import {
+  clientEndpoint,
+  type Endpoint,
+  endpointName,
+  isClient,
+  requestName,
+} from '../common/endpoint.ts';
+import { hasMajority, isJoint } from '../common/majority.ts';
+import { isSameRequest, type Packet } from '../common/packet.ts';
+import type { Listener, PeerResponse, Request } from '../listener.ts';
+import type { PendingRead, Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
+
+/** What a node may wait for before it answers. */
+type Wait =
+  /** An entry is committed, or one of a later term, after which it cannot be. */
+  | { readonly for: 'commit'; readonly index: LogIndex; readonly term: Term }
+  /** A quorum answers messages with ids above `after`, or the node stops leading. */
+  | {
+      readonly for: 'quorum';
+      readonly term: Term;
+      readonly configuration: Configuration;
+      readonly after: number;
+    }
+  /** The leader responds to a forwarded read. */
+  | { readonly for: 'leader' }
+  /** The requested members are committed, at `index` or later. */
+  | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
+  /** `since`: the node's own clock when the wait ended. */
+  | { readonly for: 'nothing'; readonly since: number; readonly because: string };
+
+/** A request without an answer. */
+interface Open {
+  readonly packet: Request;
+  readonly arrivedAt: number;
+  wait: Wait;
+}
+
+const FOR_LEADER: Wait = { for: 'leader' };
+/** Ticks between two looks at the open requests. Most are answered before the first. */
+const INTERVAL = 4;
+
+/** Remembers the requests that each node has not answered. */
+export class RequestWatch implements Listener {
+  private readonly world: World;
+  /** By node and sender. */
+  private open: (Map<Endpoint, Open[]> | undefined)[] = [];
+  /** By leader and peer: the id of the newest message that the peer has answered. */
+  private newestAnswered: number[][] = [];
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  requested({ ownTicks: since }: Server, core: Node, packet: Request): void {
+    const { now, lastMessageId: after } = this.world;
+    const { role, currentTerm: term, configuration, log } = core;
+    const kind = kindOf(packet);
+    let wait: Wait;
+    if (role.kind !== 'leader') {
+      wait = { for: 'nothing', since, because: 'it was not the leader, and did not ask one' };
+    } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
+    else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
+    else wait = { for: 'nothing', since, because: 'a leader accepts or refuses it by itself' };
+    const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
+    const open = { packet, arrivedAt: now, wait };
+    const requests = bySender.get(packet.from);
+    if (requests === undefined) bySender.set(packet.from, [open]);
+    else requests.push(open);
+  }
+
+  answered(server: Server, _core: Node, by: Endpoint, _term: Term, { id }: PeerResponse): void {
+    const answered = (this.newestAnswered[server.id] ??= []);
+    answered[by] = Math.max(answered[by] ?? 0, id);
+  }
+
+  readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
+    const because = `${endpointName(by)} has responded to the forwarded read`;
+    for (const open of this.readsOf(id, request)) {
+      if (open.wait === FOR_LEADER) open.wait = { for: 'nothing', since, because };
+    }
+  }
+
+  sent(packet: Packet): void {
+    const { kind } = packet;
+    if (kind === 'client-response' || kind === 'read-response') this.close(packet);
+    else if (kind === 'read-request') {
+      for (const open of this.readsOf(packet.from, packet.request)) {
+        if (open.wait.for !== 'commit') open.wait = FOR_LEADER;
+      }
+    }
+  }
+
+  readAllowed({ id }: Server, { packet, readIndex: index }: PendingRead): void {
+    for (const open of this.readsOf(id, packet.request)) {
+      open.wait = { for: 'commit', index, term: Infinity };
+    }
+  }
+
+  crashing({ id }: Server): void {
+    this.open[id] = undefined;
+  }
+
+  tickEnded(): void {
+    const { now, nodes, generation } = this.world;
+    if (now % INTERVAL !== 0) return;
+    for (const server of nodes) {
+      const { core, id } = server;
+      const bySender = this.open[id];
+      if (core === null || bySender === undefined || server.generation !== generation) continue;
+      for (const requests of bySender.values()) {
+        for (const open of requests) this.check(server, core, open);
+      }
+    }
+  }
+
+  private close(response: Response): void {
+    const requests = this.open[response.from]?.get(response.to) ?? [];
+    const answer = response.kind === 'client-response' ? response.answer : null;
+    let kept = 0;
+    for (const open of requests) {
+      const { packet } = open;
+      if (!answers(response, packet)) requests[kept++] = open;
+      else if (answer?.ok === true && answer.kind === 'accepted' && 'ask' in packet) {
+        if (packet.ask.kind !== 'change') continue;
+        open.wait = { for: 'members', index: answer.index, change: packet.ask.change };
+        requests[kept++] = open;
+      }
+    }
+    while (requests.length > kept) requests.pop();
+  }
+
+  /** The attempts of a client's read at a node. */
+  private readsOf(node: Endpoint, request: RequestId): readonly Open[] {
+    const requests = this.open[node]?.get(clientEndpoint(request.client)) ?? [];
+    return requests.filter(({ packet }) => isSameRequest(packet.request, request));
+  }
+
+  private check(server: Server, core: Node, open: Open): void {
+    const { wait, packet, arrivedAt } = open;
+    const { id, name, ownTicks } = server;
+    if (wait.for !== 'nothing') {
+      const because = this.endOf(server, core, open);
+      if (because !== undefined) open.wait = { for: 'nothing', since: ownTicks, because };
+      return;
+    }
+    const bound = core.options.electionTimeoutTicksMin;
+    if (ownTicks - wait.since <= bound || this.world.halted) return;
+    const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
+    this.world.reportViolation({
+      property: 'responsiveness',
+      node: id,
+      message: `${name} neither answers nor refuses the ${kindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
+      expected: `an answer or a refusal within ${bound} ticks, because ${wait.because}`,
+      observed: `none after ${ownTicks - wait.since} ticks`,
+      request: packet.request,
+    });
+  }
+
+  /** Why a node has nothing to wait for any more; undefined while it has. */
+  private endOf(server: Server, core: Node, open: Open): string | undefined {
+    const { wait } = open;
+    const { commitIndex, configuration } = core;
+    const committedTerm = core.log.termAt(commitIndex) ?? 0;
+    switch (wait.for) {
+      case 'commit':
+        if (commitIndex >= wait.index) return `it has committed index ${wait.index}`;
+        if (committedTerm > wait.term) return 'it has committed an entry of a later term';
+        return leads(core, wait.term) && core.log.lastIndex < wait.index
+          ? 'it did not append the command'
+          : undefined;
+      case 'members':
+        return hasCommitted(server, core, wait) ? 'it has committed the change' : undefined;
+      case 'quorum': {
+        if (!leads(core, wait.term)) return `it no longer leads term ${wait.term}`;
+        if (configuration !== wait.configuration) {
+          open.wait = { ...wait, configuration, after: this.world.lastMessageId };
+          return undefined;
+        }
+        const answered = this.newestAnswered.at(server.id) ?? [];
+        const confirms = (id: Endpoint): boolean => id === server.id || answered[id] > wait.after;
+        const isConfirmed = committedTerm === wait.term && hasMajority(configuration, confirms);
+        return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
+      }
+      default:
+        return undefined;
+    }
+  }
+
+  copy(world: World): RequestWatch {
+    const copy = new RequestWatch(world);
+    copy.open = this.open.map(
+      (bySender) =>
+        new Map([...(bySender ?? [])].map(([from, all]) => [from, all.map((one) => ({ ...one }))])),
+    );
+    copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
+    return copy;
+  }
+}
+
+function kindOf(packet: Request): Ask['kind'] {
+  return packet.kind === 'read-request' ? 'read' : packet.ask.kind;
+}
+
+/**
+ * Each attempt of a command has its own entry and needs its own answer. For other requests, a node
+ * cannot tell which attempt an outcome belongs to.
+ */
+function answers(response: Response, packet: Request): boolean {
+  if (response.id === packet.id) return true;
+  return kindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
+}
+
+function leads({ role, currentTerm }: Node, term: Term): boolean {
+  return role.kind === 'leader' && currentTerm === term;
+}
+
+function hasCommitted(
+  { configurations }: Server,
+  { commitIndex }: Node,
+  { index, change }: Extract<Wait, { for: 'members' }>,
+): boolean {
+  const newest = configurations.findLast((known) => known.index <= commitIndex);
+  if (newest === undefined || newest.index < index) return false;
+  return !isJoint(newest.configuration) && isDone(newest.configuration, change);
+}
