@@ -443,6 +443,7 @@ const FAULT_HABITS: readonly Habit[] = [
     on: /^corrupt\b/i,
     wrong: / (?:log|disk)$/i,
     right: ' entry 1',
+    or: 'for the first entry',
     because: 'name one record: an `entry`, the `snapshot`, the `term` or the `vote`',
   },
   {

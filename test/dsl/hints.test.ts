@@ -25,7 +25,7 @@ function problemsOf(name: string, path = '', changed = ''): readonly Diagnostic[
 function followed({ span, hint = '' }: Diagnostic, line: string): readonly string[] {
   const results: string[] = [];
   // One or two statements replace the line.
-  const [, first, second] = /^write `(.+?)`(?:, then `(.+?)`)?/.exec(hint) ?? [];
+  const [, first, second] = /(?:^|, )write `(.+?)`(?:, then `(.+?)`)?/.exec(hint) ?? [];
   if (first !== undefined) results.push([first, second ?? []].flat().join('\n'));
   const [, other] = /: `(.+?)`$/.exec(hint) ?? [];
   if (other !== undefined) results.push(other);

@@ -149,10 +149,19 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
   ['campaign 1 force', causes('settle; check 1.state is leader')],
   ['reconfigure to 1 2 3', causes('eventually leader.config is {1 2 3}')],
   ['allow error no-chang: add 3', holds('add 3; settle', 'add 4')],
-  ['recover 2 as sole voter, fencing 0, 1', causes('check {0 1}.state is fenced')],
+  [
+    ['recover 2 as sole voter, fencing 0, 1', 'recover 2 as sole voter, fencing 1 2'],
+    causes('check {0 1}.state is fenced'),
+  ],
   [
     'recover {3 4} as sole voter',
     passes('cluster of 5; crash all; _; eventually leader.config is {3 4}'),
+  ],
+  ['corrupt 0 log', traces(/n0 .*entry 1 is damaged/)],
+  ['corrupt 0 vote with stale', traces(/n0 .*vote .*stale data/)],
+  [
+    'corrupt 0 snapshot zeros',
+    { scenario: 'snapshot 0; _; show trace', result: /n0 .*snapshot is zeroed/ },
   ],
   ['disk 0 looses 2 entries', passes(`${FOO}; _; crash 0; check 0.lastIndex is 0`)],
   ['clock 1 runs 1.5', traces(/n1 .*clock runs at 150/)],
