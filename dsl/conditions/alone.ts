@@ -17,7 +17,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
-  if (state === 'impossible') {
+  if (state === 'impossible' && !outcome.doubts.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);
   }

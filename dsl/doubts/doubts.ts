@@ -29,7 +29,8 @@ export class Doubts {
   private last: Execution | null = null;
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
-  private unknown = new Map<Statement, { place: Place; remark: Remark }>();
+  /** Doubts for which one execution is enough. */
+  private certain = new Map<Statement, { place: Place; remark: Remark }>();
   /** The rules that statements have added, by their filter, which copies of a rule share. */
   private rules = new Map<Rule['filter'], Rule>();
   private previous: Place | null = null;
@@ -47,7 +48,7 @@ export class Doubts {
     const copy = new Doubts(state);
     copy.last = this.last;
     copy.counts = new Map(this.counts);
-    copy.unknown = new Map(this.unknown);
+    copy.certain = new Map(this.certain);
     copy.rules = new Map(this.rules);
     for (const rule of state.world.network.rules) copy.rules.set(rule.filter, rule);
     copy.previous = this.previous;
@@ -77,12 +78,21 @@ export class Doubts {
 
   /** Notes that the outcome of an operation is not known. */
   addUnknown(place: Place, reason: string, hint: () => string): void {
-    if (this.unknown.has(place.statement) || this.unknown.size >= DOUBTS_MAX) return;
+    if (this.certain.has(place.statement) || this.certain.size >= DOUBTS_MAX) return;
     const message = `has an unknown outcome: ${reason}`;
-    this.unknown.set(place.statement, {
+    this.certain.set(place.statement, {
       place,
       remark: { kind: 'unknown-outcome', message, hint: hint() },
     });
+  }
+
+  /** Notes that a check could not be made. Returns false if its statement is exempt from doubts. */
+  addSkipped(place: Place, reason: string): boolean {
+    const { isPlan, test } = this.state;
+    if (isPlan || place.isGenerated === true || isKept(place, test)) return false;
+    const remark = cannotFail(`it is skipped, because ${reason}`);
+    if (!this.certain.has(place.statement)) this.certain.set(place.statement, { place, remark });
+    return true;
   }
 
   /** Call it after the last statement. */
@@ -94,7 +104,7 @@ export class Doubts {
   list(): readonly Doubt[] {
     const { test } = this.state;
     const idle = new Map<Statement, number>();
-    const found = new Map(this.unknown);
+    const found = new Map(this.certain);
     this.sent = null;
     for (let execution = this.last; execution !== null; execution = execution.before) {
       const { place } = execution;
@@ -105,18 +115,15 @@ export class Doubts {
       if (count >= (this.counts.get(place.statement) ?? 1))
         found.set(place.statement, { place, remark });
     }
-    return (
-      [...found.values()]
-        .sort((one, other) => one.place.statement.span.line - other.place.statement.span.line)
-        .slice(0, DOUBTS_MAX)
-        .filter(({ place }) => !isKept(place, test))
-        .map(({ place, remark }) => doubtAt(place, remark, test))
+    return [...found.values()]
+      .sort((one, other) => one.place.statement.span.line - other.place.statement.span.line)
+      .slice(0, DOUBTS_MAX)
+      .flatMap(({ place, remark }) => {
+        const doubt = doubtAt(place, remark, test);
         // One of the values of a `for` line is often the neutral one.
-        .filter(
-          ({ kind, statement }) =>
-            kind === 'unknown-outcome' || test.variables.size === 0 || !statement.includes('$'),
-        )
-    );
+        const isVaried = test.variables.size > 0 && doubt.statement.includes('$');
+        return isKept(place, test) || (isVaried && !this.certain.has(place.statement)) ? [] : doubt;
+      });
   }
 
   /** After a random run, another seed may need the repair or the wait that this one does not. */

@@ -85,6 +85,8 @@ export function refusedText(refusal: Refusal): string {
     case 'transfer-in-progress':
       return `it is handing leadership over to ${endpointName(refusal.target)}`;
     case 'change-in-progress':
+      // Other implementations may not say where it is.
+      if (refusal.index === 0) return 'another change of the members is not finished';
       return `another change of the members, at entry ${refusal.index}, is not finished`;
     case 'not-caught-up':
       return `learner ${endpointName(refusal.learner)} has ${refusal.matchIndex} of ${refusal.lastIndex} entries and does not keep up yet`;

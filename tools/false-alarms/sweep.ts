@@ -30,6 +30,7 @@ export function oddRun(number: number): OddRun {
 }
 
 function uncheckedBy(note: string): string[] {
-  if (note.startsWith('cannot check whether')) return ['recovery of a majority alone'];
+  if (/^cannot check whether|recover alone` cannot fail/.test(note))
+    return ['recovery of a majority alone'];
   return /^(.*?) is not checked/.exec(note)?.slice(1) ?? [];
 }
