@@ -206,6 +206,8 @@ function recordMatch(
     leader.nextIndex[from] = Math.max(leader.nextIndex[from] ?? 1, match + 1);
     return match > before;
   }
+  // An overtaken answer must not end a probe, or each one would send a whole window again.
+  if (progress.flow === 'probe' && matchIndex < before) return false;
   leader.nextIndex[from] = match + 1;
   // A late answer must not end the transfer of a snapshot while the peer needs entries that our log
   // has lost.
