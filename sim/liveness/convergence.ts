@@ -8,7 +8,7 @@ import type { Node, NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
-import { endpointNames, PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import { endpointNames, isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
 import { explainStall, missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
@@ -16,6 +16,7 @@ import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
 import {
+  catchUpTicks,
   longestTimeout,
   pendingTicks,
   remainingTicks,
@@ -45,8 +46,11 @@ export class Convergence {
   readonly startedAt: number;
   /** The tick in which it must have converged. Extended when the settings require it. */
   deadline: number;
-  /** Ticks by which the deadline was last extended. */
+  /** Ticks of work that were left at the last deadline. */
   private remaining = Infinity;
+  /** The last tick in which the members had much left to copy, and what was committed then. */
+  private backlogAt = 0;
+  private committedIndex = 0;
   private readonly longestTimeout: number;
   private state: ConvergenceState = 'running';
   /** Why it is impossible; empty otherwise. */
@@ -107,25 +111,40 @@ export class Convergence {
     if (this.world.halted) this.state = 'stalled';
     else if (this.hasConverged() && this.servesReads()) this.endAsConverged();
     else if (this.world.now >= this.deadline) this.checkStall();
+    else if (this.world.now % this.longestTimeout === 0) this.noteBacklog();
     return this.state;
   }
 
+  /** Notes whether the members have much left to copy, and whether clients are adding to it. */
+  private noteBacklog(): void {
+    const { world } = this;
+    if (catchUpTicks(world, this.servers) === 0) return;
+    this.backlogAt = world.now;
+    const { committedIndex } = world.checker;
+    const isLoaded = [...world.clients.values()].some(
+      ({ number, outstanding }) =>
+        !isProbe(number) && outstanding?.operation.ask.kind === 'command',
+    );
+    // Under load, the backlog of a healthy cluster may grow.
+    if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
+    this.committedIndex = committedIndex;
+  }
+
   private checkStall(): void {
-    const { world, startedAt } = this;
+    const { world, servers } = this;
+    const usual = usualTicks(world, servers);
     // Until its damage is discovered, a node takes part and may disturb the others, which then need
     // the whole time without it.
-    const damaged = this.servers.filter(({ condition }) => condition === 'corrupt');
-    const lastLeft = Math.max(0, ...damaged.map(({ since }) => since));
-    const deadline = lastLeft + usualTicks(world, this.servers);
-    if (lastLeft > startedAt && world.now < deadline) {
-      this.deadline = deadline;
-      return;
-    }
-    const remaining = remainingTicks(world, this.servers, world.now - startedAt);
+    const damaged = servers.filter(({ condition }) => condition === 'corrupt');
+    let from = Math.max(0, ...damaged.map(({ since }) => since));
+    const remaining = remainingTicks(world, servers, world.now - this.startedAt);
     // A cluster that makes progress needs less time at each deadline.
-    if (remaining > 0 && remaining < this.remaining) {
+    if (from + usual <= world.now && remaining < this.remaining) {
       this.remaining = remaining;
-      this.deadline = world.now + remaining;
+      from = remaining > 0 ? world.now + remaining : this.backlogAt;
+    }
+    if (from + usual > world.now) {
+      this.deadline = from + usual;
       return;
     }
     const reason = unrecoverable(world);
@@ -155,10 +174,7 @@ export class Convergence {
     const { world, among } = this;
     const leader = world.currentLeader();
     if (leader === undefined) return false;
-    if (this.needsOtherWrite(leader.core)) {
-      this.target = 0;
-      this.sequence = 0;
-    }
+    if (this.needsOtherWrite(leader.core)) this.writeAgain(leader.id);
     if (this.target === 0) this.write(leader.id);
     if (this.target === 0 || !this.hasEqualLogs()) return false;
     return among !== null || (this.stagedMembers(leader).length === 0 && this.arePeersUpToDate());
@@ -173,6 +189,14 @@ export class Convergence {
     if (options.noOp || this.target === 0) return false;
     const hasWork = commitIndex < log.lastIndex || configuration.staged.length > 0;
     return commitIndex < this.target || (hasWork && log.lastTerm < currentTerm);
+  }
+
+  /** If leaders take turns, the target stays, because the members might never reach a moving one. */
+  private writeAgain(to: NodeId): void {
+    if (clientOf(this.world, this.probe).outstanding !== null) return;
+    if (this.servers.every(({ options }) => options.maxLeaderTicks === 0)) this.target = 0;
+    this.sequence = 0;
+    this.write(to);
   }
 
   /** Makes the new write. If the session of the client was forgotten, another client tries. */

@@ -53,6 +53,8 @@ export class LeadershipWatch implements Listener {
   private transfers: (Transfer | undefined)[] = [];
   /** The latest order to campaign that was the first in its term. */
   private order: TimeoutNow | null = null;
+  /** The tick in which a leader last gave up a transfer. */
+  private abortedAt = -Infinity;
 
   constructor(world: World) {
     this.world = world;
@@ -63,6 +65,7 @@ export class LeadershipWatch implements Listener {
   }
 
   coreEvent(server: Server, event: CoreEvent): void {
+    if (event.kind === 'transfer-aborted') this.abortedAt = this.world.now;
     if (event.kind !== 'transfer-started' || !isRunning(server)) return;
     // In other implementations, the quorum check may begin again with a transfer.
     if (!this.world.raft.about.isAlwaysCurrent) this.leaderships[server.id] = undefined;
@@ -87,8 +90,9 @@ export class LeadershipWatch implements Listener {
     this.transfers[from] ??= { target, term, startedAt: this.world.now, lastIndex };
   }
 
-  /** Whether another node than `target` was ordered to campaign in a term. */
+  /** Whether another node than `target` was ordered to campaign in a term, or an old order may arrive. */
   private hasRival(term: Term, target: NodeId): boolean {
+    if (this.world.now - this.abortedAt <= this.world.network.latencyMax) return true;
     return this.order?.term === term && this.order.to !== target;
   }
 
@@ -196,6 +200,7 @@ export class LeadershipWatch implements Listener {
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
     copy.transfers = this.transfers.slice();
     copy.order = this.order;
+    copy.abortedAt = this.abortedAt;
     return copy;
   }
 }

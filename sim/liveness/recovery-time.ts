@@ -45,16 +45,15 @@ export function longestTimeout(servers: readonly Server[]): number {
 /**
  * Ticks that a healthy cluster may still need after `elapsed` ticks, which were at least
  * `usualTicks`; 0 in most clusters. Anything that began under earlier settings must end first.
- * Without a leader, elections may tie for longer than usual. With a leader, the members must get
+ * Without a leader, elections may tie for longer than usual. In any case, the members must get
  * the entries that they lack.
  */
 export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
   const pending = pendingTicks(world, servers);
-  if (pending > 0) return pending + usualTicks(world, servers);
-  const leader = world.currentLeader()?.core;
-  if (leader !== undefined && leader !== null) return catchUpTicks(world, servers, leader);
+  const catchUp = catchUpTicks(world, servers);
+  if (pending > 0 || world.currentLeader() !== undefined) return pending + catchUp;
   const elections = electionsNeeded(decidedPercent(world, servers));
-  return Math.max(0, elections * longestTimeout(servers) - elapsed);
+  return catchUp + Math.max(0, elections * longestTimeout(servers) - elapsed);
 }
 
 /** How many elections may tie in a row by chance alone, when so many of 100 are decided. */
@@ -101,16 +100,27 @@ function pendingTicksOf(world: World, { core, disk, options, timeoutGiven }: Ser
 }
 
 /** A round trip for each window of entries, piece of a snapshot, and conflicting term. */
-function catchUpTicks(world: World, servers: readonly Server[], leader: Node): number {
+export function catchUpTicks(world: World, servers: readonly Server[]): number {
   const cores = servers.flatMap(({ core }) => core ?? []);
+  // Between two leaders, the longest log stands in for that of the next one.
+  const leader =
+    world.currentLeader()?.core ?? cores.sort((a, b) => b.log.lastIndex - a.log.lastIndex).at(0);
+  if (leader === undefined) return 0;
   const committed = Math.min(...cores.map(({ commitIndex }) => commitIndex));
   const lag = leader.log.lastIndex - committed;
   const readOnly = cores.filter(({ role }) => role.kind === 'read-only').length;
-  // A read-only peer asks for one batch after the other.
+  const { latency } = world.network;
+  // A read-only peer asks for one batch after the other. Batches that overtake others are refused.
+  const isPipelined = readOnly === 0 && latency.min === latency.max;
   const together = Math.min(
-    ...cores.map((core) => batchEntries(core) * (readOnly > 0 ? 1 : core.options.inflightMax)),
+    ...cores.map((core) => batchEntries(core) * (isPipelined ? core.options.inflightMax : 1)),
   );
-  const size = committed < leader.log.baseIndex ? (leader.snapshot?.data.length ?? 0) : 0;
+  // Any node may be the source of a read-only peer, or the next leader.
+  const size = Math.max(
+    ...cores.map(({ log, snapshot }) =>
+      committed < log.baseIndex ? (snapshot?.data.length ?? 0) : 0,
+    ),
+  );
   const piece = Math.min(...servers.map(({ options }) => options.snapshotChunkSize));
   const terms = new Set(
     leader.log.entriesFrom(Math.max(committed, leader.log.baseIndex) + 1).map(({ term }) => term),
@@ -119,7 +129,6 @@ function catchUpTicks(world: World, servers: readonly Server[], leader: Node): n
     Math.trunc(lag / together) +
     SNAPSHOTS * Math.trunc(size / piece) +
     (terms > TERMS_MAX ? terms : 0);
-  const { latency } = world.network;
   // Read-only peers may form a chain, in which each waits for its source.
   return turns * (1 + readOnly) * (2 * Math.max(1, latency.max) + world.settings.diskLatency.max);
 }

@@ -1,7 +1,7 @@
 // The timing requirement of paper section 5.6: messages and writes must be much faster than
 // election timeouts. With other settings, a correct cluster may never make progress.
 
-import { DECIDED_PERCENT_MIN, decidedPercent, tripTicks } from './recovery-time.ts';
+import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -14,11 +14,21 @@ export function timingReason(
   servers: readonly Server[],
   candidates: readonly Server[],
 ): string | undefined {
+  if (isIdle(world, servers)) return undefined;
   return (
     latencyReason(world, servers) ??
     tieReason(world, servers, candidates) ??
     transferReason(world, servers) ??
     snapshotReason(servers, world.network.latency.max)
+  );
+}
+
+/** Whether no node has led or campaigned for a long time, which no timing can explain. */
+function isIdle({ now }: World, servers: readonly Server[]): boolean {
+  const since = now - RECENT_TIMEOUTS * longestTimeout(servers);
+  return servers.every(
+    ({ state, roleSince, disk }) =>
+      state === 'follower' && roleSince < since && disk.pending.length === 0,
   );
 }
 

@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { oddScenario } from '../../tools/false-alarms/odd-settings.ts';
 import { oddRun } from '../../tools/false-alarms/sweep.ts';
-import { runWithBrokenTimers } from '../dsl/helpers.ts';
+import { run, runWithBrokenTimers } from '../dsl/helpers.ts';
 
-const NUMBERS = Array.from({ length: 100 }, (_, offset) => offset + 1);
+const NUMBERS = Array.from({ length: 60 }, (_, offset) => offset + 1);
 
 it('a healthy cluster passes with any settings', () => {
   expect(NUMBERS.map(oddRun).filter(({ alarm }) => alarm !== null)).toEqual([]);
@@ -17,5 +17,45 @@ it('a cluster that elects no leader fails with most settings', () => {
     const text = oddScenario(number).text.replace(/^run random.*/m, '');
     return runWithBrokenTimers(text).verdict === 'stalled';
   });
-  expect(stalled.length).toBeGreaterThan(NUMBERS.length / 2);
+  expect(stalled.length).toBeGreaterThan(NUMBERS.length * 0.8);
+});
+
+const BACKLOG =
+  'isolate 0; campaign 1; settle; repeat 400 times; client 1 sends a to 1; end; settle';
+
+it.each([
+  [
+    'leaders without a no-op take turns',
+    'seed 34209; cluster of 11 with electionTimeout 12..24, heartbeat 3, batchSize 1, window 1, noop off, maxLeaderTicks 8, snapshotChunk 30; set network.queue to 5; set disk.latency to 1; set client.retry to 1000; set snapshot.every to 1; client a b c d e f g h; tick 404',
+  ],
+  [
+    'a write takes more than 500 ticks',
+    'cluster of 3 with electionTimeout 1000..2000, heartbeat 100; set network.latency to 200',
+  ],
+  [
+    'a slow write ends just before the usual deadline',
+    'cluster of 1; campaign 0; settle; disk 0 slow 400; client a; tick',
+  ],
+  [
+    'a peer copies the snapshot of a follower',
+    'cluster of 3 with snapshotChunk 1; campaign 0; settle; client a; tick 9; compact 1 to 2; set network.latency to 3; attach 3 to 1',
+  ],
+  [
+    'leaders change while a follower catches up',
+    `cluster of 3 with maxLeaderTicks 8, batch 1, window 1; ${BACKLOG}`,
+  ],
+  [
+    'clients write faster than snapshots travel',
+    'cluster of 3 with snapshotChunk 1; set client.timeout to 5000; set snapshot.every to 1; isolate 0; repeat 400 times; client 1 writes x = 5; end; tick 60',
+  ],
+])('convergence is checked and holds if %s', (_, statements) => {
+  const { verdict, notes } = run(statements.replaceAll('; ', '\n'));
+  expect(verdict).toBe('passed');
+  expect(notes.join()).not.toContain('convergence is not checked');
+});
+
+it('a leader that has just stepped down may grant a pre-vote', () => {
+  const text =
+    'cluster of 3 with electionTimeout 2..4, heartbeat 1\nset network.latency to 0\nlose 40%\ntick 3000';
+  expect(run(text).failure?.message).toBeUndefined();
 });

@@ -7,7 +7,7 @@ import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 function run(text: string): TestResult {
   const { tests, diagnostics } = parseFile('here', text, { read: () => undefined });
   expect(diagnostics).toEqual([]);
-  return runTest(tests[0]);
+  return runTest(tests[0], { plan: true });
 }
 
 describe('not checked, because', () => {
@@ -53,9 +53,17 @@ describe('not checked, because', () => {
       [
         'cluster of 3 with prevote off, checkquorum off, joint off, batch 1, window 1',
         'set disk.latency to 2',
-        ...['isolate 2', 'remove 0', 'client foo', 'tick 35', 'client 1 writes x = 0', ''],
+        ...[
+          'isolate 2',
+          'remove 0',
+          'client foo',
+          'tick 35',
+          'set 0.electionTimeout to 7..9',
+          'client 1 writes x = 0',
+          '',
+        ],
       ].join('\n'),
-      'convergence is not checked: n0 does not know whether the members {1 2} of entry 2, without it, are committed, and runs without pre-vote, so it disrupts every election, last in tick 434 (thesis 4.2.3)',
+      'convergence is not checked: n0 does not know whether the members {1 2} of entry 2, without it, are committed, and runs without pre-vote, so it disrupts every election, last in tick 983 (thesis 4.2.3)',
     ],
     [
       'a snapshot takes longer than any node leads',

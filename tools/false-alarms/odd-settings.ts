@@ -20,6 +20,8 @@ export function oddScenario(number: number): OddScenario {
       .filter(() => dice.chance(density))
       .map(([name, values]) => [name, `${dice.pick(values)}`]);
   const settings = new Map(some(WORLD_SETTINGS));
+  if (dice.chance(1))
+    settings.set(dice.pick(['network.latency', 'disk.latency']), dice.pick(LONG_LATENCIES));
   const options = new Map([...drawTiming(dice, settings), ...some(NODE_SETTINGS)]);
   if (options.get('checkQuorum') === 'off') options.delete('leaseReads');
   if (dice.chance(15)) options.set('sessions', `${dice.pick([1, 2, 5])}`);
@@ -54,7 +56,7 @@ function drawTiming(dice: Dice, settings: ReadonlyMap<string, string>): [string,
   const heartbeat = dice.pick([1, 2, 2, least >> 2, least >> 1, least - 1]);
   return [
     ['electionTimeout', drawTimeout(dice, least)],
-    ['heartbeat', `${Math.max(1, Math.min(least - 1, heartbeat))}`],
+    ['heartbeat', `${Math.max(1, least >> 5, Math.min(least - 1, heartbeat))}`],
   ];
 }
 
@@ -70,7 +72,7 @@ function drawStep(dice: Dice, families: readonly (readonly string[])[], size: nu
     .replaceAll('NODE', () => `${dice.between(0, size - 1)}`)
     .replaceAll('NEW', () => `${size + dice.between(0, 1)}`)
     .replaceAll('KEY', () => `k${dice.between(1, 9)}`)
-    .replaceAll('TEXT', () => 'v'.repeat(dice.pick([1, 30, 300])));
+    .replaceAll('TEXT', () => 'v'.repeat(dice.pick([1, 1, 30, 30, 300, 1500])));
 }
 
 /** A setting that changes during a run. */
@@ -102,11 +104,13 @@ function drawLogs(dice: Dice, size: number): string {
 type Settings = Readonly<Record<string, readonly (string | number)[]>>;
 
 const TIMEOUTS = [10, 10, 10, 2, 3, 5, 30, 150];
+/** Drawn rarely, because their runs take long. */
+const LONG_LATENCIES = ['60', '1..100', '150', '300'];
 const LATENCIES = ['0', '0', '1', '1', '2', '3', '5', '0..2', '1..3', '1..9', '20'];
 
 const NODE_SETTINGS: Settings = {
   batch: [1, 2, 1000],
-  batchSize: [1, 10, 100, 50_000],
+  batchSize: [1, 10, 100, 2000, 50_000],
   window: [1, 2, 100],
   preVote: ['on', 'off'],
   leaseReads: ['on'],
@@ -133,6 +137,7 @@ const CLIENTS = [
   'client 2 writes KEY = TEXT',
   'client a b c d e f g h',
   'client 3 reads KEY from NODE',
+  'repeat 30 times\nclient 4 writes KEY = TEXT\nend\nsettle',
   'settle',
 ];
 
@@ -150,6 +155,7 @@ const FAULTS = [
   'clock NODE runs 300%',
   'clock NODE stops 500',
   'hold all',
+  'delay 100..600',
   'check all recover alone',
 ];
 
