@@ -65,9 +65,7 @@ export class SplitBrainWatch implements Listener {
       message: `two clusters serve clients: ${endpointNames(old)} kept running beside the recovered cluster of ${endpointNames([newer.node])}`,
       expected: 'only the recovered cluster serves clients',
       observed: `${first.text}, and ${second.text}`,
-      why: [
-        `to stop the old cluster, end the \`recover\` line with \`, fencing ${old.join(' ')}\``,
-      ],
+      why: ['to stop the old cluster, end the last `recover` line with `, fencing all`'],
     });
   }
 

@@ -184,8 +184,7 @@ const TEXTS = {
   },
   'no-split-brain': {
     statement: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
-    source:
-      'paper section 6, Figure 10 (two disjoint majorities); etcd’s guide to disaster recovery',
+    source: 'paper section 6, Figure 10; etcd’s guide to disaster recovery',
   },
   assertion: {
     statement: 'The implementation never crashes or finds a contradiction in its own state.',

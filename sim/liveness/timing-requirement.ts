@@ -59,7 +59,7 @@ function transferReason(world: World, servers: readonly Server[]): string | unde
     const { heartbeatTicks, maxLeaderTicks } = options;
     const ticks = heartbeatTicks + 2 * Math.max(1, world.network.latency.max) + tripTicks(world);
     if (maxLeaderTicks === 0 || maxLeaderTicks > ticks) continue;
-    return `${name} transfers leadership after ${maxLeaderTicks} ticks (maxLeaderTicks), but a write may take ${ticks} to reach all members`;
+    return `${name} transfers leadership after ${maxLeaderTicks} tick${maxLeaderTicks === 1 ? '' : 's'} (maxLeaderTicks), but a write may take ${ticks} to reach all members`;
   }
   return undefined;
 }
