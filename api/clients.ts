@@ -46,6 +46,16 @@ export class ClientHandle {
     return this.ask(`writes ${valueWord(key)} = ${valueWord(value)}`);
   }
 
+  /** Removes a key. */
+  delete(key: string): RequestHandle {
+    return this.ask(`deletes ${valueWord(key)}`);
+  }
+
+  /** Adds an item to the list in a key. */
+  append(key: string, value: string | number): RequestHandle {
+    return this.ask(`appends ${valueWord(value)} to ${valueWord(key)}`);
+  }
+
   /** Sets a key to `to` if its value is `from`. */
   cas(key: string, from: string | number, to: string | number): RequestHandle {
     return this.ask(`cas ${valueWord(key)} from ${valueWord(from)} to ${valueWord(to)}`);

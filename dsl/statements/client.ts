@@ -22,7 +22,7 @@ export const client = statement({
   },
 });
 
-const VERBS = ['sends', 'writes', 'reads', 'cas', 'retries'];
+const VERBS = ['sends', 'writes', 'reads', 'cas', 'deletes', 'appends', 'retries'];
 
 /** Other forms of the verbs. */
 const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([

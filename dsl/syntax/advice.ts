@@ -639,7 +639,8 @@ const MESSAGE_HABITS: readonly Habit[] = [
 
 const CLIENT_HABITS: readonly Habit[] = [
   {
-    wrong: /^client (?=(?:writes?|sets?|puts?|assigns?|stores?|reads?|gets?|cas|sends?|retries) )/i,
+    wrong:
+      /^client (?=(?:writes?|sets?|puts?|assigns?|stores?|reads?|gets?|cas|deletes|appends|sends?|retries) )/i,
     right: 'client 1 ',
     because: 'name the client by a number',
   },

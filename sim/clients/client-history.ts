@@ -2,7 +2,7 @@
 
 import type { Ask, Ended } from '../../client/index.ts';
 import { NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
-import { decodeCommand } from '../common/command.ts';
+import { decodeCommand, itemText } from '../common/command.ts';
 import { clientName, endpointName, requestName } from '../common/endpoint.ts';
 import { checkHistory, windowLines, windowSentence } from '../../linearizability/index.ts';
 import type {
@@ -166,6 +166,13 @@ function callOf(ask: Ask): { readonly key: string; readonly call: HistoryCall } 
       return undefined;
     case 'write':
       return { key: command.key, call: { kind: 'write', value: valueOf(command.value) } };
+    case 'append':
+      return {
+        key: command.key,
+        call: { kind: 'append', value: itemText(command.value), to: 'list' },
+      };
+    case 'delete':
+      return { key: command.key, call: { kind: 'delete' } };
     case 'cas': {
       const { key, from, to } = command;
       return { key, call: { kind: 'cas', from: valueOf(from), to: valueOf(to) } };
@@ -178,6 +185,21 @@ function valueOf(text: string): HistoryValue {
   return text === '' ? null : text;
 }
 
+/** A key that is appended to but also given a value that is not a list of words, which the check does not model. */
+function mixedKey(operations: readonly HistoryOperation[]): string | null | undefined {
+  const lists = new Set(
+    operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
+  );
+  const isOther = (value: HistoryValue): boolean =>
+    value !== null && !/^\[[^\s"]+( [^\s"]+)*\]$/.test(value);
+  return operations.find(({ key, call }) => {
+    if (!lists.has(key)) return false;
+    return call.kind === 'cas'
+      ? isOther(call.from) || isOther(call.to)
+      : call.kind === 'write' && isOther(call.value);
+  })?.key;
+}
+
 /** Checks, at the end of a test, that some order of all requests explains every response. */
 export function checkClientHistory(world: World): void {
   if (!world.checker.checks('linearizability') || world.halted) return;
@@ -186,10 +208,13 @@ export function checkClientHistory(world: World): void {
     return;
   }
   const asked = askedOf(world);
-  const result = checkHistory(
-    asked.map(({ operation }) => operation),
-    STEPS_MAX,
-  );
+  const operations = asked.map(({ operation }) => operation);
+  const mixed = mixedKey(operations);
+  if (mixed !== undefined) {
+    world.suspend('linearizability', `${mixed} is used both as a list and for other values`);
+    return;
+  }
+  const result = checkHistory(operations, STEPS_MAX);
   if (result.verdict === 'unknown') {
     world.notes.push(`linearizability is not checked: it would take more than ${STEPS_MAX} steps`);
   }

@@ -6,7 +6,8 @@ import type { Ask } from '../../client/index.ts';
 /** What a client asks of the state machine. */
 export type Command =
   | { readonly kind: 'value'; readonly value: string }
-  | { readonly kind: 'write'; readonly key: string; readonly value: string }
+  | { readonly kind: 'write' | 'append'; readonly key: string; readonly value: string }
+  | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'cas'; readonly key: string; readonly from: string; readonly to: string };
 
 /** Between the parts of a command that is not a plain value; no scenario can write this character. */
@@ -18,7 +19,10 @@ export function encodeCommand(command: Command): string {
     case 'value':
       return command.value;
     case 'write':
-      return [SEPARATOR, 'write', command.key, command.value].join(SEPARATOR);
+    case 'append':
+      return [SEPARATOR, command.kind, command.key, command.value].join(SEPARATOR);
+    case 'delete':
+      return [SEPARATOR, 'delete', command.key].join(SEPARATOR);
     case 'cas':
       return [SEPARATOR, 'cas', command.key, command.from, command.to].join(SEPARATOR);
   }
@@ -38,9 +42,10 @@ export function isPlainValue(text: string): boolean {
 export function decodeCommand(text: string): Command {
   if (isPlainValue(text)) return { kind: 'value', value: text };
   const [, , kind, key, first, second] = text.split(SEPARATOR);
+  if (kind === 'delete') return { kind, key };
   return kind === 'cas'
     ? { kind, key, from: first, to: second }
-    : { kind: 'write', key, value: first };
+    : { kind: kind === 'append' ? kind : 'write', key, value: first };
 }
 
 /** A command in words: `foo`, `x = 5`, `x from 5 to 6`. */
@@ -51,7 +56,23 @@ export function commandText(text: string): string {
       return command.value;
     case 'write':
       return `${command.key} = ${command.value}`;
+    case 'append':
+      return `append ${command.value} to ${command.key}`;
+    case 'delete':
+      return `delete ${command.key}`;
     case 'cas':
       return `${command.key} from ${command.from} to ${command.to}`;
   }
+}
+
+/** A value as an item of a list: in quotes unless it is one word. */
+export function itemText(value: string): string {
+  return /^[^\s"]+$/.test(value) ? value : JSON.stringify(value);
+}
+
+/** A list with one more item. A missing key is an empty list, and any other value becomes the first item. */
+export function appended(list: string | undefined, value: string): string {
+  if (list === undefined || list === '' || list === '[]') return `[${itemText(value)}]`;
+  const isList = list.startsWith('[') && list.endsWith(']');
+  return `[${isList ? list.slice(1, -1) : itemText(list)} ${itemText(value)}]`;
 }

@@ -5,7 +5,7 @@
 
 import type { Applied } from '../../client/index.ts';
 import { type Entry, type RequestId, SessionTable } from '../../core/index.ts';
-import { commandText, decodeCommand, isPlainValue } from '../common/command.ts';
+import { appended, commandText, decodeCommand, isPlainValue } from '../common/command.ts';
 import { isProbe } from '../common/endpoint.ts';
 import { foldNumber, foldText } from '../common/hash.ts';
 import {
@@ -172,6 +172,14 @@ export class StateMachine {
         return this.store(undefined, command.value);
       case 'write':
         return this.store(command.key, command.value);
+      case 'append':
+        return this.store(command.key, appended(this.keys.get(command.key), command.value));
+      case 'delete': {
+        const before = this.keys.get(command.key);
+        if (before !== undefined) this.digest ^= keyDigest(command.key, before);
+        this.keys.delete(command.key);
+        return this.store(undefined, '');
+      }
       case 'cas': {
         const found = this.keys.get(command.key) ?? '';
         if (found !== command.from) return { outcome: 'mismatch', value: found };

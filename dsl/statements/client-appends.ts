@@ -1,0 +1,26 @@
+import { commandAsk } from '../../sim/index.ts';
+import { ask } from '../run/requests.ts';
+import { textOf } from '../run/scope.ts';
+import { askedTo, client, redirects, statement, value, valueCalled } from '../syntax/index.ts';
+import { TO_NODE } from './shared-options.ts';
+
+export const clientAppends = statement({
+  family: 'clients',
+  syntax: [
+    'client',
+    { client },
+    'appends',
+    { value },
+    'to',
+    { key: valueCalled('KEY') },
+    { to: askedTo },
+    { redirects },
+  ],
+  help: 'A client adds an item to the list in a key.',
+  options: TO_NODE,
+  example: 'client 1 appends 5 to list',
+  act: (said, run) => {
+    const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
+    return ask(said, run, commandAsk({ kind: 'append', key, value }));
+  },
+});

@@ -1,0 +1,21 @@
+import { commandAsk } from '../../sim/index.ts';
+import { ask } from '../run/requests.ts';
+import { textOf } from '../run/scope.ts';
+import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
+import { TO_NODE } from './shared-options.ts';
+
+export const clientDeletes = statement({
+  family: 'clients',
+  syntax: [
+    'client',
+    { client },
+    'deletes',
+    { key: valueCalled('KEY') },
+    { to: askedTo },
+    { redirects },
+  ],
+  help: 'A client removes a key.',
+  options: TO_NODE,
+  example: 'client 1 deletes x',
+  act: (said, run) => ask(said, run, commandAsk({ kind: 'delete', key: textOf(said.key, run) })),
+});
