@@ -105,7 +105,11 @@ class Search {
     const isStrong = cures.some(isInterference);
     const seeds = isStrong || failure.property !== undefined ? null : yield* this.chance();
     // A check that comes too early also passes without the write that it waits for, which explains nothing.
-    const best = isStrong || later === null ? bestOf(cures, failure) : [];
+    // Nor does the election before a refusal.
+    const isRoutine =
+      failure.refusal !== undefined &&
+      cures.every((cure) => rankOf(cure) > ROLES.indexOf('request'));
+    const best = isStrong || (later === null && !isRoutine) ? bestOf(cures, failure) : [];
     const lines = best.flatMap(({ without }) => without);
     const others = cures
       .flatMap(({ without }) => without)

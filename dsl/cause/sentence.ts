@@ -28,7 +28,8 @@ export function wordsOf(
 
 /** What went wrong. The message about a condition only points at its line. */
 function symptomOf({ message, observed, statement }: Failure): string {
-  if (!/^this (is|was|became) /.test(message)) return message;
+  if (!/^this (is|was|became) /.test(message))
+    return message.replace(' refused this ', () => ` refused \`${statement}\` `);
   return observed.length <= 80 && !/[;\n]/.test(observed) ? observed : `\`${statement}\` fails`;
 }
 

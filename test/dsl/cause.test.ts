@@ -69,6 +69,13 @@ test('a leader of an old term is named as such', () => {
   );
 });
 
+test('a refusal names its own line, and the operation that was in the way', () => {
+  expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatch(
+    /refused `add 4` .* `add 3` at line 4/,
+  );
+  expect(causeOf(`${ELECTED}transfer leadership to 0`).lines).toEqual([]);
+});
+
 test('a search that runs out of budget says what it has not tried, and blames no line', () => {
   const text = `${ELECTED}duplicate 5%\nclient a\nclient b\neventually leader.term is 9`;
   const cause = causeOf(text, { budget: 4_000 });

@@ -44,8 +44,15 @@ export interface ShownFailure extends Ending {
 const REASONS_MAX = 2;
 
 /** The first line of a report: the place to look at, and the cause if it is known. */
-export function headlineOf({ file, span, message, expected, cause }: ShownFailure): string {
-  const place = cause?.lines[0] ?? { file, line: span.line };
+export function headlineOf({
+  file,
+  span,
+  message,
+  expected,
+  refusal,
+  cause,
+}: ShownFailure): string {
+  const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
   const sentence = printable(
     cause?.sentence ?? message.replace(/^this(?= is | was )/, () => `\`${expected}\``),
   );
