@@ -1,6 +1,7 @@
 // The timing requirement of paper section 5.6: messages and writes must be much faster than
 // election timeouts. With other settings, a correct cluster may never make progress.
 
+import type { Node } from '../../core/index.ts';
 import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -119,7 +120,9 @@ function snapshotReason(servers: readonly Server[], message: number): string | u
     const size = snapshot?.data.length ?? 0;
     const ticks = Math.ceil(size / piece) * 2 * message;
     if (maxLeaderTicks === 0 || ticks < maxLeaderTicks) continue;
-    if (!cores.some((other) => other.log.lastIndex < log.baseIndex)) continue;
+    const needsIt = (other: Node): boolean =>
+      other.commitIndex < log.baseIndex && other.log.termAt(log.baseIndex) !== log.baseTerm;
+    if (!cores.some(needsIt)) continue;
     return `a snapshot of ${size} characters may take ${ticks} ticks in pieces of ${piece}, but no node leads for more than ${maxLeaderTicks} (maxLeaderTicks)`;
   }
   return undefined;
