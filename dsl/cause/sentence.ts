@@ -28,8 +28,7 @@ export function wordsOf(
 
 /** What went wrong. The message about a condition only points at its line. */
 function symptomOf({ message, observed, statement }: Failure): string {
-  if (!/^this (is|was|became) /.test(message))
-    return message.replace(' refused this ', () => ` refused \`${statement}\` `);
+  if (!/^this (is|was|became) /.test(message)) return message;
   return observed.length <= 80 && !/[;\n]/.test(observed) ? observed : `\`${statement}\` fails`;
 }
 

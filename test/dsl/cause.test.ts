@@ -71,7 +71,7 @@ test('a leader of an old term is named as such', () => {
 
 test('a refusal names its own line, and the operation that was in the way', () => {
   expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatch(
-    /refused `add 4` .* `add 3` at line 4/,
+    /refused `add n4` .* `add 3` at line 4/,
   );
   expect(causeOf(`${ELECTED}transfer leadership to 0`).lines).toEqual([]);
 });
