@@ -87,6 +87,7 @@ export const FAULT_HELP = {
   'mid-tick-cuts': 'Links are cut between two deliveries of one tick.',
   'busy-phases':
     'Transfers, promotions and reads under load, with unequal latencies and no faults.',
+  'degraded-leaders': 'A leader has a bad disk, and often bad links, for several timeouts.',
 } as const;
 
 /** A fault or an operation, by name. */

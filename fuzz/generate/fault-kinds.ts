@@ -93,6 +93,7 @@ const TABLE: Readonly<Record<RandomFault, Row>> = {
   'lost-acknowledgements': ['network', 20, 4, sequences.lostAcknowledgements],
   'mid-tick-cuts': ['network', 20, 4, sequences.midTickCuts],
   'busy-phases': ['operators', 6, 1, sequences.busyPhases],
+  'degraded-leaders': ['disks', 12, 2, sequences.degradedLeaders],
 };
 
 /** All kinds. */

@@ -2,6 +2,7 @@
 
 export { busyPhases } from './busy-phases.ts';
 export { damagedRecords } from './damaged-records.ts';
+export { degradedLeaders } from './degraded-leader.ts';
 export { disturbedTransfers } from './disturbed-transfers.ts';
 export { laggingFollowers } from './lagging-follower.ts';
 export { lateMessages } from './late-messages.ts';
