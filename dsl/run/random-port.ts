@@ -52,7 +52,7 @@ export const FAULT_HELP = {
   'failing-syncs': 'Makes the next write to a disk fail.',
   'full-disks': 'Fills up a disk.',
   wipes: 'Erases a disk.',
-  corruptions: 'Damages an entry, a snapshot, a term or a vote on a disk.',
+  corruptions: 'Damages an entry or a snapshot on a disk.',
   'lost-entries': 'Removes the last entries from a disk, although they were durable.',
   'skewed-clocks': 'Makes a clock run too fast or too slow.',
   'stopped-clocks': 'Stops a clock for a while.',

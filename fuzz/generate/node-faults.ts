@@ -124,21 +124,13 @@ export function wipes(context: Context): Step {
 
 export function corruptions(context: Context): Step {
   const id = expendable(context);
-  return id !== null && corruption(context, id);
-}
-
-/** Damages a record that a node has. Mostly an entry is changed, which a running node notices too. */
-export function corruption({ dice, world }: Context, id: NodeId): Step {
-  const { base, lastIndex, snapshot, term } = world.node(id).disk;
-  if (term === 0) return null;
-  const first = base.index + 1;
-  const record = dice.weighted([
-    [`entry ${dice.between(first, Math.max(first, lastIndex))}`, lastIndex < first ? 0 : 10],
-    ['snapshot', snapshot === null ? 0 : 8],
-    ['term', 1],
-    ['vote', 1],
-  ]);
-  return `corrupt ${id} ${record}${dice.pick(['', '', '', ' with zeros', ' with stale data'])}`;
+  if (id === null) return null;
+  const { disk } = context.world.node(id);
+  if (disk.snapshot !== null && context.dice.chance(30)) return `corrupt ${id} snapshot`;
+  const first = disk.base.index + 1;
+  return (
+    disk.lastIndex >= first && `corrupt ${id} entry ${context.dice.between(first, disk.lastIndex)}`
+  );
 }
 
 export function lostEntries(context: Context): Step {

@@ -61,8 +61,8 @@ export class Memory {
   /** How the leader fed the peer that an append-response is from, and where it stood. */
   flow: PeerProgress['flow'] | null = null;
   nextIndex: LogIndex = 0;
-  /** By link: when the first answer that still waits was held, and its receiver's term then. */
-  heldAnswers = new Map<number, { readonly tick: number; readonly term: Term }>();
+  /** By `from/to`: when the first answer that still waits was held, and its receiver's term then. */
+  heldAnswers = new Map<string, { readonly tick: number; readonly term: Term }>();
   /** By node: the tick in which an append-response from it last arrived. */
   answeredAt: (number | undefined)[] = [];
   /** The last packet that was delivered, and its tick. */

@@ -1,5 +1,5 @@
 // The situations that a Raft implementation must survive. What counts as one is decided in the
-// detect-*.ts files. A scenario that ships reaches each, and random runs do now and then.
+// detect-*.ts files. Random runs reach each now and then.
 
 /** What happened, by family, by where the literature describes it, and by the situation's name. */
 const CATALOGUE = {

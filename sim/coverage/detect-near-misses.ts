@@ -2,7 +2,6 @@
 
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
-import { linkKey } from '../network/network.ts';
 import type { Watched } from './call.ts';
 
 /** The role that times out without answers of each kind. */
@@ -14,7 +13,7 @@ const WAITING_ROLES: Readonly<Partial<Record<Packet['kind'], string>>> = {
 
 /** The network holds a packet back. */
 export function seeHeld({ world, memory }: Watched, { kind, from, to }: Packet): void {
-  const link = linkKey(from, to);
+  const link = `${from}/${to}`;
   if (WAITING_ROLES[kind] === undefined || memory.heldAnswers.has(link)) return;
   memory.heldAnswers.set(link, { tick: world.now, term: world.nodes[to].core?.currentTerm ?? -1 });
 }
@@ -23,10 +22,11 @@ export function seeHeld({ world, memory }: Watched, { kind, from, to }: Packet):
 export function seeArrival({ world, memory, reach }: Watched, packet: Packet): void {
   memory.delivered = packet;
   memory.deliveredAt = world.now;
+  if (memory.heldAnswers.size === 0) return;
   const { kind, from, to } = packet;
-  const held = memory.heldAnswers.get(linkKey(from, to));
+  const held = memory.heldAnswers.get(`${from}/${to}`);
   if (held === undefined || WAITING_ROLES[kind] === undefined) return;
-  memory.heldAnswers.delete(linkKey(from, to));
+  memory.heldAnswers.delete(`${from}/${to}`);
   const { core, state, options } = world.nodes[to];
   if (state !== WAITING_ROLES[kind] || core?.currentTerm !== held.term) return;
   const ticks = world.now - held.tick;

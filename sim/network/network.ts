@@ -220,11 +220,6 @@ export class Network {
     return Math.max(...latencies.map(({ max }) => max));
   }
 
-  /** Whether every message that is sent now arrives, once and in its time. */
-  get isUndisturbed(): boolean {
-    return this.isReliable && !this.hasDelays;
-  }
-
   /** Whether every message that is sent now arrives once, within `latencyMax`. */
   get isReliable(): boolean {
     return (

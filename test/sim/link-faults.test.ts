@@ -69,9 +69,9 @@ describe('a clogged link', () => {
     faults.clog(world, { from: 0, to: 1, bothWays: false }, 600);
     send(world, packet(1));
     tick(world, 4);
-    expect(world.network.isUndisturbed).toBe(false);
+    expect(world.network.isReliable).toBe(false);
     faults.clearFaults(world);
-    expect(world.network.isUndisturbed).toBe(true);
+    expect(world.network.isReliable).toBe(true);
     tick(world, 2);
     expect(arrivals(world)).toEqual(['5:1']);
   });

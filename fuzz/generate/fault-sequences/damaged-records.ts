@@ -15,19 +15,21 @@ import {
 type Stored = 'entry' | 'snapshot' | 'term' | 'vote';
 
 export function damagedRecords(context: Context): Step {
-  const { dice, world } = context;
+  const { dice } = context;
   const id = expendable(context);
-  if (id === null || world.leader() === undefined) return null;
+  if (id === null) return null;
   const record = dice.pick<Stored>(['entry', 'entry', 'snapshot', 'term', 'vote']);
   const how = dice.pick(['', ' with zeros', ' with stale data']);
+  const crash = `crash ${id}${dice.chance(25) ? ' with torn tail' : ''}`;
+  const damage: Step = (later) => {
+    const what = record === 'entry' ? `entry ${drawIndex(later, id)}` : record;
+    return canLoseDisk(later, id) && `corrupt ${id} ${what}${how}`;
+  };
   return [
     // Only a record that has replaced another one can be stale.
     (how === ' with stale data' || dice.chance(50)) && overwriting(context, id, record),
-    `crash ${id}${dice.chance(25) ? ' with torn tail' : ''}`,
-    (later) => {
-      const what = record === 'entry' ? `entry ${drawIndex(later, id)}` : record;
-      return canLoseDisk(later, id) && `corrupt ${id} ${what}${how}`;
-    },
+    // A running node may write the record again before it has to read it.
+    dice.chance(25) ? [damage, requestsToLeader, wait(context), crash] : [crash, damage],
     `restart ${id}`,
     wait(context),
     dice.chance(50) && election(ids(running(context))),

@@ -9,6 +9,7 @@ export { lateMessages } from './late-messages.ts';
 export { lostAcknowledgements } from './lost-acknowledgements.ts';
 export { midTickCuts } from './mid-tick-cuts.ts';
 export { nearTimeouts } from './near-timeouts.ts';
+export { withLeader } from './parts.ts';
 export { pausedLeaders } from './paused-leader.ts';
 export { repeatedCrashes } from './repeated-crashes.ts';
 export { returningMembers } from './returning-members.ts';

@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
-import { type Context, ids, running, type Step } from '../context.ts';
+import { type Context, type Fault, ids, running, type Step } from '../context.ts';
 
 /** Ticks to wait; -1 waits until the cluster settles. */
 const WAITS: readonly number[] = [0, -1, -1, -1, 1, 2, 5, 12, 30];
@@ -75,6 +75,14 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     // Without force, voters refuse until they have not heard from a leader for some time.
     return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, `campaign ${id}`, 'settle'];
   };
+}
+
+/** Elects a leader first if there is none, because many short runs would never have one. */
+export function withLeader(sequence: Fault): Fault {
+  return (context) =>
+    context.world.leader() === undefined
+      ? [election(ids(running(context)), 0), sequence]
+      : sequence(context);
 }
 
 /** Nodes that have lost their leader elect another one, by order or because their timers expire. */

@@ -1,7 +1,6 @@
 // Nodes crash and restart, with something done to their disks in between.
 
 import { canLoseDisk, type Context, ids, isOn, present, running, type Step } from '../context.ts';
-import { corruption } from '../node-faults.ts';
 import { election, requests, wait } from './parts.ts';
 
 export function repeatedCrashes(context: Context): Step {
@@ -19,8 +18,13 @@ export function repeatedCrashes(context: Context): Step {
   ];
 }
 
-/** A record on the disk of a crashed node is damaged. */
+/** An entry or the snapshot on the disk of a crashed node is damaged. */
 function damage(context: Context, node: number): Step {
-  const mayDamage = isOn(context, 'corruptions') && canLoseDisk(context, node);
-  return mayDamage && context.dice.chance(40) && corruption(context, node);
+  const { dice, world } = context;
+  if (!isOn(context, 'corruptions') || !canLoseDisk(context, node) || !dice.chance(40)) return null;
+  const { disk } = world.node(node);
+  const first = disk.base.index + 1;
+  const entry = disk.lastIndex >= first ? dice.between(first, disk.lastIndex) : 0;
+  if (disk.snapshot !== null && dice.chance(50)) return `corrupt ${node} snapshot`;
+  return entry > 0 && `corrupt ${node} entry ${entry}`;
 }
