@@ -18,10 +18,10 @@ interface Stall {
   readonly lastIndex: LogIndex;
   /** By peer. */
   readonly trips: (Trips | undefined)[];
-  /** The leader's own clock when it last had no quorum that was ready. */
-  unreadyAt: number;
-  /** The same for when it last had no write that waited for room on its disk. */
-  writableAt: number;
+  /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
+  readySince: number | null;
+  /** The same for entries that wait for room on its disk. */
+  blockedSince: number | null;
 }
 
 /** Consecutive round trips in which a peer accepted the request and had nothing to write. */
@@ -32,6 +32,8 @@ interface Trips {
   readonly after: number;
 }
 
+/** Ticks between two looks at the leaders. Most entries are committed before the first. */
+const INTERVAL = 4;
 /** After so many such round trips, a peer has the entries, or the leader does not send them. */
 const IDLE_TRIPS = 3;
 /** How long a leader with a full disk may block the others, in longest election timeouts. */
@@ -70,8 +72,9 @@ export class CommitWatch implements Listener {
   }
 
   tickEnded(): void {
+    if (this.world.now % INTERVAL !== 0) return;
     for (const server of this.world.nodes) {
-      const { core, id, ownTicks, generation } = server;
+      const { core, id, generation } = server;
       if (core === null || !hasUncommitted(core) || generation !== this.world.generation) {
         this.stalls[id] = undefined;
         continue;
@@ -93,8 +96,8 @@ export class CommitWatch implements Listener {
         configuration,
         lastIndex: log.lastIndex,
         trips: [],
-        unreadyAt: ownTicks,
-        writableAt: ownTicks,
+        readySince: null,
+        blockedSince: null,
       };
     }
   }
@@ -104,9 +107,13 @@ export class CommitWatch implements Listener {
     const { id, ownTicks, disk } = server;
     const isReady = (other: NodeId): boolean =>
       other === id ? disk.pending.length === 0 : (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS;
-    if (!hasMajority(stall.configuration, isReady)) stall.unreadyAt = ownTicks;
+    if (!hasMajority(stall.configuration, isReady)) {
+      stall.readySince = null;
+      return;
+    }
+    stall.readySince ??= ownTicks;
     const bound = options.electionTimeoutTicksMin;
-    if (ownTicks - stall.unreadyAt <= bound) return;
+    if (ownTicks - stall.readySince <= bound) return;
     const quorum = this.votersText(stall, isReady);
     this.report(server, stall, bound, `a quorum (${quorum}) has it or is ready to store it`);
   }
@@ -115,9 +122,13 @@ export class CommitWatch implements Listener {
   private checkDisk(server: Server, { options }: Node, stall: Stall): void {
     const { ownTicks, disk } = server;
     const isBlocked = disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
-    if (!isBlocked || !options.checkQuorum) stall.writableAt = ownTicks;
+    if (!isBlocked || !options.checkQuorum) {
+      stall.blockedSince = null;
+      return;
+    }
+    stall.blockedSince ??= ownTicks;
     const bound = FULL_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
-    if (ownTicks - stall.writableAt <= bound) return;
+    if (ownTicks - stall.blockedSince <= bound) return;
     const canWrite = (id: NodeId): boolean => {
       const other = this.world.nodes.at(id);
       return other?.isLive === true && other.disk.fullSince < 0;
@@ -128,9 +139,9 @@ export class CommitWatch implements Listener {
   }
 
   /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
-  written({ id, ownTicks }: Server): void {
+  written({ id }: Server): void {
     const stall = this.stalls[id];
-    if (stall !== undefined) stall.writableAt = ownTicks;
+    if (stall !== undefined) stall.blockedSince = null;
   }
 
   private votersText({ configuration }: Stall, counts: (id: NodeId) => boolean): string {
