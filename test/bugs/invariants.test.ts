@@ -34,7 +34,7 @@ const SEEN_ALONE: Readonly<Record<Exclude<PropertyId, 'assertion'>, string>> = {
   'exactly-once': 'duplicate-apply-on-retry',
   'no-split-brain': 'fence-lost-on-restart',
   linearizability: 'leader-local-read-no-quorum',
-  convergence: 'promotion-never-fires-after-snapshot-only-catchup',
+  convergence: 'learners-are-sent-nothing',
 };
 
 describe('invariants', () => {
