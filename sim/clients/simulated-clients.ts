@@ -44,6 +44,15 @@ export function retryLast(world: World, number: number): number {
   return sequence;
 }
 
+/** Sends the request that a client is waiting for, if any, to one more node. */
+export function repeatRequest(world: World, number: number, to: NodeId): void {
+  const outstanding = world.clients.get(number)?.outstanding ?? null;
+  if (outstanding === null) return;
+  const { request, operation } = outstanding;
+  const from = clientEndpoint(number);
+  send(world, { kind: 'client-request', from, to, id: 0, request, ask: operation.ask });
+}
+
 /** Begins what waits, if nothing is under way. */
 function startNext(world: World, client: Client): void {
   if (client.outstanding === null) advance(world, client);

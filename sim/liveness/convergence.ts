@@ -5,7 +5,7 @@
 // damage may be discovered in between.
 
 import type { Node, NodeId } from '../../core/index.ts';
-import { clientOf, submit } from '../clients/simulated-clients.ts';
+import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
 import { endpointNames, isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
@@ -89,6 +89,10 @@ export class Convergence {
     return world.nodes.filter(
       ({ id, generation }) => generation === world.generation && (among?.includes(id) ?? true),
     );
+  }
+
+  private get leadersTakeTurns(): boolean {
+    return this.world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
   }
 
   private endAsConverged(): void {
@@ -175,6 +179,10 @@ export class Convergence {
     const leader = world.currentLeader();
     if (leader === undefined) return false;
     if (this.needsOtherWrite(leader.core)) this.writeAgain(leader.id);
+    // By following redirects alone, the probe might reach every leader too late.
+    if (this.leadersTakeTurns && leader.roleSince === world.now) {
+      repeatRequest(world, this.probe, leader.id);
+    }
     if (this.target === 0) this.write(leader.id);
     if (this.target === 0 || !this.hasEqualLogs()) return false;
     return among !== null || (this.stagedMembers(leader).length === 0 && this.arePeersUpToDate());
@@ -194,7 +202,7 @@ export class Convergence {
   /** If leaders take turns, the target stays, because the members might never reach a moving one. */
   private writeAgain(to: NodeId): void {
     if (clientOf(this.world, this.probe).outstanding !== null) return;
-    if (this.servers.every(({ options }) => options.maxLeaderTicks === 0)) this.target = 0;
+    if (!this.leadersTakeTurns) this.target = 0;
     this.sequence = 0;
     this.write(to);
   }

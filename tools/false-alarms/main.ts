@@ -46,7 +46,10 @@ async function work(): Promise<void> {
     if (result.kind === 'answer') result.answer.forEach(record);
     else {
       const why = result.kind === 'lost' ? result.error.message : 'a run does not end';
-      report(why, `npm run false-alarms -- --first ${numbers[0]} --runs ${length}`);
+      report(
+        `runs from ${numbers[0]}: ${why}`,
+        `npm run false-alarms -- --first ${numbers[0]} --runs ${length}`,
+      );
     }
   }
 }
