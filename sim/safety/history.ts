@@ -83,14 +83,14 @@ class SeenEntries {
   private entry: (Entry | undefined)[] = [];
   private previous: number[] = [];
   private chain: number[] = [];
-  /** Entries at an index that had one of another term before. */
-  private others = new Map<LogIndex, SeenEntries>();
+  /** Entries at an index that had one of another term before: the hash of each, by index and term. */
+  private others = new Map<string, number>();
 
   /** The chained hash of a log that ends with `entry`. Nodes share entries and hashes. */
   chainOf(previous: number, entry: Entry): number {
     const { index } = entry;
     if (this.entry[index] === entry && this.previous[index] === previous) return this.chain[index];
-    return this.others.get(index)?.chainOf(previous, entry) ?? chainAfter(previous, entry);
+    return chainAfter(previous, entry);
   }
 
   /** The hash of the first log that had an entry at this position; undefined when this is it. */
@@ -104,9 +104,10 @@ class SeenEntries {
       this.chain[index] = chain;
       return undefined;
     }
-    const others = this.others.get(index) ?? new SeenEntries();
-    this.others.set(index, others);
-    return others.chainFirstSeen(previous, entry, chain);
+    const position = positionName(index, term);
+    const known = this.others.get(position);
+    if (known === undefined) this.others.set(position, chain);
+    return known;
   }
 
   copy(): SeenEntries {
@@ -114,7 +115,7 @@ class SeenEntries {
       entry: this.entry.slice(),
       previous: this.previous.slice(),
       chain: this.chain.slice(),
-      others: new Map([...this.others].map(([index, others]) => [index, others.copy()])),
+      others: new Map(this.others),
     });
   }
 }
