@@ -64,6 +64,8 @@ export interface Outstanding {
   /** When the client tries again. */
   retryAt: number;
   attempts: number;
+  /** When it last learned that an attempt was superseded; null before. */
+  supersededAt: number | null;
   /** The node that refused last and why, for diagnosis; null before. */
   refused: { readonly by: NodeId; readonly answer: Refusal } | null;
   /** Whether a leader accepted the membership change that this request asks for. */
@@ -211,6 +213,7 @@ export class Client {
       chosen,
       retryAt: 0,
       attempts: 0,
+      supersededAt: null,
       refused: null,
       accepted: false,
     };
@@ -234,6 +237,11 @@ export class Client {
     patience: Patience,
     out: Outbox,
   ): void {
+    if (refusal.reason === 'superseded') {
+      // A new term supersedes many attempts at once. Repeating each would make them pile up.
+      if (outstanding.supersededAt === now) return;
+      outstanding.supersededAt = now;
+    }
     const leader = leaderAfter(refusal, from);
     if (leader === NOBODY) {
       outstanding.target = from;
