@@ -26,13 +26,7 @@ import { EXIT } from '../exit.ts';
 import { lineWidth, type Output, sentenceWidth } from '../host.ts';
 import type { TraceForm } from '../run/options.ts';
 import { renderFailure, reportLook } from './failure.ts';
-import {
-  type Diagnosed,
-  type Reporter,
-  type RunHeader,
-  type RunSummary,
-  type TestOutcome,
-} from './reporter.ts';
+import type { Diagnosed, Reporter, RunHeader, RunSummary, TestOutcome } from './reporter.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 import { sweepLines } from './shrunk.ts';

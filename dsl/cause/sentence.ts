@@ -137,7 +137,7 @@ function factsOf(findings: Findings, failure: Failure): Cause['facts'] {
 
 function divergenceText({ tick, after, failing, passing }: Divergence, other: string): string {
   const when = `in tick ${tick}${after === null ? '' : `, after ${after}`}`;
-  if (passing === null) return `${when}: ${failing} (not so ${other})`;
+  if (passing === null) return `${when}: ${failing ?? ''} (not so ${other})`;
   if (failing === null) return `${when}: ${other}, ${passing} (not so here)`;
   return `${when}: ${failing}; ${other}, ${passing}`;
 }
@@ -153,5 +153,7 @@ function ticks(count: number): string {
 function listed(all: readonly string[]): string {
   const items =
     all.length > LISTED ? [...all.slice(0, LISTED - 1), `${all.length - LISTED + 1} more`] : all;
-  return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  return items.length < 2
+    ? items.join()
+    : `${items.slice(0, -1).join(', ')} and ${items.slice(-1).join()}`;
 }

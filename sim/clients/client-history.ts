@@ -210,7 +210,7 @@ export function checkClientHistory(world: World): void {
   const asked = askedOf(world);
   const operations = asked.map(({ operation }) => operation);
   const mixed = mixedKey(operations);
-  if (mixed !== undefined) {
+  if (typeof mixed === 'string') {
     world.suspend('linearizability', `${mixed} is used both as a list and for other values`);
     return;
   }

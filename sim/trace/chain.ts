@@ -322,7 +322,7 @@ function isOrdered({ change, cause }: TraceEvent): boolean {
 }
 
 function keyOf(event: TraceEvent | undefined): string {
-  return `${event?.tick} ${event?.node} ${event?.text}`;
+  return event === undefined ? '' : `${event.tick} ${event.node} ${event.text}`;
 }
 
 /** Whether a node is still reacting to the same thing as in an earlier event. */

@@ -79,7 +79,7 @@ function installing(change: (data: string) => string, ...indexes: readonly numbe
     const snapshot = { index: 2, term: 1, members, data: change(data) };
     return { status, write: { snapshot }, committed };
   });
-  return run(adapter, 'cluster of 3\ncampaign 2 0\ncampaign 0\nsnapshot 0\ncampaign 1');
+  return run(adapter, 'plan\ncluster of 3\ncampaign 2 0\ncampaign 0\nsnapshot 0\ncampaign 1');
 }
 
 test('entries that a snapshot of the same answer covers come before it', () => {
@@ -202,7 +202,7 @@ test('a node gets a duplicated message twice, and not a third time ahead of its 
     requests.set(call.node, (requests.get(call.node) ?? 0) + 1);
     return { messages: [{ kind: 'pre-vote-response', to: 0, term: 0, body: 'no' }] };
   });
-  run(adapter, 'cluster of 2\nduplicate 100%\nhold\ncampaign 0\ntick 4\nrelease\nsettle');
+  run(adapter, 'plan\ncluster of 2\nduplicate 100%\nhold\ncampaign 0\ntick 4\nrelease\nsettle');
   expect(new Set(requests.values())).toEqual(new Set([2]));
 });
 
