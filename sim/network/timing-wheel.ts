@@ -98,14 +98,14 @@ export class Wheel {
   cause = -1;
   /** By due tick modulo the size. */
   private slots: Slot[] = Array.from({ length: SIZE }, () => new Slot());
-  /** What is due later than that, in the order in which it was sent. */
+  /** What is due later than that: by due tick, and then in the order in which it was sent. */
   private far: Due[] = [];
 
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
     if (due - now < NEAR) this.slots[due % SIZE].push(packet, cause);
-    else this.far.push({ due, travelling: { packet, cause } });
+    else this.far.splice(this.countFarUpTo(due), 0, { due, travelling: { packet, cause } });
   }
 
   /** Takes the next packet that is due in tick `now`; undefined when there is none (left). */
@@ -178,7 +178,7 @@ export class Wheel {
     for (let due = now; due < now + SIZE; due++) {
       for (const travelling of this.slots[due % SIZE].list()) list.push({ due, travelling });
     }
-    return [...list, ...this.farInOrder()];
+    return [...list, ...this.far];
   }
 
   copy(): Wheel {
@@ -200,23 +200,28 @@ export class Wheel {
   }
 
   private takeFar(accepts: (packet: Packet) => boolean): Packet | undefined {
-    const found = this.farInOrder().find(({ travelling }) => accepts(travelling.packet));
-    if (found === undefined) return undefined;
-    this.far = this.far.filter((item) => item !== found);
+    const offset = this.far.findIndex(({ travelling }) => accepts(travelling.packet));
+    if (offset < 0) return undefined;
+    const [found] = this.far.splice(offset, 1);
     this.count -= 1;
     this.cause = found.travelling.cause;
     return found.travelling.packet;
   }
 
-  /** Packets that are due in the same tick stay in order, because sorting is stable. */
-  private farInOrder(): Due[] {
-    return this.far.slice().sort((a, b) => a.due - b.due);
+  /** How many far packets are due up to a tick, by binary search. */
+  private countFarUpTo(tick: number): number {
+    let [low, high] = [0, this.far.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.far[middle].due <= tick) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 
   private bringNear(now: number): void {
-    const near = this.far.filter(({ due }) => due - now < NEAR);
-    if (near.length === 0) return;
-    this.far = this.far.filter(({ due }) => due - now >= NEAR);
+    if (this.far[0].due - now >= NEAR) return;
+    const near = this.far.splice(0, this.countFarUpTo(now + NEAR - 1));
     // What was far left earlier than anything else that is due then.
     const byTick = new Map<number, Travelling[]>();
     for (const { due, travelling } of near) {
