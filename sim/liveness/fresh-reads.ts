@@ -45,8 +45,8 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   }
   const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
-  // After a violation or a change of leaders, missing answers say nothing about reads.
-  if (copy.halted || copy.leader()?.id !== leader.id) return undefined;
+  // After a violation or an election, even of the same node, missing answers say nothing about reads.
+  if (copy.halted || copy.leader()?.core.currentTerm !== currentTerm) return undefined;
   // A node that was removed in the meantime no longer learns what is committed.
   const silent = asked.findIndex(
     (id, offset) => isServing(copy, id) && reads[offset]() === undefined,
