@@ -66,6 +66,8 @@ function runOnce(test: TestCase, options: RunOptions): TestResult {
 export class TestRun {
   /** The seed that its random draws follow. */
   readonly seed: string;
+  /** Whether a refusal that arrives inside a block is reported only after that block. */
+  finishesBlocks = false;
   private readonly state: RunState;
   private readonly outcome: Outcome;
   private readonly watcher: Watcher;
@@ -127,6 +129,11 @@ export class TestRun {
     return this.outcome.hasEnded;
   }
 
+  /** Whether a loop, a definition or a random run has begun and not ended. */
+  get isInBlock(): boolean {
+    return this.state.frames.depth > 1;
+  }
+
   get hasFailed(): boolean {
     return this.outcome.failure !== null;
   }
@@ -178,6 +185,7 @@ export class TestRun {
     }
     const copy = new TestRun(this.state.test, this.state.options, this);
     this.watcher.copyTo(copy.watcher);
+    copy.finishesBlocks = this.finishesBlocks;
     copy.waiting = this.waiting;
     copy.recorded = [...this.recorded];
     copy.executed = this.executed;
@@ -257,8 +265,12 @@ export class TestRun {
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === null) return this.endFrame(frame);
     this.execute(place);
-    this.outcome.checkAnswers();
+    this.checkAnswers();
     if (!this.hasEnded) this.watcher.check();
+  }
+
+  private checkAnswers(): void {
+    if (!this.finishesBlocks || !this.isInBlock) this.outcome.checkAnswers();
   }
 
   private generate({ stream, place }: NonNullable<Frame['random']>): Place | null {
@@ -271,7 +283,10 @@ export class TestRun {
 
   private endFrame(frame: Frame): void {
     const { frames } = this.state;
-    if (frame.rounds === 0) return frames.pop();
+    if (frame.rounds === 0) {
+      frames.pop();
+      return this.checkAnswers();
+    }
     // Each round counts as a statement, so that loops around nothing end, too.
     if (!this.count(frames.current())) return;
     frame.rounds -= 1;
@@ -365,7 +380,7 @@ export class TestRun {
   private tick(): boolean {
     if (!this.hasTicksLeft()) return false;
     this.state.world.tick();
-    this.outcome.checkAnswers();
+    this.checkAnswers();
     this.watcher.endOfTick();
     return !this.state.world.halted && !this.hasEnded;
   }
@@ -425,6 +440,6 @@ function copyOf(state: RunState): RunState {
 }
 
 /** Statements that only lead to others, which are recorded instead. */
-export function isBlock({ kind }: Action): boolean {
+function isBlock({ kind }: Action): boolean {
   return kind === 'repeat' || kind === 'call' || kind === 'runRandom';
 }

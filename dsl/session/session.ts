@@ -10,7 +10,7 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
-import { isBlock, TestRun } from '../run/test-run.ts';
+import { TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import {
   below,
@@ -322,11 +322,16 @@ export class Session {
     const { entries } = this;
     if (!entries.some(({ begins }) => begins > 0)) return null;
     const last = entries.findLastIndex((entry) => entry.begins > 0 || acts(entry));
+    const begin = entries.findLastIndex(({ begins }) => begins > 0);
+    const planned = entries.slice(begin).filter(({ standIn }) => standIn?.needsPlan === true);
     const lines = entries.flatMap((entry, at) => {
       // At the end of a file, header lines without a cluster are an error.
       if (at > last && entry.statements.some(isWaiting)) return [];
-      // A failure after which nothing was done is what someone wants to see again.
-      const text = at === last ? entry.text : (entry.standIn?.text ?? entry.text);
+      // A failure after which nothing was done is what someone wants to see again, unless a plan would pass over it.
+      const text =
+        at === last && planned.indexOf(entry) < 1
+          ? entry.text
+          : (entry.standIn?.text ?? entry.text);
       return entry.begins > 0 ? [...this.headerLines(entry, at, last), text] : [text];
     });
     return `${lines.join('\n')}\n`;
@@ -410,6 +415,8 @@ export class Session {
       this.report({ kind: 'failed', test: entry.test, result, standsIn, left });
     }
     if (isGolden) run.forgive();
+    // The scenario is now a plan, which no refusal can stop in the middle of a block.
+    if (standIn?.needsPlan === true) run.finishesBlocks = true;
     this.keep(standIn === undefined ? entry : { ...entry, standIn });
   }
 
@@ -424,7 +431,7 @@ export class Session {
     const isItself =
       failure.file === this.settings.name && failure.span.line === statement.span.line;
     // A refusal arrives during a later statement. Only a plan continues after it.
-    const isRefusal = failure.refusal !== undefined && !isBlock(statement.action);
+    const isRefusal = failure.refusal !== undefined && !run.isInBlock;
     if (!(isItself || isRefusal) || !run.reopen(statement)) return undefined;
     const ticks = run.ticks - begun.tick;
     const isUnchanged = ticks === 0 && run.hash === begun.hash;

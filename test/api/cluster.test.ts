@@ -277,7 +277,8 @@ describe('a cluster', () => {
         const { tests, report } = runScenario(cluster.scenario());
         expect(tests[0]?.hash, `${cluster.scenario()}\n${report}`).toBe(cluster.hash);
       }),
-      { numRuns: 60 },
+      // A refusal during a random run, after a failure that makes the scenario a plan.
+      { numRuns: 60, seed: 1, examples: [[[18, 0, 0, 7, 3, 14], ' ']] },
     );
   });
 

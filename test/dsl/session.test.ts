@@ -365,7 +365,8 @@ test('whatever is typed, fails or is undone, the saved scenario has the same has
       if (tick !== null && !hasEnded) feed(session, 'tick 5');
       if (tick !== null) expectSaved(session);
     }),
-    { numRuns: 40 },
+    // Two refusals, of which the first makes the scenario a plan.
+    { numRuns: 40, seed: 1, examples: [[[13, 13, 0, 13]]] },
   );
 });
 
