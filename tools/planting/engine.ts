@@ -23,7 +23,7 @@ const MARKER = { file: 'sim/common/planted.ts', text: 'export const IS_PLANTED =
  * text that does not parse, or is in a file that the engine does not use.
  */
 export async function plantBug(bug: Bug, sourceRoot = findSourceRoot()): Promise<PlantedEngine> {
-  const edited = editSources(bug, (file) => readSource(sourceRoot, file));
+  const edited = plantedSources(bug, sourceRoot);
   try {
     return await build(sourceRoot, edited, bug.id);
   } catch (error) {
@@ -32,6 +32,12 @@ export async function plantBug(bug: Bug, sourceRoot = findSourceRoot()): Promise
     const reason = error instanceof Error ? error.message : String(error);
     throw new BugError(bug.id, [`the engine does not load with it: ${reason}`]);
   }
+}
+
+/** The files that differ in an engine with `bug`, by their path from the root. Errors: as `editSources`. */
+export function plantedSources(bug: Bug, sourceRoot: string): ReadonlyMap<string, string> {
+  const edited = editSources(bug, (file) => readSource(sourceRoot, file));
+  return new Map([[MARKER.file, MARKER.text], ...edited]);
 }
 
 /** The engine without a bug, built the same way. */
@@ -72,7 +78,7 @@ async function build(
         throw new BugError(bug, [`its edits do not compile: ${error.message}`]);
       });
     }
-    const text = bug !== '' && file === MARKER.file ? MARKER.text : readSource(root, file);
+    const text = readSource(root, file);
     if (text === undefined) throw new Error(`there is no ${file} in ${root}`);
     const key = `${file}\n${text}`;
     const known = compiled.get(key) ?? compileModule(file, text);
@@ -80,7 +86,7 @@ async function build(
     return known;
   };
   const { namespace, files } = await linkModules(ENTRIES, compile);
-  const unused = [...edited.keys()].filter((file) => !files.has(file));
+  const unused = [...edited.keys()].filter((file) => file !== MARKER.file && !files.has(file));
   if (unused.length > 0) {
     const problems = unused.map(
       (file) => `${file} is edited, but no file of the engine imports it`,

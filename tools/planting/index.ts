@@ -5,4 +5,10 @@
 
 export { BugError, loadBug, type Bug, type BugEdit } from './bug.ts';
 export { bugHint, bugIds, nearestBug, OWN_BUGS } from './folder.ts';
-export { findSourceRoot, loadCleanEngine, plantBug, type PlantedEngine } from './engine.ts';
+export {
+  findSourceRoot,
+  loadCleanEngine,
+  plantBug,
+  type PlantedEngine,
+  plantedSources,
+} from './engine.ts';

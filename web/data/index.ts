@@ -1,0 +1,12 @@
+// What the command and the page exchange: links, the run in an HTML file, and trace files. This folder runs in Node and
+// in a browser, and needs none of the page's libraries.
+
+export {
+  type CarriedRun,
+  packRun,
+  type Recorded,
+  RUN_SLOT,
+  type Scenario,
+  unpackRun,
+} from './carried.ts';
+export { decodeLink, embedCode, encodeLink, type Link, shareText } from './link.ts';
