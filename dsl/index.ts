@@ -41,7 +41,7 @@ export {
   type RandomProfile,
   type RandomStream,
 } from './run/random-port.ts';
-export { type Recording, recordingText, seedText } from './run/recording.ts';
+export { type Recording, recordingText, seedText, withValues } from './run/recording.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
 export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
 export type { FilePort } from './syntax/source.ts';
@@ -54,3 +54,5 @@ export { complete, type Completion, type Surroundings } from './syntax/completio
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { runTest, TestRun } from './run/test-run.ts';
 export { strictResult } from './doubts/strict.ts';
+export { holds } from './conditions/evaluate.ts';
+export { bound } from './run/frames.ts';

@@ -47,6 +47,7 @@ export {
   endpointName,
   endpointNames,
   isClient,
+  isProbe,
   NODES_MAX,
   positionName,
   requestName,

@@ -1,0 +1,9 @@
+// Every shipped scenario can be forked throughout its run.
+
+import { expect, it } from 'vitest';
+import { scenarios } from '../scenarios/scenarios.ts';
+import { checkForks } from './forks.ts';
+
+it.each(scenarios)('$name keeps its past in every fork', ({ text }) => {
+  expect(checkForks(text, 5)).toEqual([]);
+});
