@@ -56,6 +56,11 @@ describe('a fork', () => {
     );
   });
 
+  it('is refused in a final recovery that a line of the test would stop', () => {
+    const text = `${START}crash 1\nalways 1.state is down\ntick 9`;
+    expect(() => forked(text, endOfTick(text, 11), CRASH)).toThrow('Go back to tick 9');
+  });
+
   it('drops the second of two like messages', () => {
     const text = `${START}campaign 0\ntick 30`;
     const sent = eventsOf(text).findLastIndex(({ tick, kind }) => tick === 0 && kind === 'send');
@@ -95,7 +100,9 @@ describe('a fork', () => {
       text: `${START}tick 9\ncrash 0 1\neventually one leader within 40`,
       count: 10,
     },
-    ...scenarios.filter((_, offset) => offset % 40 === 0).map((each) => ({ ...each, count: 4 })),
+    ...scenarios
+      .filter(({ text }) => text.includes('# goal:'))
+      .map((each) => ({ ...each, count: 4 })),
   ])('keeps the past of $name', ({ text, count }) => {
     expect(checkForks(text, count)).toEqual([]);
   });

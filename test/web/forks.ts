@@ -48,12 +48,13 @@ export function checkForks(text: string, count: number): string[] {
     if (offer === undefined) continue;
     const result = fork(scenarioOf(text), moment, offer);
     const label = `${offer.statement} after event ${moment}`;
+    const isRecovery = old.some(({ i, kind }) => i <= moment && kind === 'phase');
     if (!result.ok) {
       refused.push(`${label}: ${result.reason}`);
       continue;
     }
     const events = eventsOf(result.text);
-    const isRecovery = old.some(({ i, kind }) => i <= moment && kind === 'phase');
+
     const kept = old.filter(({ kind }) => kind !== 'phase');
     const past = (all: readonly TraceEvent[]): string =>
       all

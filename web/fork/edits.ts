@@ -19,14 +19,16 @@ export interface Edit {
 
 /** Random runs use the clients up to this one. */
 const RANDOM_CLIENTS = 6;
+/** Makes the writes of a recovery that is written out. Far from the clients that offers name. */
+const RECOVERY_CLIENT = 99;
 
 /** A client that the test does not use, so that its request waits for no other. */
-export function unusedClient({ sources }: TestCase): number {
+export function unusedClient({ sources }: TestCase, lowest = 1): number {
   const text = [...sources.values()].join('\n');
   const used = new Set(
     [...text.matchAll(/\b(?:client\s+|c)(\d+)/gi)].map((match) => Number(match[1])),
   );
-  let client = /\brun\s+random\b/i.test(text) ? RANDOM_CLIENTS + 1 : 1;
+  let client = Math.max(lowest, /\brun\s+random\b/i.test(text) ? RANDOM_CLIENTS + 1 : 1);
   while (used.has(client)) client += 1;
   return client;
 }
@@ -110,9 +112,9 @@ export function writeRecovery(
     now = tick;
   };
   for (const event of events.slice(end.events)) {
-    if (event.tick > until || event.message === null || !isNewProbe(event, events)) continue;
+    if (event.tick > until || !isNewProbe(event, events)) continue;
     tickTo(event.tick);
-    lines.push(`client ${unusedClient(test)} sends converged to ${event.message.to}`);
+    lines.push(`client ${unusedClient(test, RECOVERY_CLIENT)} sends converged to leader`);
   }
   tickTo(until);
   return insertBefore(draft, test, null, lines).draft;

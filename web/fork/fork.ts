@@ -121,15 +121,29 @@ function forkRecovery(job: Job, end: Gap): Fork {
   const draft = writeRecovery(job.draft, old, end, tick);
   const { sent = -1 } = change;
   const moved = sent > end.events ? { ...change, sent: sent - 1 } : change;
-  return forkDraft(
+  const result = forkDraft(
     { ...job, draft, moment: Math.max(last - 1, end.events), tick, change: moved },
     past,
+  );
+  if (result !== NO_PLACE) return result;
+  // Lines such as `always` and `client.timeout` apply to the written form, but not to the real one.
+  return refusal(
+    change,
+    `the test's lines would change the final recovery. Go back to tick ${end.tick}, before it begins`,
   );
 }
 
 function attempt(job: Job, gap: Gap, text: string): Fork {
   const edit = writeInto(job.draft, job.old.test, gap, text);
-  return edit === undefined ? NO_PLACE : verify(job, gap, edit);
+  return edit === undefined ? NO_PLACE : verify(job, gap, withAddedNodes(job, edit));
+}
+
+/** Only a plan can name the nodes that a random run adds, so the test becomes one if it must. */
+function withAddedNodes({ scenario, old }: Job, edit: Edit): Edit {
+  const error = testOf({ ...scenario, text: edit.draft.text });
+  const unknown = typeof error === 'string' ? /no node n(\d+)/.exec(error) : null;
+  if (unknown === null || Number(unknown[1]) >= old.nodes) return edit;
+  return { draft: edit.draft.replace(old.test.clusterSpan.line, 0, ['plan']), line: edit.line + 1 };
 }
 
 /** Runs an edit, and accepts it if its statement acts in the gap, and on the right message. */

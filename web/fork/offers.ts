@@ -3,8 +3,6 @@
 import {
   endpointName,
   isClient,
-  isProbe,
-  clientNumber,
   type Link,
   type Packet,
   type Server,
@@ -195,10 +193,10 @@ function releaseRow({ network }: World): Row {
   return [isHolding, 'release', 'Lets all held messages continue.'];
 }
 
-/** The words that select a message. The client of the final recovery has no name in the language. */
+/** The words that select a message. Operators and probes have no name in the language. */
 function filterOf({ kind, from, to }: Packet): string {
   const part = (word: string, end: number): string =>
-    isClient(end) && isProbe(clientNumber(end)) ? '' : ` ${word} ${nameOf(end)}`;
+    /^c?\d+$/.test(nameOf(end)) ? ` ${word} ${nameOf(end)}` : '';
   return `${kind}${part('from', from)}${part('to', to)}`;
 }
 

@@ -28,6 +28,8 @@ export interface Survey {
   readonly gaps: readonly Gap[];
   /** The gap after the last statement, if the run gets there. */
   readonly end: Gap | undefined;
+  /** The number of nodes at the end, with those that were added. */
+  readonly nodes: number;
 }
 
 /** Runs a test. `visit` sees the world at each gap, and returns true to stop after that tick. */
@@ -86,7 +88,7 @@ export function survey(
   const end = gaps.findLast(({ statement }) => statement === null);
   run.close();
   advance();
-  return { test, events: world.trace?.events ?? [], gaps, end };
+  return { test, events: world.trace?.events ?? [], gaps, end, nodes: run.nodes };
 }
 
 /** The event in which a message arrives or is lost. `sent` is the event that sends it. */
