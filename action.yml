@@ -39,3 +39,9 @@ runs:
         name: whitewater-scenarios
         path: whitewater-out
         if-no-files-found: ignore
+    - uses: actions/upload-artifact@v4
+      if: always()
+      with:
+        name: whitewater-pages
+        path: whitewater-pages
+        if-no-files-found: ignore

@@ -16,6 +16,7 @@ import { implementationOf } from './adapter.ts';
 import { mustBeText } from './arguments.ts';
 import { ClientHandle, type RequestHandle, requestMadeBy } from './clients.ts';
 import { RaftFailure, ScenarioError } from './failure.ts';
+import { implementationText, RECORDS, type RunRecord } from './record.ts';
 import { type ClusterOptions, clusterSetup } from './setup.ts';
 import { Verbs } from './verbs.ts';
 import { asInvariant, isPromise, type ClusterInvariant } from './views.ts';
@@ -65,6 +66,7 @@ export class Cluster extends Verbs {
   private readonly collects: boolean;
   /** What stopped it for good. */
   private stopped: RaftFailure | null = null;
+  private lastFailure: RaftFailure | null = null;
   /** Whether a statement is being carried out. Conditions and invariants are called then, and may only look. */
   private isBusy = false;
   /** What precedes the next statement: `expect error …: ` or `allow error …: `. */
@@ -75,6 +77,7 @@ export class Cluster extends Verbs {
     super();
     this.session = session;
     this.collects = collect;
+    RECORDS.set(this, () => this.record());
     // An invariant may be violated from the beginning.
     this.takeEvents();
   }
@@ -292,7 +295,7 @@ export class Cluster extends Verbs {
   /** A cluster of its own that stands at the same place and goes on the same way. Invariants check the fork, too. */
   fork(): Cluster {
     const fork = new Cluster(this.session.fork(), { collect: this.collects });
-    fork.stopped = this.stopped;
+    fork.stopped = fork.lastFailure = this.stopped;
     return fork;
   }
 
@@ -328,7 +331,28 @@ export class Cluster extends Verbs {
 
   /** Throws a failure with a message of the caller's own and everything a report has. */
   refuse(message: string, expected: string, observed: string): never {
-    throw this.failure(message, expected, observed, explainStall(this.world));
+    this.lastFailure = this.failure(message, expected, observed, explainStall(this.world));
+    throw this.lastFailure;
+  }
+
+  /** The run up to its last failure, or all of it. */
+  private record(): RunRecord {
+    const { currentRun: run, text, settings } = this.session;
+    const { trace } = this.world;
+    if (trace === null)
+      throw new Error('a page needs events: create the cluster without `trace: false`');
+    let result: TestResult = { ...run.result(), verdict: 'passed' };
+    if (this.lastFailure !== null) {
+      const { verdict, failure, tick: ticks, hash } = this.lastFailure;
+      result = { ...result, verdict, failure, ticks, hash };
+    }
+    return {
+      test: { file: GIVEN, index: 0, sources: new Map([[GIVEN, text]]) },
+      result,
+      nodes: run.nodes,
+      events: (result.failure ?? trace).events.filter(({ tick }) => tick <= result.ticks),
+      implementation: implementationText(settings),
+    };
   }
 
   private failure(
@@ -372,6 +396,7 @@ export class Cluster extends Verbs {
   }
 
   private take(failure: RaftFailure): void {
+    this.lastFailure = failure;
     if (!this.collects) throw failure;
     this.failures.push(failure);
   }

@@ -22,3 +22,4 @@ export {
   type TraceChoice,
 } from './views.ts';
 export type { LinkChoice, NodeSelector, Span as TickSpan } from './words.ts';
+export { recordOf } from './record.ts';

@@ -8,9 +8,12 @@ import {
   type Limits,
   parseFile,
   renderDiagnostic,
+  type RunOptions,
   runTest,
   strictResult,
+  type TestCase,
   type TestResult,
+  TestRun,
   withCause,
 } from '../dsl/index.ts';
 import type { MachineDefinition } from '../sim/index.ts';
@@ -18,6 +21,7 @@ import { grouped, indented } from '../view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';
+import { implementationText, RECORDS, type RunRecord } from './record.ts';
 import { asInvariant, type ClusterInvariant } from './views.ts';
 
 /** How a scenario is run. */
@@ -92,13 +96,10 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       stateMachine: options.stateMachine,
       raft,
     };
-    const result = withCause(test, runTest(test, run), run);
-    if (!options.strict) return result;
-    const reruns = strictResult(test, parsed.tests, result, run);
-    for (;;) {
-      const { value } = reruns.next();
-      if (value !== undefined) return value;
-    }
+    const plain = withCause(test, runTest(test, run), run);
+    const result = options.strict ? finish(strictResult(test, parsed.tests, plain, run)) : plain;
+    RECORDS.set(result, () => record(test, result, run));
+    return result;
   });
   const { diagnostics } = parsed;
   const isWrong = diagnostics.some(({ severity }) => severity === 'error');
@@ -118,6 +119,23 @@ export function expectScenario(text: string, options: ScenarioOptions = {}): Sce
   const result = runScenario(text, options);
   if (!result.passed) throw new Error(result.report);
   return result;
+}
+
+function finish(reruns: Generator<undefined, TestResult>): TestResult {
+  for (;;) {
+    const { value } = reruns.next();
+    if (value !== undefined) return value;
+  }
+}
+
+/** Runs the test again, unless it failed with its events. */
+function record(test: TestCase, result: TestResult, options: RunOptions): RunRecord {
+  const about = { test, result, implementation: implementationText(options) };
+  const { events = [], state = [] } = result.failure ?? {};
+  if (events.length > 0) return { ...about, nodes: state.length, events };
+  const run = new TestRun(test, { ...options, trace: true });
+  while (!run.advance(result.ticks + 1)) continue;
+  return { ...about, nodes: run.nodes, events: run.takeEvents() };
 }
 
 function hasPassed({ verdict }: TestResult): boolean {

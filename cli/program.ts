@@ -82,6 +82,24 @@ Examples:
   whitewater run my-test.raft:4 --trace
   whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
 
+const VIEW_HELP = `
+FILE is a .raft file, - for standard input, a trace from --trace-out, or the
+ticket of a random run. The page shows the first test that fails, or else the
+first test, and needs no network. The exit status is 0 even if the test fails.
+
+Examples:
+  whitewater view my-test.raft
+  whitewater view my-test.raft:12 --seed 7 --adapter ./my-adapter
+  whitewater view trace.jsonl --out failure.html --no-open`;
+
+const PLAY_HELP = `
+Only this machine can reach the playground. It does not change your files.
+
+Examples:
+  whitewater play
+  whitewater play my-test.raft:12
+  whitewater play "#story=figure-8"`;
+
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
 that line. You can also pipe lines into it. The history is in
@@ -220,6 +238,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
     .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
+    .addOption(htmlOption().conflicts('update'))
     .option('--strict', 'fail on lines without effect and checks that cannot fail')
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(
@@ -237,6 +256,46 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .action(async (paths, options) => {
       const { runCommand } = await import('./run/command.ts');
       onStatus(await runCommand(paths, options, host));
+    });
+  program
+    .command('view')
+    .description('show a run in the browser, as one HTML file')
+    .argument('<file>', 'a scenario, FILE:LINE, a trace or a ticket')
+    .option(
+      '-o, --out <file>',
+      'the file to write (default: one in whitewater-out/pages)',
+      htmlFile,
+    )
+    .option('--no-open', 'do not open a browser')
+    .option('-g, --grep <text>', 'show a test whose name contains this text', nonEmpty)
+    .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
+    .option('--strict', 'fail on lines without effect and checks that cannot fail')
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .option('--json', 'print one JSON object per line')
+    .addHelpText('after', VIEW_HELP)
+    .action(async (file, options) => {
+      const { viewCommand } = await import('./page/view.ts');
+      onStatus(await viewCommand(file, options, host));
+    });
+  program
+    .command('play')
+    .description('edit and run scenarios in the browser')
+    .argument('[file]', 'a scenario, FILE:LINE, or a link in quotes')
+    .option(
+      '--port <number>',
+      'the port; 0 for any (default: 7238 if it is free)',
+      wholeNumber(0, 65_535),
+    )
+    .option('--no-open', 'do not open a browser')
+    .option('-g, --grep <text>', 'open a test whose name contains this text', nonEmpty)
+    .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
+    .option('--json', 'print one JSON object per line')
+    .addHelpText('after', PLAY_HELP)
+    .action(async (file, options) => {
+      const { playCommand } = await import('./page/play.ts');
+      onStatus(await playCommand(file, options, host));
     });
   program
     .command('repl')
@@ -301,6 +360,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     )
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .addOption(htmlOption())
     .option('--fresh', 'start again instead of continuing')
     .option('--bail', 'stop at the first run that fails')
     .option('--no-shrink', 'save complete runs only')
@@ -341,6 +401,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
     .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
     .option('--request <name>', 'show what happened to a request, such as c1.3')
+    .addOption(htmlOption())
     .option('--save <file>', 'save the complete run as a scenario')
     .addOption(new Option('--repl-on-failure', 'open a prompt at the failure').conflicts('json'))
     .addOption(adapterOption())
@@ -427,6 +488,20 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .argument('<shell>', 'bash, zsh, fish or powershell')
     .addHelpText('after', COMPLETE_HELP);
   return program;
+}
+
+function htmlOption() {
+  return new Option('--html <folder>', 'write a page for each failure into this folder').argParser(
+    (typed) => {
+      if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
+      throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
+    },
+  );
+}
+
+function htmlFile(typed: string): string {
+  if (/\.html?$/i.test(typed)) return typed;
+  throw new InvalidArgumentError('A browser needs the ending .html, as in --out run.html');
 }
 
 /** Refuses a scenario, which is probably the file to run. */

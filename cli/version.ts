@@ -1,16 +1,21 @@
-// The version of the package.
+// The package that this code belongs to.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
-/** The version in package.json, which lies above both the sources and the compiled files. */
+/** The folder of package.json, which lies above both the sources and the compiled files. */
+export function packageRoot(): string {
+  const isSource = existsSync(new URL('../package.json', import.meta.url));
+  return fileURLToPath(new URL(isSource ? '..' : '../..', import.meta.url));
+}
+
+/** The version in package.json. */
 export function packageVersion(): string {
-  for (const place of ['../package.json', '../../package.json']) {
-    try {
-      const text = readFileSync(new URL(place, import.meta.url), 'utf8');
-      return (JSON.parse(text) as { version: string }).version;
-    } catch {
-      continue;
-    }
+  try {
+    const text = readFileSync(join(packageRoot(), 'package.json'), 'utf8');
+    return (JSON.parse(text) as { version: string }).version;
+  } catch {
+    return 'unknown';
   }
-  return 'unknown';
 }

@@ -45,6 +45,7 @@ export {
   clientNumber,
   type Endpoint,
   endpointName,
+  endpointNamed,
   endpointNames,
   isClient,
   isProbe,

@@ -12,10 +12,12 @@ export {
   nextCommands,
   replayLine,
   replayOf,
+  reproduceLine,
   STANDARD_INPUT,
   stepLine,
   type Tested,
   testedIn,
+  testedName,
   testedOptions,
   updateLine,
 } from './text/replay-line.ts';
@@ -24,7 +26,7 @@ export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
 export { renderState } from './text/state-table.ts';
 export { PLAIN, type Style } from './text/style.ts';
 export { renderPath } from './text/request-path.ts';
-export { eventObject, traceHeader, type TraceStart } from './text/trace-json.ts';
+export { eventObject, TRACE_FORMAT, traceHeader, type TraceStart } from './text/trace-json.ts';
 export { type Column, renderTable } from './text/table.ts';
 export {
   counted,

@@ -4,10 +4,9 @@ import type { TestCase, TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { type Engine, engineOf, loadModules, type Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
-import { filesOrInput, type FoundFile, theFile } from '../files/collect.ts';
 import type { Host } from '../host.ts';
 import { executeTest } from '../run/execute.ts';
-import { listOf, loadTests, pickTests } from '../run/load.ts';
+import { chosenTests, listOf } from '../run/load.ts';
 import { looksLikeTicket, specOfTicket } from '../ticket.ts';
 import type { DiagramOptions } from './options.ts';
 
@@ -27,9 +26,7 @@ export async function findSubject(
   const modules = await loadModules(options, host.folder);
   const ticket = subjectOfTicket(typed, options, modules, host);
   if (ticket !== undefined) return ticket;
-  const engine = engineOf(modules);
-  const [input] = typed === '-' ? await filesOrInput([typed], host) : [];
-  return subjectOfFile(input ?? (await theFile(typed, host.folder)), options, engine, host);
+  return subjectOfFile(typed, options, engineOf(modules), host);
 }
 
 /** The run of a ticket; undefined when the text is none. Errors: a `UsageError` when it is a damaged one. */
@@ -49,22 +46,17 @@ function subjectOfTicket(
 }
 
 async function subjectOfFile(
-  file: FoundFile,
+  typed: string,
   options: DiagramOptions,
   engine: Engine,
   host: Host,
 ): Promise<Subject> {
-  const loaded = loadTests(engine, file, host);
-  const tests = pickTests(loaded, options.grep);
+  const { tests } = await chosenTests(typed, options.grep, engine, host);
   const [test, ...others] = tests;
-  if (test === undefined) {
-    const mistake = `no test's name contains ${JSON.stringify(options.grep)}`;
-    throw new UsageError(mistake, 'the tests are:', ...listOf(loaded.parsed.tests));
-  }
   if (others.length === 0) return subjectOf(engine, test, options.seed, host);
   if (options.around === 'failure') return firstFailing(tests, options, engine, host);
   throw new UsageError(
-    `${file.shown} has ${tests.length} tests, and a diagram is of one`,
+    `${test.file} has ${tests.length} tests, and a diagram is of one`,
     `name it by its line, or by --grep:`,
     ...listOf(tests),
     'or the first that fails: --around failure',

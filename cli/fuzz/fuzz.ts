@@ -8,6 +8,7 @@ import { typedLine } from '../command-line.ts';
 import { engineOf, type Modules } from '../engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
 import type { Host } from '../host.ts';
+import { type KeepPage, pageKeeper } from '../page/keep.ts';
 import { createProgress, speedText } from '../progress.ts';
 import { packageVersion } from '../version.ts';
 import { type Campaign, CampaignFolder, filesOf, type Progress, specOf } from './campaign.ts';
@@ -16,7 +17,7 @@ import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './opti
 import { markdownReporter } from './markdown.ts';
 import { type BugReport, type CampaignReporter, jsonReporter, textReporter } from './report.ts';
 import { makeRuns } from './runs.ts';
-import { runSaved } from './saved.ts';
+import { runSaved, type SavedOutcome } from './saved.ts';
 import { brokenBy, signatureOf } from './signature.ts';
 import { statementsIn } from './tasks.ts';
 import { type Bug, sumOf, type Totals } from './totals.ts';
@@ -63,15 +64,17 @@ export async function fuzzCommand(
   refuseFewer(before, options);
   const { reporter: form = options.json ? 'json' : 'text' } = options;
   const reporter = REPORTERS[form](engineOf(modules), host);
+  const keepPage = await pageKeeper(options, engineOf(modules), host);
   const workers = setup.openWorkers(jobs, tested, host.interrupted);
   const auditors = audit ? setup.openWorkers(jobs, tested, host.interrupted) : null;
-  const tools = { campaign, options, host, modules, folder, reporter, workers, auditors };
+  const tools = { campaign, options, host, modules, folder, reporter, workers, auditors, keepPage };
   try {
     reporter.begin({ campaign, ...options, resumed: before.totals.runs });
     const status = await new Fuzz(tools, before).go(command);
     if (!host.interrupted.aborted) folder.forget();
     return status;
   } finally {
+    modules.raft?.end();
     await workers.close();
     await auditors?.close();
   }
@@ -97,6 +100,7 @@ interface Tools {
   readonly reporter: CampaignReporter;
   readonly workers: Workers;
   readonly auditors: Workers | null;
+  readonly keepPage: KeepPage | undefined;
 }
 
 class Fuzz {
@@ -152,7 +156,10 @@ class Fuzz {
       if (!folder.has(name)) continue;
       const file = folder.shownFile(name);
       const run = await this.run(file);
-      reporter.saved(file, run);
+      const outcomes: SavedOutcome[] = [];
+      for (const each of run.kind === 'ran' ? run.outcomes : [])
+        outcomes.push(await this.withPage(each));
+      reporter.saved(file, run.kind === 'ran' ? { ...run, outcomes } : run);
       if (run.kind === 'unreadable') this.savedUnreadable += 1;
       else if (run.outcomes.some(({ result }) => result.failure !== undefined)) {
         this.savedFailing += 1;
@@ -161,6 +168,10 @@ class Fuzz {
         if (!this.known.has(signature)) this.known.set(signature, file);
       }
     }
+  }
+
+  private async withPage(outcome: SavedOutcome): Promise<SavedOutcome> {
+    return { ...outcome, replay: (await this.tools.keepPage?.(outcome)) ?? outcome.replay };
   }
 
   private run(file: string): ReturnType<typeof runSaved> {
@@ -222,7 +233,11 @@ class Fuzz {
       const name = basename(file);
       if (!needed.has(file) && !earlier.includes(name)) folder.remove(name);
     }
-    for (const report of kept) reporter.bug(report);
+    for (const report of kept) {
+      const { outcome, known } = report;
+      const isNew = outcome !== null && known === null;
+      reporter.bug(isNew ? { ...report, outcome: await this.withPage(outcome) } : report);
+    }
     return kept.length;
   }
 

@@ -23,6 +23,7 @@ export interface TypedFuzzOptions extends TypedOverrides, Tested {
   readonly seconds?: number | undefined;
   readonly jobs?: number | undefined;
   readonly out: string;
+  readonly html?: string | undefined;
   readonly coverage?: boolean | undefined;
   readonly json?: boolean | undefined;
   readonly reporter?: CampaignReporterName | undefined;

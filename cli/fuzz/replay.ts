@@ -6,6 +6,8 @@ import { type Engine, engineOf, loadModules } from '../engine-loader.ts';
 import { EXIT, type ExitStatus } from '../exit.ts';
 import { targetPath } from '../files/target.ts';
 import { type Host, writeJson } from '../host.ts';
+import { asScenario } from '../page/carry.ts';
+import { pageKeeper } from '../page/keep.ts';
 import { createProgress } from '../progress.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
@@ -19,6 +21,7 @@ import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
 export interface TypedReplayOptions extends TraceOptions, Tested {
+  readonly html?: string | undefined;
   readonly save?: string | undefined;
   readonly replOnFailure?: boolean | undefined;
   readonly json?: boolean | undefined;
@@ -40,6 +43,7 @@ export async function replayCommand(
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);
   const engine: Engine = { ...engineOf(modules, random), start: () => run };
+  const keepPage = await pageKeeper(typed, engineOf(modules), host);
   const reporterName = typed.json === true ? 'json' : 'text';
   const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
   const { implementation } = engine;
@@ -54,8 +58,6 @@ export async function replayCommand(
     host.interrupted,
     tracing.listener(host),
   );
-  tracing.end(result);
-  traced?.close();
   const replay = {
     file: test.file,
     seed: null,
@@ -72,10 +74,16 @@ export async function replayCommand(
     replay,
   };
   progress.hide();
+  tracing.end(outcome.result, replay, engine);
+  traced?.close();
   const tally = new Tally(host);
   tally.count(outcome);
-  reporter.tested(outcome);
   const { interrupted } = host;
+  if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
+  else {
+    const finished = await asScenario(run, replay, engineOf(modules), interrupted);
+    reporter.tested({ ...outcome, replay: await keepPage(finished) });
+  }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const plan = run.planText([`ticket ${ticket.trim()}`]);
     replaceFile(target, plan, typed.save);

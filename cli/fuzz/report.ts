@@ -23,11 +23,10 @@ import { type Host, lineWidth, sentenceWidth, writeJson } from '../host.ts';
 import { paintFor } from '../paint.ts';
 import { speedText } from '../progress.ts';
 import { reporterOn } from '../report/create.ts';
-import type { TestOutcome } from '../report/reporter.ts';
 import type { Campaign, DifferentRun } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
-import type { SavedRun } from './saved.ts';
+import type { SavedOutcome, SavedRun } from './saved.ts';
 import { type FailedRun, hashText, type Totals } from './totals.ts';
 
 /** How a campaign begins. */
@@ -50,7 +49,7 @@ export interface BugReport {
   /** A file of an earlier campaign that fails in the same way. */
   readonly known: string | null;
   /** What its smallest scenario came to. */
-  readonly outcome: TestOutcome | null;
+  readonly outcome: SavedOutcome | null;
 }
 
 /** How a campaign ended. */
@@ -152,10 +151,11 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       }
       const failing = run.outcomes.filter(({ result }) => result.verdict !== 'passed');
       if (failing.length === 0) print(`${style.good('✓')} ${name} holds now`);
-      for (const { result } of failing) {
+      for (const { result, replay } of failing) {
         const { failure, verdict } = result;
         const why = `${failure?.property?.name ?? verdict}: ${failure?.message ?? ''}`;
         print(`${style.bad('✗')} ${name} still fails: ${printable(why)}`);
+        if (replay.page !== undefined) print(`  view ${quoted(replay.page)}`);
       }
     },
     failed: ({ ticket, property, message }) =>

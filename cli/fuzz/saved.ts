@@ -11,9 +11,12 @@ import type { TestOutcome } from '../report/reporter.ts';
 import { loadFile } from '../run/load.ts';
 import type { Workers } from './workers.ts';
 
+/** A saved test that has run. */
+export type SavedOutcome = TestOutcome & { readonly test: TestCase };
+
 /** What became of a file: its tests ran, or it cannot be run. */
 export type SavedRun =
-  | { readonly kind: 'ran'; readonly outcomes: readonly TestOutcome[] }
+  | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[] }
   | { readonly kind: 'unreadable'; readonly problem: string };
 
 /** The seed of tests without a `seed` line. */
@@ -41,12 +44,12 @@ export async function runSaved(file: string, tools: SavedTools): Promise<SavedRu
     return { kind: 'unreadable', problem: `${file}:${span.line}:${span.column}: ${message}` };
   }
   if (parsed.tests.length === 0) return { kind: 'unreadable', problem: noTests([file]).message };
-  const outcomes: TestOutcome[] = [];
+  const outcomes: SavedOutcome[] = [];
   for (const [index, test] of parsed.tests.entries()) {
     const result = await resultOf(test, index, tools);
     if (result === null) break;
     const replay = replayOf(result, test, parsed.tests, tools.tested);
-    outcomes.push({ result, replay, sources: parsed.sources });
+    outcomes.push({ test, result, replay, sources: parsed.sources });
   }
   return { kind: 'ran', outcomes };
 }

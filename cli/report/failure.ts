@@ -61,6 +61,8 @@ export function renderFailure(
   ];
   return [
     ...hanging(`${mark} ${headline}`, width + 2).map((line) => style.bad(line)),
-    ...sections.flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)])),
+    ...sections
+      .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
+      .slice(1),
   ];
 }

@@ -69,6 +69,7 @@ function testObject({ result, replay, difference, path, seeds, shrunk }: TestOut
     ticks,
     hash,
     ticket: replay.ticket ?? replayLine(replay),
+    ...(replay.page === undefined ? {} : { page: replay.page }),
     ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
     ...(failure === undefined ? {} : { failure: failureObject(failure) }),
     ...(seeds === undefined ? {} : { seeds }),

@@ -5,6 +5,7 @@ import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
 import { collectFiles, filesOrInput } from '../files/collect.ts';
 import type { Host } from '../host.ts';
 import { explain } from '../mistakes.ts';
+import { pageKeeper } from '../page/keep.ts';
 import { createProgress } from '../progress.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import type { RunOptions } from './options.ts';
@@ -36,10 +37,19 @@ export async function runCommand(
       const { shrinkFailure } = await import('./shrink-failure.ts');
       return shrinkFailure(test, seed, { modules, host, tested: options });
     };
+    const keepPage = await pageKeeper(options, engine, host);
     const progress = await createProgress(host);
     const { reporter, close } = openReporter(options, engine, host);
     const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
-    const tools = { host, engine, reporter, progress, shrink, secondRun: runInFreshThread };
+    const tools = {
+      host,
+      engine,
+      reporter,
+      progress,
+      shrink,
+      keepPage,
+      secondRun: runInFreshThread,
+    };
     try {
       const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
       if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));

@@ -4,7 +4,7 @@ import type { ParsedFile, TestCase } from '../../dsl/index.ts';
 import { quoted } from '../../view/index.ts';
 import type { Engine } from '../engine-loader.ts';
 import { noTests, UsageError } from '../exit.ts';
-import type { FoundFile } from '../files/collect.ts';
+import { filesOrInput, type FoundFile, theFile } from '../files/collect.ts';
 import { portFor } from '../files/port.ts';
 import { type FileText, readText } from '../files/read.ts';
 import type { Host } from '../host.ts';
@@ -82,4 +82,19 @@ export function listOf(tests: readonly TestCase[]): string[] {
     .map(({ file, line, name }) => `  ${quoted(`${file}:${line}`)}  ${name}`);
   const more = tests.length - lines.length;
   return more > 0 ? [...lines, `  … and ${more} more`] : lines;
+}
+
+/** The tests that FILE, FILE:LINE or `-` names, and all tests of that file. Errors: a `UsageError` if there is none. */
+export async function chosenTests(
+  typed: string,
+  grep: string | undefined,
+  engine: Engine,
+  host: Host,
+): Promise<{ readonly tests: readonly TestCase[]; readonly all: readonly TestCase[] }> {
+  const [input] = typed === '-' ? await filesOrInput([typed], host) : [];
+  const loaded = loadTests(engine, input ?? (await theFile(typed, host.folder)), host);
+  const [tests, all] = [pickTests(loaded, grep), loaded.parsed.tests];
+  if (tests.length > 0) return { tests, all };
+  const mistake = `no test's name contains ${JSON.stringify(grep)}`;
+  throw new UsageError(mistake, 'the tests are:', ...listOf(all));
 }

@@ -44,6 +44,8 @@ export interface RunOptions extends TraceOptions, Tested {
   readonly reporter?: ReporterName | undefined;
   /** Where the report goes; standard output if undefined. */
   readonly output?: string | undefined;
+  /** A folder for the pages of failures. */
+  readonly html?: string | undefined;
   /** Fail a test on every doubt, and look for more by leaving out lines. */
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;

@@ -19,6 +19,7 @@ import { executeTest, explainTest, type RunListener } from './execute.ts';
 import { applyGolden, replaceFile } from './golden.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
+import type { KeepPage } from '../page/keep.ts';
 import type { Progress } from '../progress.ts';
 import type { SecondRun } from './second-run.ts';
 import { finishReruns } from './strict.ts';
@@ -38,6 +39,8 @@ export interface RunTools {
   readonly secondRun: SecondRun;
   /** Shrinks what `--seeds` finds. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
+  /** With `--html`. */
+  readonly keepPage?: KeepPage | undefined;
   /** Where `--trace-out` goes. */
   readonly traceFile?: Output | undefined;
 }
@@ -181,7 +184,12 @@ class Run {
         const { file, parsed } = loaded;
         if (isFailure(outcome))
           this.failed ??= { file, text: parsed.text, test: test.index, seed: this.settings.seed };
-        done(outcome);
+        let { replay } = outcome;
+        try {
+          replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
+        } finally {
+          done({ ...outcome, replay });
+        }
       }
     }
   }
@@ -236,7 +244,7 @@ class Run {
       result = internalMistake(test, this.settings.seed, error, host);
     }
     const replay = replayOf(result, test, parsed.tests, this.options);
-    tracing.end(result);
+    tracing.end(result, replay, engine);
     return { result, replay, sources: parsed.sources, path: tracing.path, difference };
   }
 

@@ -2,8 +2,15 @@
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../sim/index.ts';
-import { eventObject, traceHeader, type TraceStart } from '../../view/index.ts';
-import type { RunningTest } from '../engine-loader.ts';
+import {
+  eventObject,
+  type Replay,
+  reproduceLine,
+  testedName,
+  traceHeader,
+  type TraceStart,
+} from '../../view/index.ts';
+import type { Engine, RunningTest } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
 import { type Host, type Output, writeJson } from '../host.ts';
 import type { Reporter } from '../report/reporter.ts';
@@ -55,9 +62,23 @@ export class Tracing {
     for (const event of events) this.path?.take(event);
   }
 
-  /** Adds a last line to the file, which shows that nothing is missing. */
-  end({ verdict, ticks, hash }: TestResult): void {
-    this.write([{ type: 'end', events: this.events, verdict, ticks, hash }]);
+  /** Adds a last line to the file, which shows that nothing is missing, and has the rest of what `view` shows. */
+  end({ verdict, ticks, hash, failure }: TestResult, replay: Replay, engine: Engine): void {
+    if (this.file === undefined) return;
+    const { sources, file, line, index } = this.test;
+    writeJson(this.file, {
+      type: 'end',
+      events: this.events,
+      verdict,
+      ticks,
+      hash,
+      implementation: testedName(replay.tested, engine.implementation),
+      reproduce: reproduceLine(replay),
+      scenario: sources.get(file),
+      line,
+      index,
+      failure: failure && { ...failure, events: undefined },
+    });
   }
 
   private write(objects: readonly object[]): void {

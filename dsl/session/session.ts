@@ -113,7 +113,7 @@ const WORK_PER_ENTRY = 1 / 4;
 
 /** A growing scenario and its run. Call `offer`, then `advance` until it returns true, then `takeEvents`. */
 export class Session {
-  private readonly settings: SessionSettings;
+  readonly settings: SessionSettings;
   /** What was carried out. */
   private entries: Entry[] = [];
   /** What comes next. */

@@ -10,4 +10,5 @@ status=0
 GITHUB_STEP_SUMMARY=summary.md "$root/integrations/github/test-adapter.sh" ./adapter 1 \
   "cp '$root/adapters/bin/etcd-3.7.0' adapter" >/dev/null || status=$?
 cat summary.md
+((status == 0)) || ls whitewater-pages/*.html
 ((status <= 1)) && (($(wc -l <summary.md) <= 15)) && grep -q '[^ ]' summary.md

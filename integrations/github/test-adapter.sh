@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What the GitHub action does in the folder of a project: builds its adapter, runs the scenarios that
-# ship, and makes random runs. Scenarios that earlier runs saved in whitewater-out come first.
+# ship, and makes random runs. Scenarios that earlier runs saved in whitewater-out come first. Each
+# failure gets a page in whitewater-pages.
 #
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND]]
 set -uo pipefail
@@ -13,10 +14,10 @@ test -d "$whitewater/dist" || npm ci --prefix "$whitewater" --no-audit --no-fund
 bash -c "$build" || exit
 
 node "$whitewater/bin/whitewater.js" run "$whitewater/scenarios" --adapter "$adapter" \
-  --reporter markdown --output "$reports/scenarios.md"
+  --html whitewater-pages --reporter markdown --output "$reports/scenarios.md"
 scenarios=$?
 node "$whitewater/bin/whitewater.js" fuzz --adapter "$adapter" --minutes "$minutes" \
-  --seed "${GITHUB_RUN_ID:-1}" --reporter markdown >"$reports/fuzz.md"
+  --html whitewater-pages --seed "${GITHUB_RUN_ID:-1}" --reporter markdown >"$reports/fuzz.md"
 fuzz=$?
 
 # One story is enough: the other report gives only its title.

@@ -11,6 +11,8 @@ import { openAdapter } from '../../cli/adapter/command.ts';
 import { portFor, shownPath } from '../../cli/files/port.ts';
 import { readText } from '../../cli/files/read.ts';
 
+export { type PageOptions, writePage } from './page.ts';
+
 /** A program with its arguments: quoted as for a shell, which it does not pass through, or as a list. */
 type Command = string | readonly string[];
 

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { failureSections, grouped, nextCommands, replayOf, visible } from '../../view/index.ts';
+import { failureSections, grouped, nextCommands, type Replay, visible } from '../../view/index.ts';
 
 /** Columns at which messages are wrapped. */
 const COLUMNS = 100;
@@ -35,11 +35,11 @@ function noFrame(line: string): string {
   return line.replace(/^(\s*)at /, '$1· at ');
 }
 
-/** The error of a test that did not pass. `all` are the tests of its file. */
+/** The error of a test that did not pass. */
 export function failureError(
   result: TestResult,
   test: TestCase,
-  all: readonly TestCase[],
+  replay: Replay,
   folder: string,
 ): Error {
   const { failure, verdict, seed, ticks, hash } = result;
@@ -49,7 +49,7 @@ export function failureError(
     ],
     ...(failure === undefined ? [] : failureSections(failure, { columns: COLUMNS })),
     [`seed ${visible(seed)}, ${grouped(ticks)} ticks, hash ${hash}`],
-    nextCommands(replayOf(result, test, all), failure),
+    nextCommands(replay, failure),
   ];
   const message = sections.map((lines) => lines.join('\n')).join('\n\n');
   return errorAt('RaftFailure', message, placesOf(result, test), folder);

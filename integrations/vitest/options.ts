@@ -1,5 +1,6 @@
 // Options of the plugin. They are checked when vitest starts, before any test runs.
 
+import { PAGES_FOLDER } from '../../cli/page/write.ts';
 import { limitProblems, type Limits } from '../../dsl/index.ts';
 
 /** Options of `whitewater()`. */
@@ -10,6 +11,8 @@ export interface WhitewaterOptions {
   readonly include?: readonly string[];
   /** How large a file can be, and how long a test can run. */
   readonly limits?: Partial<Limits>;
+  /** The folder for the page of each failure, or false for none. Default `whitewater-out/pages`. */
+  readonly html?: string | false;
 }
 
 /** The options with their defaults. */
@@ -17,18 +20,31 @@ export interface CheckedOptions {
   readonly seed: string;
   readonly include: readonly string[];
   readonly limits: Partial<Limits>;
+  readonly html: string | undefined;
 }
 
 /** Fills in defaults. Errors: throws an `Error` that names every wrong option. */
 export function checkOptions(options: WhitewaterOptions): CheckedOptions {
-  const { seed = 1, include = ['**/*.raft'], limits = {}, ...others } = options;
+  const {
+    seed = 1,
+    include = ['**/*.raft'],
+    limits = {},
+    html = PAGES_FOLDER,
+    ...others
+  } = options;
   const mistakes = [
     ...seedMistakes(seed),
     ...includeMistakes(include),
     ...limitProblems(limits),
-    ...Object.keys(others).map((name) => `there is no option ${name}; use seed, include, limits`),
+    ...(html === false || (typeof html === 'string' && html !== '')
+      ? []
+      : ['html must be a folder, such as "pages", or false']),
+    ...Object.keys(others).map(
+      (name) => `there is no option ${name}; use seed, include, limits, html`,
+    ),
   ];
-  if (mistakes.length === 0) return { seed: String(seed), include, limits };
+  if (mistakes.length === 0)
+    return { seed: String(seed), include, limits, html: html || undefined };
   throw new Error(`whitewater() in the configuration of vitest: ${mistakes.join('; ')}`);
 }
 

@@ -59,7 +59,7 @@ function runtimePath(): string {
 
 function moduleOf(
   path: string,
-  { seed, limits }: CheckedOptions,
+  { seed, limits, html }: CheckedOptions,
 ): { readonly module: TestModule; readonly asked: ReadonlySet<string> } {
   const folder = process.cwd();
   const shown = shownPath(path, folder);
@@ -68,5 +68,8 @@ function moduleOf(
   const port = portFor({ path }, folder);
   const parsed = parseFile(shown, read.text, port, limits);
   const { asked, refusals } = port;
-  return { module: testModule({ path, parsed, refusals, setup: { folder, seed, limits } }), asked };
+  return {
+    module: testModule({ path, parsed, refusals, setup: { folder, seed, limits, html } }),
+    asked,
+  };
 }

@@ -1,6 +1,9 @@
 // Runs the tests of a scenario file in a worker of vitest, in the same way as the command.
 
 import type { TaskMeta } from 'vitest';
+import { loadEngine } from '../../cli/engine-loader.ts';
+import type { Finished } from '../../cli/page/carry.ts';
+import { pageKeeper } from '../../cli/page/keep.ts';
 import {
   type Limits,
   parseFile,
@@ -10,7 +13,7 @@ import {
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { visible } from '../../view/index.ts';
+import { type Replay, replayOf, visible } from '../../view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Ticks after which the worker handles messages of vitest, and Ctrl-C. */
@@ -26,6 +29,8 @@ export interface FileSetup {
   readonly folder: string;
   readonly seed: string;
   readonly limits: Partial<Limits>;
+  /** The folder for the pages of failures, if they are kept. */
+  readonly html?: string | undefined;
 }
 
 /** The result of a scenario, for reporters: `task.meta.whitewater`. */
@@ -35,6 +40,8 @@ export interface WhitewaterTaskMeta {
   readonly ticks: number;
   /** The hash that `whitewater run` prints. */
   readonly hash: string;
+  /** The HTML file that shows its failure. */
+  readonly page?: string;
 }
 
 declare module 'vitest' {
@@ -118,5 +125,22 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   task.meta.whitewater = { seed, verdict, ticks, hash };
   for (const line of output.flatMap(({ text }) => text)) console.log(`> ${visible(line)}`);
   for (const note of notes) console.log(`note: ${visible(note)}`);
-  if (verdict !== 'passed') throw failureError(result, test, tests, setup.folder);
+  if (verdict === 'passed') return;
+  const replay = await withPage({ test, result, replay: replayOf(result, test, tests) }, from);
+  if (replay.page !== undefined)
+    task.meta.whitewater = { ...task.meta.whitewater, page: replay.page };
+  throw failureError(result, test, replay, setup.folder);
+}
+
+/** A page that cannot be written must not hide the failure. */
+async function withPage(finished: Finished, { setup, signal }: Play): Promise<Replay> {
+  const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
+  const hasOwnLimits = Object.keys(setup.limits).length > 0;
+  try {
+    const keepPage = await pageKeeper(setup, await loadEngine(), host);
+    return (await keepPage?.({ ...finished, hasOwnLimits })) ?? finished.replay;
+  } catch (error) {
+    console.warn(`no page was written: ${(error as Error).message}`);
+    return finished.replay;
+  }
 }

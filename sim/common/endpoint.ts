@@ -54,6 +54,15 @@ export function endpointName(endpoint: Endpoint): string {
   return isClient(endpoint) ? clientName(clientNumber(endpoint)) : `n${endpoint}`;
 }
 
+/** The inverse of `endpointName`; undefined when no endpoint has the name. */
+export function endpointNamed(name: string): Endpoint | undefined {
+  if (name === 'world') return WORLD;
+  const node = Number(/^n(\d+)$/.exec(name)?.[1]);
+  if (node < NODES_MAX) return node;
+  const client = clientNamed(name);
+  return client === undefined ? undefined : clientEndpoint(client);
+}
+
 /** `c1`, `probe`, `operator`, or `operator2` for another at the same time. */
 export function clientName(client: number): string {
   if (client < PROBE) return `c${client}`;

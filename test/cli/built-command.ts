@@ -1,9 +1,19 @@
 // Bundles the command from the current sources, as it would be installed, and runs it as a process.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { playgroundHtml, viewerHtml } from '../../web/build/shell.ts';
 import type { Ended } from './surroundings.ts';
 
 /** A package with the command, built when first needed, and removed after the tests. */
@@ -27,6 +37,11 @@ function build(): string {
   const { status, stderr } = spawnSync(resolve('node_modules/.bin', bundler), elsewhere);
   if (status !== 0) throw new Error(`the command does not build: ${String(stderr)}`);
   cpSync('package.json', join(folder, 'package.json'));
+  // The page without its application, which needs libraries and a browser of its own.
+  const empty = { script: '', style: '', licences: '' };
+  mkdirSync(join(folder, 'dist/page'));
+  writeFileSync(join(folder, 'dist/viewer.html'), viewerHtml(empty));
+  writeFileSync(join(folder, 'dist/page/index.html'), playgroundHtml(empty));
   cpSync('bin', join(folder, 'bin'), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'dir');
   // Root can read everything, so some tests run the command as another user.

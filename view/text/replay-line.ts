@@ -1,5 +1,6 @@
 // The commands that repeat a test.
 
+import { type Implementation, nameOf } from '../../sim/index.ts';
 import { PLAIN } from './style.ts';
 
 /** The name of standard input in messages. */
@@ -29,6 +30,8 @@ export interface Replay {
   readonly isStrict?: boolean;
   /** The ticket of a random run, which has no file. */
   readonly ticket?: string;
+  /** The HTML file that shows it, if one was written. */
+  readonly page?: string;
 }
 
 /** How to select a test among all tests of its file. */
@@ -58,9 +61,14 @@ interface TestPlace {
 
 /** The command that repeats the test with its trace. */
 export function replayLine(replay: Replay): string {
+  return `${reproduceLine(replay)} --trace`;
+}
+
+/** The command that repeats the test or the ticket. `command` replaces `run` or `replay`. */
+export function reproduceLine(replay: Replay, command?: string): string {
   const { tested, ticket } = replay;
-  if (ticket === undefined) return `${runLine(replay)} --trace`;
-  return `npx whitewater replay ${quoted(ticket)}${testedOptions(tested)} --trace`;
+  if (ticket === undefined) return runLine(replay, command);
+  return `npx whitewater ${command ?? 'replay'} ${quoted(ticket)}${testedOptions(tested)}`;
 }
 
 /**
@@ -68,12 +76,8 @@ export function replayLine(replay: Replay): string {
  * read again.
  */
 export function stepLine(replay: Replay): string | null {
-  const { tested, ticket } = replay;
-  if (ticket !== undefined) {
-    return `npx whitewater replay ${quoted(ticket)}${testedOptions(tested)} --repl-on-failure`;
-  }
-  if (replay.file === STANDARD_INPUT) return null;
-  return `${runLine(replay)} --repl-on-failure`;
+  if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
+  return `${reproduceLine(replay)} --repl-on-failure`;
 }
 
 /** The command that repeats the test. */
@@ -88,6 +92,12 @@ function runLine({ file, seed, line, name, tested, isStrict }: Replay, command =
 /** What is tested, without other options. */
 export function testedIn({ bug, adapter, adapterTimeout }: Tested): Tested {
   return { bug, adapter, adapterTimeout };
+}
+
+/** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
+export function testedName({ bug }: Tested = {}, about?: Implementation): string | null {
+  if (about !== undefined) return nameOf(about);
+  return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
 }
 
 /** The options that test the same again, with a space before each. Empty for what ships. */
@@ -116,9 +126,11 @@ export function nextCommands(
   const isInFile =
     replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
   const isRandom = isInFile && (failure?.cause?.plan.length ?? 0) > 0;
+  const view = replay.file === STANDARD_INPUT ? null : reproduceLine(replay, 'view');
   const commands = {
     accept: failure?.difference === undefined ? null : updateLine(replay),
     shrink: isRandom ? runLine(replay, 'shrink') : null,
+    view: replay.page === undefined ? view : quoted(replay.page),
     reproduce: replayLine(replay),
     debug: stepLine(replay),
   };

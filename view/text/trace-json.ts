@@ -10,7 +10,7 @@ import {
 } from '../../sim/index.ts';
 
 /** Rises when a field changes its meaning or is removed. New fields can be added at any time. */
-const FORMAT = 1;
+export const TRACE_FORMAT = 1;
 
 /** What is known about a run before it starts. */
 export interface TraceStart {
@@ -23,7 +23,7 @@ export interface TraceStart {
 
 /** The first line of a trace. */
 export function traceHeader({ version, file, test, seed, nodes }: TraceStart): object {
-  return { type: 'trace', format: FORMAT, version, file, test, seed, nodes };
+  return { type: 'trace', format: TRACE_FORMAT, version, file, test, seed, nodes };
 }
 
 /**

@@ -1,8 +1,9 @@
 // The run that an HTML file carries.
 
-import type { TestResult } from '../../dsl/index.ts';
+import type { TestCase, TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { deflate, inflate } from './deflate.ts';
+import type { EventWindow } from './event-window.ts';
 
 /** Marks the place of the packed run in the built viewer. */
 export const RUN_SLOT = '{{run}}';
@@ -22,12 +23,10 @@ export interface Scenario {
 
 /** A run that the page cannot compute. */
 export interface Recorded {
-  /** The number of nodes, including those that start later. */
+  /** The number of nodes at the start. */
   readonly nodes: number;
-  /** In the order of their `i`, which is their position unless some are omitted. */
+  /** Complete, except before the last `EVENTS_MAX`. */
   readonly events: readonly TraceEvent[];
-  /** How many events of a long run are left out. A notice says which. */
-  readonly omitted: number;
   /** Without `trace` and `failure.events`. */
   readonly result: TestResult;
 }
@@ -44,8 +43,26 @@ export interface CarriedRun {
   readonly scenario: Scenario;
   /** Null if the page computes the run from the scenario. */
   readonly recorded: Recorded | null;
-  /** Sentences to show, such as what is left out. */
+  /** Sentences to show, such as that a trace is cut off. */
   readonly notices: readonly string[];
+}
+
+/** The scenario of a test, with the files that it uses. */
+export function scenarioOf(
+  { file, sources, index }: Pick<TestCase, 'file' | 'sources' | 'index'>,
+  seed: string,
+): Scenario {
+  const used = [...sources].filter(([path]) => path !== file);
+  return { file, text: sources.get(file) ?? '', used, test: index, seed };
+}
+
+/** A result with its events. `nodes` may include nodes that were added during the run. */
+export function recordedOf(given: TestResult, nodes: number, window: EventWindow): Recorded {
+  const { trace: _trace, coverage: _coverage, failure, ...rest } = given;
+  const result = failure === undefined ? rest : { ...rest, failure: { ...failure, events: [] } };
+  const events = window.events();
+  const added = events.filter(({ change }) => change?.kind === 'fault' && change.code === 'start');
+  return { nodes: Math.min(nodes, ...added.map(({ node }) => node)), events, result };
 }
 
 /** The run as letters, digits, `-` and `_`, so that no name or value can end the element that holds it. */

@@ -5,8 +5,12 @@ export {
   type CarriedRun,
   packRun,
   type Recorded,
+  recordedOf,
   RUN_SLOT,
   type Scenario,
+  scenarioOf,
   unpackRun,
 } from './carried.ts';
+export { EVENTS_MAX, EventWindow } from './event-window.ts';
+export { readTrace } from './trace-file.ts';
 export { decodeLink, embedCode, encodeLink, type Link, shareText } from './link.ts';

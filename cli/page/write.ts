@@ -1,0 +1,39 @@
+// Writes runs as HTML files.
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
+import { systemReason, UsageError } from '../exit.ts';
+import { makeFolder } from '../files/make-folder.ts';
+import { replaceFile } from '../run/golden.ts';
+import { builtPage } from './built.ts';
+
+/** Where pages go unless the user chooses a place. */
+export const PAGES_FOLDER = 'whitewater-out/pages';
+
+/** A file name that differs between files, tests, seeds and implementations, and is safe on every system. */
+export function pageName({ scenario, implementation }: CarriedRun): string {
+  const { file, test, seed } = scenario;
+  const words = basename(file, '.raft').match(/\w+/g) ?? ['test'];
+  const hash = createHash('sha256').update(JSON.stringify([file, test, seed, implementation]));
+  return `${words.join('-').slice(0, 80)}-${hash.digest('hex').slice(0, 8)}.html`;
+}
+
+/** Creates `pages`, a path from `folder`. Errors: a `UsageError`. */
+export function makePagesFolder(pages: string, folder: string): void {
+  try {
+    makeFolder(resolve(folder, pages));
+  } catch (error) {
+    const isFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
+    const reason = isFile ? 'a file is in the way' : systemReason(error, 'write');
+    throw new UsageError(`cannot create the folder ${pages}: ${reason}`, 'choose another folder');
+  }
+}
+
+/** Writes `file`, a path from `folder`, and creates the folders above it. Errors: a `UsageError`. */
+export async function writeViewer(run: CarriedRun, file: string, folder: string): Promise<void> {
+  const template = readFileSync(await builtPage('viewer'), 'utf8');
+  makePagesFolder(dirname(file), folder);
+  replaceFile(resolve(folder, file), template.replace(RUN_SLOT, await packRun(run)), file);
+}

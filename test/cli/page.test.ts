@@ -1,0 +1,125 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { request } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { loadEngine } from '../../cli/engine-loader.ts';
+import { carriedRun } from '../../cli/page/carry.ts';
+import { serve } from '../../cli/page/server.ts';
+import { executeTest } from '../../cli/run/execute.ts';
+import { replayOf } from '../../view/index.ts';
+import { decodeLink } from '../../web/data/index.ts';
+import { runIn } from '../web/carried.ts';
+import { runProcess, start } from './built-command.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+const FILES = {
+  'lib.raft': 'define fail\n  check 0.term is 99\nend\n',
+  'my.raft':
+    'use "lib.raft"\ncluster of 1\ntest "</script><img>"\nfor $n in 1 3\ncluster of $n\ntick 30\nfail\n',
+};
+
+test('`view` writes the first failing test, with what it uses', async () => {
+  const folder = folderWith(FILES);
+  const { status } = await runProcess(folder, ['view', 'my.raft', '-s', '7', '-o', 'a/b.html'], {
+    BROWSER: 'no-such-browser',
+  });
+  expect(status).toBe(0);
+  expect(readFileSync(join(folder, 'a/b.html'), 'utf8')).not.toContain('<img');
+  expect(await runIn(folder, 'a/b.html')).toMatchObject({
+    scenario: {
+      text: FILES['my.raft'],
+      used: [['lib.raft', FILES['lib.raft']]],
+      test: 1,
+      seed: '7',
+    },
+    recorded: null,
+  });
+});
+
+test('`run --html` writes a page for each failure, and names it in the report', async () => {
+  const folder = folderWith(FILES);
+  const { status, out } = await runProcess(folder, ['run', 'my.raft', '--html', 'pages']);
+  const pages = readdirSync(join(folder, 'pages'));
+  expect([status, pages.length]).toEqual([1, 2]);
+  for (const page of pages) expect(out).toContain(`view      ${join('pages', page)}\n`);
+});
+
+test('the `view` command of a strict report shows the same failure', async () => {
+  const folder = folderWith({ 'my.raft': 'cluster of 3\nheal\neventually one leader\n' });
+  const { out } = await whitewater(folder, ['run', 'my.raft', '--strict']);
+  const words = /view +npx whitewater (.*)/.exec(out)![1].split(' ');
+  await runProcess(folder, [...words, '--no-open', '-o', 'a.html']);
+  expect((await runIn(folder, 'a.html')).recorded?.result.failure?.span.line).toBe(2);
+});
+
+test('the page of a planted bug carries the events', async () => {
+  const tested = { bug: 'fixtures/bugs/vote-not-persisted' };
+  const engine = await loadEngine(tested);
+  const text = 'cluster of 3\ntick until one leader\nadd 3\n';
+  const { tests } = engine.parseFile('my.raft', text, { read: () => undefined });
+  const { signal } = new AbortController();
+  const result = await executeTest(engine, tests[0], { seed: '1', trace: true }, signal);
+  const replay = replayOf(result, tests[0], tests, tested);
+  expect(await carriedRun({ test: tests[0], result, replay }, engine, signal)).toMatchObject({
+    implementation: 'planted bug vote-not-persisted',
+    reproduce: `npx whitewater run my.raft --seed 1 --bug ${tested.bug}`,
+    recorded: { nodes: 3, events: result.trace, result: { hash: result.hash } },
+  });
+});
+
+test.each([
+  ['view other.json', 'cannot view other.json: This is not a trace of Whitewater'],
+  ['view other.json --seed 2', 'no option can change its run'],
+  ['view my.raft --out my.raft', '--out run.html'],
+  ['view my.raft:99', 'no test at line 99'],
+  ['run --html my.raft', '--html pages'],
+  ['run my.raft --html other.json', 'a file is in the way'],
+  ['play trace.jsonl', 'npx whitewater view trace.jsonl'],
+])('`%s` is refused', async (line, message) => {
+  const { status, err } = await whitewater(
+    folderWith({ ...FILES, 'other.json': '{}' }),
+    line.split(' '),
+  );
+  expect(err).toContain(message);
+  expect(status).toBe(2);
+});
+
+test('`play` prints a link to the test, and ends on Ctrl-C', async () => {
+  const { child, says, ended } = start(folderWith(FILES), [
+    'play',
+    'my.raft:3',
+    '--port',
+    '0',
+    '--no-open',
+  ]);
+  await Promise.race([says(/Ctrl-C/), ended]);
+  child.kill('SIGINT');
+  const { out, status } = await ended;
+  expect(status).toBe(130);
+  expect((await decodeLink(out, '')).link.scenario).toMatchObject({
+    text: FILES['my.raft'],
+    test: 1,
+  });
+});
+
+test('the server gives only its own files, and only to this machine', async () => {
+  const server = await serve(
+    join(folderWith({ 'page/index.html': '', 'secret.txt': '' }), 'page'),
+    0,
+  );
+  onTestFinished(() => server.close().closeAllConnections());
+  const { address, port } = server.address() as AddressInfo;
+  const statusOf = (path: string, host = 'localhost', method = 'GET'): Promise<unknown> =>
+    new Promise((done) => {
+      request({ host: address, port, path, method, headers: { host } }, (answer) =>
+        done(answer.resume().statusCode),
+      ).end();
+    });
+  expect(address).toBe('127.0.0.1');
+  expect(await statusOf('/?x')).toBe(200);
+  for (const path of ['/../secret.txt', '/%2e%2e/secret.txt', '/%'])
+    expect(await statusOf(path)).toBe(404);
+  expect(await statusOf('/', 'localhost.example.org')).toBe(403);
+  expect(await statusOf('/', 'localhost', 'POST')).toBe(405);
+});

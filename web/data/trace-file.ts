@@ -1,0 +1,158 @@
+// Reads what `--trace-out` writes, line by line, so that a file can be of any length.
+
+import type { TestResult, Verdict } from '../../dsl/index.ts';
+import { grouped, NODES_MAX } from '../../sim/index.ts';
+import { quoted, TRACE_FORMAT } from '../../view/index.ts';
+import { type CarriedRun, type Recorded, recordedOf, scenarioOf } from './carried.ts';
+import { EventWindow } from './event-window.ts';
+import { eventOf, failureOf, fits, type Line } from './trace-lines.ts';
+
+/** Characters in a line. The last one holds the scenario, which can have 10 million. */
+const LINE_MAX = 50_000_000;
+const TICK_MAX = 2 ** 31 - 1;
+const HEADER = { version: '', file: '', test: '', seed: '', nodes: 0 };
+const VERDICTS: readonly Verdict[] = [
+  'passed',
+  'failed',
+  'violated',
+  'stalled',
+  'broken',
+  'skipped',
+];
+
+type TracedRun = CarriedRun & { readonly recorded: Recorded };
+
+/**
+ * The first test of a trace that failed, or else its first test; with `grep`, only among those whose name contains it. A
+ * damaged trace is read up to the damage, which a notice names. Errors: rejects with a sentence for the user if there is no
+ * such test.
+ */
+export async function readTrace(bytes: ReadableStream<Uint8Array>, grep = ''): Promise<TracedRun> {
+  let first: TracedRun | undefined;
+  let test: TracedTest | undefined;
+  let [number, tests] = [0, 0];
+  for await (const text of linesOf(bytes)) {
+    number += 1;
+    if (text.trim() === '') continue;
+    const line = parsed(text);
+    if (test === undefined) {
+      if (line.type === undefined && tests === 0) break;
+      if (line.type !== 'trace') continue;
+      tests += 1;
+      const header = headerOf(line, number);
+      const name = `${header.file} ${header.test}`.toLowerCase();
+      if (name.includes(grep.toLowerCase())) test = new TracedTest(header);
+    } else if (line.type === 'end' || line.type === 'test') {
+      // `run --json --trace` ends the events of a test with its result.
+      if (line.verdict !== 'passed' && line.verdict !== 'skipped') return test.finish(line);
+      first ??= test.finish(line);
+      test = undefined;
+    } else if (!test.take(line)) {
+      return test.finish(
+        {},
+        `Line ${grouped(number)} of the trace is damaged, so the run ends before it.`,
+      );
+    }
+  }
+  if (test !== undefined)
+    return test.finish({}, 'The trace is cut off, so the end of the run is missing.');
+  if (first !== undefined) {
+    const choice = `The trace has ${grouped(tests)} tests. Choose another with --grep.`;
+    return tests > 1 && grep === '' ? { ...first, notices: [choice] } : first;
+  }
+  if (tests > 0) throw new Error(`No test in this trace has ${JSON.stringify(grep)} in its name.`);
+  throw new Error(
+    'This is not a trace of Whitewater. `npx whitewater run FILE --trace-out trace.jsonl` records one.',
+  );
+}
+
+function headerOf(line: Line, number: number): typeof HEADER {
+  if (typeof line.format === 'number' && line.format !== TRACE_FORMAT) {
+    throw new Error(
+      `This trace has format ${line.format}, but this version reads format ${TRACE_FORMAT}. ` +
+        'Open it with the version that recorded it.',
+    );
+  }
+  if (fits(line, HEADER) && line.nodes >= 1 && line.nodes <= NODES_MAX) return line;
+  throw new Error(`Line ${grouped(number)} is not the start of a trace of Whitewater.`);
+}
+
+class TracedTest {
+  private readonly header: typeof HEADER;
+  private readonly window = new EventWindow();
+  private tick = 0;
+
+  constructor(header: typeof HEADER) {
+    this.header = header;
+  }
+
+  /** Returns false if the line is not the next event. */
+  take(line: Line): boolean {
+    const event = eventOf(line);
+    if (event?.i !== this.window.count || event.tick < this.tick || event.tick > TICK_MAX)
+      return false;
+    this.tick = event.tick;
+    this.window.add([event]);
+    return true;
+  }
+
+  finish(end: Line, ...notices: string[]): TracedRun {
+    const { version, file, test, seed, nodes } = this.header;
+    const field = <Value>(name: string, otherwise: Value): Value => {
+      const value = end[name];
+      return fits(value, otherwise) ? value : otherwise;
+    };
+    const failure = failureOf(end.failure);
+    const result: TestResult = {
+      file,
+      test,
+      seed,
+      line: field('line', 1),
+      verdict: VERDICTS.find((verdict) => verdict === end.verdict) ?? 'interrupted',
+      ticks: Math.min(TICK_MAX, Math.max(this.tick, field('ticks', 0))),
+      hash: field('hash', ''),
+      ...(failure && { failure }),
+      output: [],
+      golden: [],
+      unshown: [],
+      notes: [],
+    };
+    const sources = new Map([[file, field('scenario', '')]]);
+    return {
+      version,
+      implementation: end.implementation === null ? null : field('implementation', 'not recorded'),
+      reproduce: field('reproduce', `npx whitewater run ${quoted(file)} --seed ${quoted(seed)}`),
+      scenario: scenarioOf({ file, sources, index: field('index', 0) }, seed),
+      recorded: recordedOf(result, nodes, this.window),
+      notices,
+    };
+  }
+}
+
+function parsed(text: string): Line {
+  try {
+    const value: unknown = JSON.parse(text);
+    return fits(value, {}) ? value : {};
+  } catch {
+    return {};
+  }
+}
+
+async function* linesOf(bytes: ReadableStream<Uint8Array>): AsyncGenerator<string> {
+  const reader = bytes.getReader();
+  const decoder = new TextDecoder();
+  let rest = '';
+  try {
+    while (rest.length <= LINE_MAX) {
+      const { done, value } = await reader.read();
+      if (done) break;
+      const lines = decoder.decode(value, { stream: true }).split('\n');
+      lines[0] = rest + lines[0];
+      rest = lines.pop() ?? '';
+      yield* lines;
+    }
+    yield rest;
+  } finally {
+    await reader.cancel();
+  }
+}
