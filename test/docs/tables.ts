@@ -21,8 +21,10 @@ import {
 } from '../../dsl/index.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
+import { STORIES } from '../../web/content/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import * as glossary from './glossary.ts';
+import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
 import { PROTOCOL_TABLES } from './protocol.ts';
 import { type Cells, code, list, table } from './table.ts';
@@ -43,6 +45,11 @@ const FUNCTION = /^(?:(?:export )?function | {2}(?:private )?)(\w+)(?:<\w+>)?\((
 
 const TABLES: Readonly<Record<string, () => string>> = {
   statements: () => [...new Set(commands.map(({ family }) => family))].map(statementsOf).join('\n'),
+  stories: () =>
+    table(
+      ['story', 'ID'],
+      STORIES.map(({ id, title }) => [title, code(id)]),
+    ),
   'readable properties': () =>
     table(
       ['property', 'value'],
@@ -211,7 +218,7 @@ function words(head: string, meaning: string, of: Readonly<Record<string, string
 
 /** A page with its generated parts as the code has them now. */
 export async function generated(page: string): Promise<string> {
-  const text = read(page).replace(
+  const text = withLinks(read(page)).replace(
     /^<!-- generated: (.+) -->\n[^]*?^<!-- end -->$/gm,
     (_, name: string) => {
       const make = TABLES[name];
@@ -219,11 +226,12 @@ export async function generated(page: string): Promise<string> {
       return `<!-- generated: ${name} -->\n\n${make()}\n<!-- end -->`;
     },
   );
-  return format(text, { ...(await resolveConfig(page)), filepath: page, proseWrap: 'always' });
+  const proseWrap = text.includes('<!-- generated: ') ? 'always' : 'preserve';
+  return format(text, { ...(await resolveConfig(page)), filepath: page, proseWrap });
 }
 
 /** Pages with generated parts. */
-export const GENERATED = PAGES.filter((page) => read(page).includes('<!-- generated: '));
+export const GENERATED = PAGES.filter((page) => /<!-- (generated|play): /.test(read(page)));
 
 /** The commands on the pages that draw `docs/pictures`. */
 export const PICTURES = PAGES.flatMap((page) =>
