@@ -48,6 +48,11 @@ const packages = {
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
 const LOADS_TOOLS = '^cli/clone\\.ts$';
 
+/** The parts of web/ that run in Node, in a clone. */
+const WEB_TOOLS = '^web/(build|check)/';
+/** What the command and the page exchange. */
+const WEB_DATA = '^web/data/index\\.ts$';
+
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];
 const anyOf = (names) => `(${names.join('|')})`;
@@ -108,16 +113,44 @@ module.exports = {
       severity: 'error',
       comment:
         'Nothing imports cli, web, integrations or adapters, except that tools builds on cli, and ' +
-        'integrations read files and start adapters as cli does.',
-      from: { path: `^(${product.join('|')})/|^index\\.ts$`, pathNot: `^tools/|${LOADS_TOOLS}` },
-      to: { path: `^${anyOf(top)}/`, pathNot: '^($1|cli/(files|adapter))/' },
+        'integrations read files, start adapters and write pages as cli does.',
+      from: {
+        path: `^(${product.join('|')})/|^index\\.ts$`,
+        pathNot: ['^tools/', LOADS_TOOLS, WEB_TOOLS],
+      },
+      to: {
+        path: `^${anyOf(top)}/`,
+        pathNot: [
+          '^($1|cli/(files|adapter|page))/',
+          '^cli/(engine-loader|version)\\.ts$',
+          WEB_DATA,
+        ],
+      },
+    },
+    {
+      name: 'page-without-node',
+      severity: 'error',
+      comment: 'The page runs in a browser.',
+      from: { path: '^web/', pathNot: WEB_TOOLS },
+      to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'without-the-libraries-of-the-page',
+      severity: 'error',
+      comment:
+        '`npm ci` does not install them, so neither the command nor `npm test` may need them.',
+      from: { path: '^(cli/main|integrations/.*|test/web/.*)\\.ts$' },
+      to: { path: '^web/node_modules/', reachable: true },
     },
     {
       name: 'through-the-door',
       severity: 'error',
       comment: "Another folder is imported through its index.ts, which is the folder's door.",
       from: { path: `^${anyOf([...product, 'bench'])}/`, pathNot: LOADS_TOOLS },
-      to: { path: `^${anyOf(product)}/`, pathNot: ['^$1/', '^cli/', '^[^/]+/index\\.ts$'] },
+      to: {
+        path: `^${anyOf(product)}/`,
+        pathNot: ['^$1/', '^cli/', '^(tools/)?[^/]+/index\\.ts$', WEB_DATA],
+      },
     },
     {
       name: 'root-through-the-door',
@@ -138,7 +171,7 @@ module.exports = {
       severity: 'error',
       comment:
         'Only what is installed with the package; tools/ works in a clone, so it may use more.',
-      from: { path: `^(${product.join('|')})/|^index\\.ts$`, pathNot: '^tools/' },
+      from: { path: `^(${product.join('|')})/|^index\\.ts$`, pathNot: ['^tools/', WEB_TOOLS] },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },
     {

@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { blocksOf } from '../docs/pages.ts';
+import { runIn } from '../web/carried.ts';
 import { readXml } from '../cli/xml.ts';
 
 /** What vitest's reporter for programs says of a test. */
@@ -22,7 +23,7 @@ interface Told {
   readonly title: string;
   readonly status: string;
   readonly location?: { readonly line: number };
-  readonly meta: { readonly whitewater?: { readonly hash: string } };
+  readonly meta: { readonly whitewater?: { readonly hash: string; readonly page?: string } };
 }
 
 /** What `whitewater run --json` says of a test. */
@@ -135,6 +136,24 @@ function checkLineFilters(): void {
   for (const { location } of tests) assert.equal(location?.line, 12);
 }
 
+/** The package has the page ready-built, for the plugin and for programs. */
+async function checkPages(): Promise<void> {
+  const failed = testsIn('all.json').filter(
+    ({ status, meta }) => status === 'failed' && meta.whitewater,
+  );
+  assert(failed.length > 0);
+  for (const { meta } of failed) {
+    assert.match((await runIn(project, meta.whitewater?.page ?? '')).reproduce, /failing|nasty/);
+  }
+  const program = blocksOf('docs/page.md').find(({ language }) => language === 'js');
+  writeFileSync(join(project, 'page.mjs'), program?.text ?? '');
+  assert.equal(run(process.execPath, ['page.mjs']), '');
+  assert.equal((await runIn(project, 'failure.html')).recorded?.result.verdict, 'violated');
+  for (const file of ['failure.html', 'node_modules/whitewater/dist/page/LICENSES.txt']) {
+    assert.match(inProject(file), /^== preact /m);
+  }
+}
+
 function assertShows(shown: string, part: string): void {
   let at = 0;
   for (const piece of part.split('…')) {
@@ -149,6 +168,7 @@ try {
   checkTypes();
   checkReports();
   checkLineFilters();
+  await checkPages();
   console.log('vitest runs the scenarios of a project that installs the package');
 } finally {
   rmSync(project, { recursive: true, force: true });

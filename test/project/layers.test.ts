@@ -22,6 +22,8 @@ const sound: Record<string, string> = {
   'api/index.ts':
     "import { hunt } from '../fuzz/index.ts';\nimport { draw } from '../view/index.ts';\nexport const drive = [hunt, draw];",
   'cli/main.ts': "import 'node:fs';\nimport '../fuzz/index.ts';\nimport '../view/index.ts';",
+  'web/app.ts': "import 'library';",
+  'web/node_modules/library/index.js': '',
   'test/core.test.ts': "import { step } from '../core/inputs.ts';\nimport 'vitest';\nstep;",
 };
 
@@ -48,6 +50,8 @@ const faults: [file: string, code: string, rule: string][] = [
   ['sim/liveness/aside.ts', "import '../trace/log.ts';", 'arrow-sim-liveness'],
   ['sim/to-the-entry.ts', "import '../index.ts';", 'arrow-sim'],
   ['web/from-the-top.ts', "import '../cli/main.ts';", 'top-is-imported-by-nobody'],
+  ['web/files.ts', "import 'node:fs';", 'page-without-node'],
+  ['test/web/drawn.ts', "import '../../web/app.ts';", 'without-the-libraries-of-the-page'],
   ['integrations/from-the-top.ts', "import '../cli/main.ts';", 'top-is-imported-by-nobody'],
   ['sim/past-the-door.ts', "import '../core/inputs.ts';", 'through-the-door'],
   ['cli/past-the-door.ts', "import '../sim/world.ts';", 'through-the-door'],

@@ -15,9 +15,12 @@ import { playgroundHtml, viewerHtml } from './shell.ts';
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const find = (...patterns: string[]): string[] => globSync(patterns, { cwd: ROOT }).sort();
 
+const written = new Set<string>();
+
 /** Another command may be reading the file, so it is replaced in one step. */
 function write(file: string, text: string): void {
   const path = join(ROOT, 'dist', file);
+  written.add(`dist/${file}`);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(`${path}.${process.pid}`, text);
   renameSync(`${path}.${process.pid}`, path);
@@ -43,7 +46,6 @@ async function main(goal = 'playground'): Promise<void> {
   if (goal === 'viewer') return;
 
   rmSync(join(ROOT, 'dist/playground.stamp'), { force: true });
-  if (goal !== 'draft') rmSync(join(ROOT, 'dist/page'), { recursive: true, force: true });
   const index = playgroundHtml(contents);
   write('page/index.html', index);
   write('page/LICENSES.txt', contents.licences);
@@ -54,6 +56,9 @@ async function main(goal = 'playground'): Promise<void> {
     const exhibit = await bundleExhibit(bug);
     write(`page/museum/${bug}.js`, `/* Licences: ../LICENSES.txt */\n${exhibit.text}`);
     inputs.push(...exhibit.inputs);
+  }
+  for (const file of find('dist/page/**/*.js')) {
+    if (!written.has(file)) rmSync(join(ROOT, file), { force: true });
   }
   // A folder changes when a scenario is added to it.
   inputs.push('scenarios', ...scenarios, ...scenarios.map((path) => dirname(path)));
