@@ -31,12 +31,12 @@ export async function carriedRun(
   signal: AbortSignal,
 ): Promise<CarriedRun> {
   const { test, result, replay, hasOwnLimits = false } = finished;
-  const { failure, seed, hash, ticks } = result;
+  const { failure, seed, hash } = result;
   const window = new EventWindow();
   const notices: string[] = [];
   let nodes = failure?.state.length ?? 0;
   // It threw or hung, and would do so again.
-  const isLost = result.verdict === 'broken' && ticks === 0;
+  const isLost = failure?.property?.source === 'internal' && nodes === 0;
   if (isLost || failure?.events.at(0)?.i === 0) window.add(failure?.events ?? []);
   else {
     const again = await executeTest(engine, test, { seed, trace: true }, signal, {

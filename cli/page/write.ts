@@ -13,10 +13,10 @@ import { builtPage } from './built.ts';
 export const PAGES_FOLDER = 'whitewater-out/pages';
 
 /** A file name that differs between files, tests, seeds and implementations, and is safe on every system. */
-export function pageName({ scenario, implementation }: CarriedRun): string {
+export function pageName({ scenario, reproduce }: CarriedRun): string {
   const { file, test, seed } = scenario;
   const words = basename(file, '.raft').match(/\w+/g) ?? ['test'];
-  const hash = createHash('sha256').update(JSON.stringify([file, test, seed, implementation]));
+  const hash = createHash('sha256').update(JSON.stringify([file, test, seed, reproduce]));
   return `${words.join('-').slice(0, 80)}-${hash.digest('hex').slice(0, 8)}.html`;
 }
 

@@ -56,7 +56,7 @@ test('the `view` command of a strict report shows the same failure', async () =>
 test('the page of a planted bug carries the events', async () => {
   const tested = { bug: 'fixtures/bugs/vote-not-persisted' };
   const engine = await loadEngine(tested);
-  const text = 'cluster of 3\ntick until one leader\nadd 3\n';
+  const text = 'cluster of 3\ntick until one leader\nadd 5\n';
   const { tests } = engine.parseFile('my.raft', text, { read: () => undefined });
   const { signal } = new AbortController();
   const result = await executeTest(engine, tests[0], { seed: '1', trace: true }, signal);

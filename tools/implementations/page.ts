@@ -134,6 +134,7 @@ function findingOf(program: Program, { smallest }: Bug, known: Known): Finding |
 function findingSections({ findings, programs }: Known): string[] {
   return [
     '## Findings',
+    'To watch a finding on [the page](page.md), type `view` instead of `run`.',
     ...findings.flatMap((finding) => {
       const { title, cause, issue, certainty, file } = finding;
       const affected = programs.filter(({ id }) => finding.programs.includes(id));

@@ -61,8 +61,15 @@ export function recordedOf(given: TestResult, nodes: number, window: EventWindow
   const { trace: _trace, coverage: _coverage, failure, ...rest } = given;
   const result = failure === undefined ? rest : { ...rest, failure: { ...failure, events: [] } };
   const events = window.events();
+  return { nodes: nodesAtStart(nodes, events), events, result };
+}
+
+function nodesAtStart(nodes: number, events: readonly TraceEvent[]): number {
   const added = events.filter(({ change }) => change?.kind === 'fault' && change.code === 'start');
-  return { nodes: Math.min(nodes, ...added.map(({ node }) => node)), events, result };
+  const first = added.reduce((lowest, { node }) => Math.min(lowest, node), nodes);
+  if (first === nodes) return nodes;
+  // `add 5` in a cluster of 3 leaves a gap.
+  return events.reduce((count, { node }) => (node < first ? Math.max(count, node + 1) : count), 1);
 }
 
 /** The run as letters, digits, `-` and `_`, so that no name or value can end the element that holds it. */
