@@ -343,7 +343,8 @@ describe('watching and completing', () => {
       return lines.map((line) => line.split('\t')[0] ?? '');
     };
     expect(await proposals('')).toEqual([
-      ...['run', 'repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'diagram'],
+      ...['run', 'view', 'play'],
+      ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'diagram'],
       ...['check-adapter', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);
