@@ -17,7 +17,8 @@ export type ApplyOutcome = 'done' | 'again' | 'mismatch' | 'expired';
 
 /** What changed; `kind` says what and is not always the event's kind. */
 export type TraceChange =
-  | { readonly kind: 'term'; readonly from: Term; readonly to: Term }
+  /** `keepsVote`: it votes as in its previous term, so no `vote` follows. */
+  | { readonly kind: 'term'; readonly from: Term; readonly to: Term; readonly keepsVote?: true }
   | { readonly kind: 'vote'; readonly candidate: NodeId; readonly term: Term }
   | {
       readonly kind: 'role';
@@ -57,6 +58,8 @@ export type TraceChange =
       readonly votedFor: NodeId;
       readonly end: LogEnd;
       readonly commitIndex: LogIndex;
+      /** The last index that a snapshot has replaced, and the last entry of each term after it. */
+      readonly log?: { readonly base: LogIndex; readonly terms: readonly LogEnd[] };
     }
   /** A snapshot took the place of the log up to there. */
   | {
@@ -67,8 +70,12 @@ export type TraceChange =
     }
   /** A node does not run any more. */
   | { readonly kind: 'stop'; readonly condition: string }
-  /** The scenario did something; the code is the one in the hash. */
-  | { readonly kind: 'fault'; readonly code: string }
+  /** The scenario did something; the code is the one in the hash. `cuts`: the links that stay cut when others heal. */
+  | {
+      readonly kind: 'fault';
+      readonly code: string;
+      readonly cuts?: readonly (readonly [from: NodeId, to: NodeId])[];
+    }
   /** A client's request has its outcome. */
   | {
       readonly kind: 'ended';

@@ -22,7 +22,13 @@ export function traceStep(
   const { currentTerm: term, votedFor: candidate } = core;
   if (term !== before.term) {
     const text = `enters term ${term}, from ${before.term}`;
-    trace.note(server.id, 'term', text, { kind: 'term', from: before.term, to: term });
+    const keepsVote = candidate === before.votedFor && candidate !== NOBODY;
+    trace.note(server.id, 'term', text, {
+      kind: 'term',
+      from: before.term,
+      to: term,
+      ...(keepsVote && { keepsVote }),
+    });
   }
   if (candidate !== before.votedFor && candidate !== NOBODY) {
     const whom = candidate === server.id ? 'itself' : endpointName(candidate);
@@ -111,9 +117,26 @@ export function traceStart(trace: TraceLog, server: Server, core: Node): void {
   const isFirst = server.incarnation === 1;
   if (isFirst && term === 0 && end.index === 0) return;
   const entries = end.index === 1 ? '1 entry' : `${end.index} entries`;
-  const change: TraceChange = { kind: 'start', role: role.kind, term, votedFor, end, commitIndex };
+  const change: TraceChange = {
+    kind: 'start',
+    role: role.kind,
+    term,
+    votedFor,
+    end,
+    commitIndex,
+    log: logShape(core),
+  };
   const text = `starts in term ${term} with ${entries}`;
   trace.note(server.id, isFirst ? 'note' : 'fault', text, change);
+}
+
+function logShape({ log }: Node): { base: LogIndex; terms: LogEnd[] } {
+  const terms: LogEnd[] = [];
+  for (let index = log.baseIndex + 1; index <= log.lastIndex; index++) {
+    const term = log.termAt(index) ?? 0;
+    if (index === log.lastIndex || log.termAt(index + 1) !== term) terms.push({ index, term });
+  }
+  return { base: log.baseIndex, terms };
 }
 
 /** What applying an entry came to. */

@@ -3,7 +3,7 @@
 
 import type { Ended } from '../../client/index.ts';
 import type { AppendRequest, CoreEvent, Entry, LogIndex, Node } from '../../core/index.ts';
-import { clientEndpoint, type Endpoint, requestName, WORLD } from '../common/endpoint.ts';
+import { clientEndpoint, type Endpoint, isClient, requestName, WORLD } from '../common/endpoint.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/properties.ts';
 import type { Violation } from '../common/violation.ts';
@@ -53,7 +53,11 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   faulted(endpoint: Endpoint, code: string, text: string): void {
-    this.note(endpoint, 'fault', text, { kind: 'fault', code });
+    const { network } = this.world;
+    const cuts = (code.startsWith('heal') ? network.everCut() : [])
+      .filter(({ from, to }) => network.isCut(from, to) && !isClient(from) && !isClient(to))
+      .map(({ from, to }) => [from, to] as const);
+    this.note(endpoint, 'fault', text, { kind: 'fault', code, ...(cuts.length > 0 && { cuts }) });
   }
 
   remarked(kind: 'note' | 'phase', text: string): void {
