@@ -5,7 +5,8 @@ export { type CoverageLook, rateText, renderCoverage } from './text/coverage.ts'
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
-export { type FailureLook, failureSections, headlineOf, stepsOf } from './text/failure.ts';
+export { HeartbeatFilter } from './text/heartbeats.ts';
+export { factsOf, type FailureLook, failureSections, headlineOf, stepsOf } from './text/failure.ts';
 export {
   quoted,
   type Replay,

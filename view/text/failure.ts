@@ -91,7 +91,7 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
 }
 
 /** The facts that the first line does not have yet. */
-function factsOf(failure: ShownFailure): readonly Fact[] {
+export function factsOf(failure: ShownFailure): readonly Fact[] {
   const { statement, span, property, expected, observed, why, cause } = failure;
   const headline = headlineOf(failure);
   const crashed = /[^:]* crashed at line/.exec(headline)?.[0].match(/n\d+/g) ?? [];

@@ -1,0 +1,201 @@
+// Builds a timeline from the events of a run.
+
+import type { Configuration } from '../../core/index.ts';
+import { eventText, type TraceEvent } from '../../sim/index.ts';
+import { HeartbeatFilter, printable } from '../../view/index.ts';
+import { EVENTS_MAX } from '../data/index.ts';
+import { axisOf } from './beats.ts';
+import { ClusterHistory } from './cluster-history.ts';
+import { momentOf } from './queries.ts';
+import type { Events, Flight, Mark, NodeState, Stretch, Timeline } from './timeline.ts';
+
+/** The most characters of an event's text. */
+const TEXT_MAX = 600;
+
+const REPAIRS = /^(restart|resume|heal|calm|release|disk-ok|renew|start)/;
+/** What a scenario does without breaking anything. */
+const INSTRUCTIONS = /^(campaign|leaderTimeout|options|snapshot|compact|attach|reseed|retry-reads)/;
+
+export class Recorder {
+  /** The events that are kept: the last ones, because a failure ends a run. */
+  events: TraceEvent[] = [];
+  private readonly history: ClusterHistory;
+  private readonly limit: number;
+  private readonly timers = new Map<number, readonly number[]>();
+  private lines: { line: number; tick: number; event: number }[] = [];
+
+  /** `members` is the first configuration, if it is known. */
+  constructor(nodes: number, members: Configuration | null, limit = EVENTS_MAX) {
+    this.history = new ClusterHistory(nodes, members);
+    this.limit = limit;
+  }
+
+  add(events: readonly TraceEvent[]): void {
+    for (const event of events) this.events.push(event);
+    if (this.events.length > this.limit * 1.25) this.trim();
+  }
+
+  /** Notes that a line starts, when `event` is the number of the next event. */
+  startLine(line: number, tick: number, event: number): void {
+    if (this.lines.at(-1)?.line !== line && this.lines.length < this.limit)
+      this.lines.push({ line, tick, event });
+  }
+
+  /** Notes the election timers in a tick, which no event reports. */
+  setTimers(tick: number, percentages: readonly number[]): void {
+    this.timers.set(tick, percentages);
+    this.timers.delete(tick - this.limit / 4);
+  }
+
+  /** The timeline of a run that ended in tick `ticks`. Call it once. */
+  finish(ticks: number): Timeline {
+    this.trim();
+    const { events, history, timers } = this;
+    const skipped = events.at(0)?.i ?? 0;
+    const axis = axisOf(events, ticks);
+    const xOf = (row: number): number => momentOf(axis, row).x;
+    const end = { x: axis.beats[axis.beats.length - 1].x, row: events.length - 1 };
+    const marks: Mark[] = [];
+    const knowsLines = this.lines.length > 0;
+    for (const [row, event] of events.entries()) {
+      history.take(event, row);
+      const kind = markOf(event, history);
+      if (kind !== null) marks.push({ kind, row, x: xOf(row) });
+      const startsLine = event.line === 0 ? event.kind === 'phase' : !knowsLines;
+      if (startsLine) this.startLine(event.line, event.tick, event.i);
+    }
+    const { nodes, entries, cuts } = history;
+    return {
+      ...axis,
+      skipped,
+      nodes,
+      entries,
+      cuts,
+      marks,
+      timers,
+      end,
+      events: columnsOf(events, skipped),
+      longestLog: entries.reduce((most, { index }) => Math.max(most, index), 0),
+      lanes: history.lanes.map((lane) => ({ ...lane, stretches: stretchesOf(lane.states, xOf) })),
+      flights: flightsOf(events, xOf, end.x),
+      lines: this.lines.map(({ line, tick, event }) => ({
+        line,
+        tick,
+        ...momentOf(axis, event - skipped - 1, tick),
+      })),
+    };
+  }
+
+  /** Forgets the oldest events, but not the state that they led to. */
+  private trim(): void {
+    const excess = this.events.length - this.limit;
+    if (excess <= 0) return;
+    for (const event of this.events.splice(0, excess)) this.history.take(event, -1);
+    const running = this.lines.findLastIndex(({ event }) => event <= this.events[0].i);
+    this.lines = this.lines.slice(Math.max(0, running));
+  }
+}
+
+function markOf({ change, node }: TraceEvent, history: ClusterHistory): Mark['kind'] | null {
+  if (change?.kind === 'role') return change.to === 'leader' ? 'election' : null;
+  if (change?.kind === 'commit') return history.current(node).state === 'leader' ? 'commit' : null;
+  if (change?.kind !== 'fault' || INSTRUCTIONS.test(change.code)) return null;
+  return REPAIRS.test(change.code) ? 'repair' : 'fault';
+}
+
+function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
+  const heartbeats = new HeartbeatFilter();
+  let trigger: TraceEvent | undefined;
+  // The trace names no cause for what a node does right after its timer or an instruction.
+  const causeOf = (event: TraceEvent): number => {
+    if (event.node !== trigger?.node || event.tick !== trigger.tick) trigger = undefined;
+    if (event.kind === 'timer' || event.kind === 'fault') trigger = event;
+    const cause = event.cause < 0 ? (trigger?.i ?? -1) : event.cause;
+    return cause < skipped || cause >= event.i ? -1 : cause - skipped;
+  };
+  const textOf = (event: TraceEvent): string => {
+    const text = eventText(event);
+    return printable(text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
+  };
+  return {
+    tick: new Int32Array(events.map(({ tick }) => tick)),
+    node: new Int32Array(events.map(({ node }) => node)),
+    cause: new Int32Array(events.map(causeOf)),
+    line: new Int32Array(events.map(({ line }) => line)),
+    isHeartbeat: new Uint8Array(events.map((event) => Number(heartbeats.isFolded(event)))),
+    kind: events.map(({ kind }) => kind),
+    text: events.map(textOf),
+  };
+}
+
+function stretchesOf(states: readonly NodeState[], xOf: (row: number) => number): Stretch[] {
+  const stretches: Stretch[] = [];
+  for (const { row, state, term, isPaused } of states) {
+    const last = stretches.at(-1);
+    if (last?.state === state && last.term === term && last.isPaused === isPaused) continue;
+    const x = xOf(row);
+    if (last?.x === x) stretches.pop();
+    stretches.push({ x, state, term, isPaused });
+  }
+  return stretches;
+}
+
+function flightsOf(
+  events: readonly TraceEvent[],
+  xOf: (row: number) => number,
+  end: number,
+): Flight[] {
+  const flights: Flight[] = [];
+  const sent = new Map<number, Flight>();
+  const crashes: number[] = [];
+  for (const [row, { i, kind, cause, message, change }] of events.entries()) {
+    if (change?.kind === 'fault' && ['crash', 'drop-in-flight'].includes(change.code))
+      crashes.push(row);
+    if (message === null) continue;
+    if (kind === 'send') {
+      const entries = 'entries' in message ? message.entries : [];
+      const flight: Flight = {
+        row,
+        endRow: Infinity,
+        heldRow: Infinity,
+        x0: xOf(row),
+        x1: end + 1,
+        isLost: false,
+        kind: message.kind,
+        from: message.from,
+        to: message.to,
+        term: 'term' in message ? message.term : 0,
+        isRefusal:
+          ('granted' in message && !message.granted) || ('success' in message && !message.success),
+        ...(entries.length > 0 && { carries: entries.slice(0, 3).map(({ term }) => term) }),
+      };
+      flights.push(flight);
+      sent.set(i, flight);
+      continue;
+    }
+    const flight = sent.get(cause);
+    if (flight === undefined || kind === 'duplicate') continue;
+    if (kind === 'hold') flight.heldRow = row;
+    else if (flight.endRow === Infinity) land(flight, row, xOf(row), kind);
+    // A duplicate travels beside its original.
+    else flights.push(land({ ...flight }, row, xOf(row), kind));
+  }
+  // No event reports the end of messages that are dropped in bulk, or wait at a paused node when it crashes.
+  for (const flight of flights) {
+    if (flight.endRow < Infinity) continue;
+    const row = crashes.find(
+      (at) => at > flight.row && (events[at].node < 0 || events[at].node === flight.to),
+    );
+    if (row !== undefined) land(flight, row, xOf(row), 'lose');
+  }
+  return flights.sort((one, other) => one.row - other.row);
+}
+
+function land(flight: Flight, endRow: number, x: number, kind: TraceEvent['kind']): Flight {
+  // A message that is lost at once still travels a little, so that it can be seen.
+  return Object.assign(flight, {
+    endRow,
+    x1: x === flight.x0 ? x + 0.9 : x,
+    isLost: kind === 'lose',
+  });
+}
