@@ -18,11 +18,21 @@ export function part(name: string, expression: string): string {
   return `(self.whitewaterParts??={})[${JSON.stringify(name)}]=${expression};`;
 }
 
+/** Leaves out CodeMirror's parser framework, 14 kB compressed. editor/editor.ts binds no command that needs it. */
+const withoutSyntaxTrees: Plugin = {
+  name: 'without-syntax-trees',
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /@codemirror.language|@lezer/ }, () => ({
+      contents: '',
+      loader: 'empty',
+    })),
+};
+
 /** The script of the page. `settings` becomes `BUILD` in host.ts. */
 export async function bundlePage(settings: object): Promise<Bundle> {
-  const contents = `if ('document' in self) require('./web/main.tsx'); else require('./web/worker.ts');`;
   const { text, inputs } = await bundle({
-    stdin: { contents, resolveDir: ROOT },
+    entryPoints: ['web/main.tsx'],
+    plugins: [withoutSyntaxTrees],
     define: { BUILD: JSON.stringify(settings) },
   });
   return { text: `${program('page', text)}whitewaterParts.page(self);`, inputs };

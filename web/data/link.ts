@@ -21,6 +21,8 @@ export interface Link {
   readonly story?: string | undefined;
   /** The moment, as the number of events that have happened. */
   readonly at?: number | undefined;
+  /** The tick of the moment, if it is later than that of its last event. */
+  readonly tick?: number | undefined;
   /** The id of a bug in the museum. */
   readonly bug?: string | undefined;
   readonly embed?: boolean | undefined;
@@ -40,7 +42,7 @@ export interface DecodedLink {
 
 /** The fragment of a link, without `#`. Errors: throws a sentence for the user if the scenario is larger than 1 MB. */
 export async function encodeLink(link: Link, version: string): Promise<string> {
-  const { scenario, shipped, story, at, bug, embed } = link;
+  const { scenario, shipped, story, at, tick, bug, embed } = link;
   const fields = {
     v: scenario === undefined && at === undefined ? undefined : version,
     story,
@@ -48,6 +50,7 @@ export async function encodeLink(link: Link, version: string): Promise<string> {
     seed: scenario?.seed === '1' ? undefined : scenario?.seed,
     test: scenario?.test === 0 ? undefined : scenario?.test,
     at,
+    tick,
     bug,
     embed: embed === true ? 1 : undefined,
     run: scenario && (await packScenario(scenario)),
@@ -77,6 +80,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     shipped: word('scenario'),
     story: word('story'),
     at: number('at'),
+    tick: number('tick'),
     bug: word('bug'),
     embed: query.has('embed'),
   };

@@ -1,0 +1,123 @@
+// Links and files: what the page opens, and how its state becomes a link again.
+
+import { effect, signal } from '@preact/signals';
+import { MUSEUM, STORIES } from '../content/index.ts';
+import { decodeLink, encodeLink, type Link, type Scenario } from '../data/index.ts';
+import { carriedText, loadScenario, VERSION } from '../host.ts';
+import { momentOf } from '../model/queries.ts';
+import { notices, notify, notifyError } from './notices.ts';
+import { isEmbedded, remember } from './preferences.ts';
+import { activity, draft, open, openCarried, opened, origin, setBug } from './session.ts';
+import { goToStep } from './story.ts';
+import { goTo, row, tick } from './time.ts';
+import { timeline } from './versions.ts';
+
+const FILE_BYTES_MAX = 1_000_000;
+const BLANK = `test "my scenario"
+cluster of 3
+tick until one leader
+client 1 writes x = 1
+tick 30
+`;
+
+/** Whether this is a file with one run, which cannot load stories or the museum. */
+export const isViewer = signal(false);
+
+/** Counts the links that were opened, so that a slow one does not replace a later one. */
+let visits = 0;
+
+/** Opens what the file or the address holds, and keeps the address up to date. */
+export function start(): void {
+  const carried = carriedText();
+  isViewer.value = carried !== null;
+  if (carried !== null) return void openCarried(carried);
+  addEventListener('hashchange', () => void openFragment(location.hash));
+  void openFragment(location.hash);
+  let saved: Scenario | undefined;
+  effect(() => {
+    const { scenario, bug } = draft.value;
+    if (activity.value !== 'idle' || (scenario === opened.value && saved !== opened.value)) return;
+    saved = opened.value;
+    encodeLink({ scenario, bug, embed: isEmbedded.peek() }, VERSION).then((fragment) => {
+      setAddress('replaceState', fragment);
+      remember('draft', fragment);
+    }, notifyError);
+  });
+}
+
+function setAddress(how: 'pushState' | 'replaceState', fragment: string): void {
+  if (!isEmbedded.peek()) history[how](null, '', `#${fragment}`);
+}
+
+/** Opens a link within the page. The browser's back button returns. */
+export function visit(fragment: string): void {
+  setAddress('pushState', fragment);
+  void openFragment(fragment);
+}
+
+export async function visitBlank(): Promise<void> {
+  visit(await encodeLink({ scenario: scenarioOf('scenario.raft', BLANK) }, VERSION));
+}
+
+async function openFragment(fragment: string): Promise<void> {
+  activity.value = 'running';
+  const { link, problem } = await decodeLink(fragment, VERSION);
+  notices.value = problem === null ? [] : [problem.sentence];
+  isEmbedded.value ||= link.embed === true;
+  await openLink(link);
+}
+
+async function openLink(link: Link): Promise<void> {
+  const mine = (visits += 1);
+  const exhibit = MUSEUM.find(({ bug }) => bug === link.bug);
+  const story = STORIES.find(({ id }) => id === link.story);
+  if (link.bug !== exhibit?.bug)
+    notify('The museum does not have the bug in this link, so the correct engine runs.');
+  if (link.story !== story?.id) notify('This version does not have the story in this link.');
+  const path = link.shipped ?? story?.path ?? exhibit?.path ?? STORIES[0].path;
+  const scenario = link.scenario ?? (await shippedScenario(path));
+  if (mine !== visits) return;
+  origin.value = null;
+  const isGuided = (link.scenario ?? link.shipped ?? exhibit) === undefined;
+  const arrive = (): void => {
+    if (link.at !== undefined)
+      goTo(momentOf(timeline.value, link.at - 1 - timeline.value.skipped, link.tick));
+    else if (isGuided) goToStep(0);
+  };
+  // An exhibit runs on the correct engine first, so that both runs are there to compare.
+  if (exhibit === undefined || link.at !== undefined)
+    await open({ scenario, bug: exhibit?.bug }, arrive);
+  else if (await open({ scenario, bug: undefined })) await setBug(exhibit.bug);
+}
+
+async function shippedScenario(path: string): Promise<Scenario> {
+  try {
+    return scenarioOf(path, await loadScenario(path));
+  } catch (error) {
+    notifyError(error);
+    return scenarioOf('scenario.raft', BLANK);
+  }
+}
+
+function scenarioOf(file: string, text: string): Scenario {
+  return { file, text, used: [], test: 0, seed: '1' };
+}
+
+/** Opens a scenario or a trace from the user's disk. */
+export async function openFile(file: File): Promise<void> {
+  notices.value = [];
+  if (!file.name.endsWith('.raft')) await openCarried(file);
+  else if (file.size > FILE_BYTES_MAX)
+    notify('This scenario is larger than 1 MB. Open it with `npx whitewater view`.');
+  else await openLink({ scenario: scenarioOf(file.name, await file.text()) });
+}
+
+/** The fragment of a link to this moment. Errors: see `encodeLink`. */
+export function fragmentOfMoment(extra: Link = {}): Promise<string> {
+  const { skipped, events } = timeline.value;
+  const later = tick.value > (events.tick[row.value] ?? 0) ? tick.value : undefined;
+  return encodeLink(
+    { ...draft.value, at: skipped + row.value + 1, tick: later, ...extra },
+    VERSION,
+  );
+}

@@ -1,0 +1,45 @@
+// Which events the list shows.
+
+import { computed, signal } from '@preact/signals';
+import { endpointName } from '../../sim/index.ts';
+import { lastWhere } from '../model/queries.ts';
+import { type Direction, row, select } from './time.ts';
+import { timeline } from './versions.ts';
+
+export const filterText = signal('');
+export const showsHeartbeats = signal(false);
+
+/**
+ * The rows that pass the filter, and the number of heartbeats that would. An event must be at one of the nodes in the
+ * filter, and have all its other words in its kind or text.
+ */
+export const filtered = computed(() => {
+  const { node, kind, text, isHeartbeat } = timeline.value.events;
+  const terms = filterText.value
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter(Boolean);
+  const names = terms.filter((term) => /^[nc]\d+$/.test(term));
+  const words = terms.filter((term) => !names.includes(term));
+  const folds = !showsHeartbeats.value && !words.includes('heartbeat');
+  const rows: number[] = [];
+  let heartbeats = 0;
+  for (let at = 0; at < kind.length; at++) {
+    if (names.length > 0 && !names.includes(endpointName(node[at]))) continue;
+    if (!words.every((word) => kind[at] === word || text[at].toLowerCase().includes(word)))
+      continue;
+    heartbeats += isHeartbeat[at];
+    if (!folds || isHeartbeat[at] === 0) rows.push(at);
+  }
+  return { rows, heartbeats };
+});
+
+/** Selects the next or previous event of the list. */
+export function stepEvent(direction: Direction): void {
+  const { rows } = filtered.value;
+  const at =
+    direction > 0
+      ? lastWhere(rows, (each) => each <= row.value) + 1
+      : lastWhere(rows, (each) => each < row.value);
+  if (at < rows.length) select(at < 0 ? -1 : rows[at]);
+}

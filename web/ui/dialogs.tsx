@@ -1,0 +1,183 @@
+// The dialogs for help and for sharing.
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { embedCode, shareText } from '../data/index.ts';
+import { HOMEPAGE, licences } from '../host.ts';
+import { fragmentOfMoment, isViewer } from '../state/address.ts';
+import { dialog } from '../state/preferences.ts';
+import { draft, fileName } from '../state/session.ts';
+import { CopyButton, IconButton, Modal } from './common.tsx';
+import { SHORTCUTS } from './keys.ts';
+import { Badge, Cell, Parcel } from './symbols.tsx';
+
+export function Dialogs() {
+  if (dialog.value === null) return null;
+  const title = dialog.value === 'help' ? 'Help' : 'Share this moment';
+  const close = (): void => void (dialog.value = null);
+  return (
+    <Modal label={title} onClose={close}>
+      <div class="sheet">
+        <IconButton icon="close" label="Close" onClick={close} />
+        <h2>{title}</h2>
+        {dialog.value === 'help' ? <Help /> : <Share />}
+      </div>
+    </Modal>
+  );
+}
+
+const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
+  [<Badge state="leader" term={1} />, 'leader, with a thick lane'],
+  [<Badge state="candidate" term={2} />, 'candidate, with a hollow lane'],
+  [<Badge state="pre-candidate" term={1} />, 'pre-candidate: asks whether it could win'],
+  [<Badge state="follower" term={1} />, 'follower, with a thin lane'],
+  [<Badge state="down" term={0} />, 'down, with a dotted lane'],
+  [
+    <path class="timer waited" d="M0 -8A8 8 0 1 1 -8 0" />,
+    'election timer: when it closes, the node campaigns',
+  ],
+  [<Cell term={1} size={16} look="committed" />, 'committed entry of term 1'],
+  [
+    <Cell term={2} size={16} look="uncommitted" />,
+    'entry that the node does not know to be committed',
+  ],
+  [<Cell term={2} size={16} look="lost" />, 'entry that was overwritten or lost'],
+  [<Parcel kind="vote-request" isRefusal={false} />, 'request for a vote'],
+  [<Parcel kind="vote-response" isRefusal={false} />, 'vote'],
+  [<Parcel kind="vote-response" isRefusal />, 'refusal'],
+  [<Parcel kind="append-request" isRefusal={false} />, 'heartbeat; an acknowledgement is hollow'],
+  [<Parcel kind="client-request" isRefusal={false} />, 'request of a client, or its answer'],
+  [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link'],
+];
+
+const EDITOR_KEYS = [
+  [['Ctrl+Space'], 'in the editor: complete'],
+  [['Ctrl+/'], 'in the editor: switch the line off or on'],
+  [['Ctrl+Enter'], 'in the editor: go to where the line ran'],
+] as const;
+
+function Help() {
+  return (
+    <>
+      <div class="columns">
+        <div>
+          <h3>The picture</h3>
+          <p>
+            Each colour is a term: a numbered period with at most one leader. A tick is one step of
+            simulated time. <code>2@3</code> is log entry 2, from term 3.
+          </p>
+          <ul class="legend">
+            {LEGEND.map(([symbol, meaning]) => (
+              <li>
+                <svg class="t1" viewBox="-12 -12 24 24" aria-hidden="true">
+                  {symbol}
+                </svg>
+                {meaning}
+              </li>
+            ))}
+          </ul>
+          <p>
+            After a change, a thinner lane below each lane shows the other run, and a dashed line
+            where the two diverge.
+          </p>
+        </div>
+        <div>
+          <h3>Keys</h3>
+          <dl>
+            {[...SHORTCUTS, ...EDITOR_KEYS].map(([keys, help]) => (
+              <div>
+                <dt>
+                  {keys.map((key) => (
+                    <kbd>{key}</kbd>
+                  ))}
+                </dt>
+                <dd>{help}</dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      </div>
+      <details>
+        <summary>Licences</summary>
+        <pre>{licences()}</pre>
+      </details>
+    </>
+  );
+}
+
+function Share() {
+  const [fragments, setFragments] = useState<readonly string[] | Error>([]);
+  useEffect(
+    () =>
+      void Promise.all([fragmentOfMoment(), fragmentOfMoment({ embed: true })]).then(
+        setFragments,
+        setFragments,
+      ),
+    [],
+  );
+  const address = HOMEPAGE || (isViewer.value ? '' : location.href);
+  return (
+    <>
+      {fragments instanceof Error ? (
+        <p>{fragments.message}</p>
+      ) : (
+        fragments.length > 0 && (
+          <>
+            <Copyable label="Link" text={shareText(HOMEPAGE, fragments[0])}>
+              It contains the scenario, the seed and the moment.{' '}
+              {HOMEPAGE === '' && 'This build has no public address, so the link is a command.'}
+            </Copyable>
+            {address === '' ? (
+              <p>To embed this run, open the link first.</p>
+            ) : (
+              <Copyable label="Embed" text={embedCode(address, fragments[1])}>
+                Paste it into any page{HOMEPAGE === '' && ' whose readers can reach this address'}.
+              </Copyable>
+            )}
+          </>
+        )
+      )}
+      <h3>File</h3>
+      <p>
+        It gives the same run in the terminal.{' '}
+        <button class="outlined" onClick={download}>
+          Download {fileName.value}
+        </button>
+      </p>
+    </>
+  );
+}
+
+function Copyable({
+  label,
+  text,
+  children,
+}: {
+  label: string;
+  text: string;
+  children: ComponentChildren;
+}) {
+  return (
+    <>
+      <h3>{label}</h3>
+      <p>{children}</p>
+      <div class="copyable">
+        <textarea
+          aria-label={label}
+          readOnly
+          rows={3}
+          value={text}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+        <CopyButton text={() => text}>Copy {label.toLowerCase()}</CopyButton>
+      </div>
+    </>
+  );
+}
+
+/** Saves the scenario as a file. */
+export function download(): void {
+  const href = URL.createObjectURL(new Blob([draft.value.scenario.text]));
+  Object.assign(document.createElement('a'), { href, download: fileName.value }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

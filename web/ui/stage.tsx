@@ -1,0 +1,174 @@
+// The middle of the page: the story, the ring, and how to change the run.
+
+import { computed } from '@preact/signals';
+import { STORIES } from '../content/index.ts';
+import { firstDifference, lastWhere, sentenceOf } from '../model/queries.ts';
+import { isViewer, visit } from '../state/address.ts';
+import { draft, isRecorded } from '../state/session.ts';
+import { currentStep, steps, turnStep } from '../state/story.ts';
+import { hasFailedYet, isPlaying, nodes, row, select, selected } from '../state/time.ts';
+import { run, shown, timeline, versions } from '../state/versions.ts';
+import { classes, Icon, IconButton, Prose, verdictText } from './common.tsx';
+import { Versions } from './controls.tsx';
+import { openClusterMenu } from './menu.tsx';
+import { Ring } from './ring/ring.tsx';
+
+export function Stage() {
+  return (
+    <section class="stage" aria-label="Cluster">
+      {steps.value.length > 0 ? <Story /> : <LatestEvent />}
+      <Goal />
+      <Ring />
+      {voters.value !== '' && <p class="voters">{voters.value}</p>}
+      <div class="stage-foot">
+        <Versions />
+        {versions.value.length === 1 && (
+          <p>
+            {isRecorded.value
+              ? 'This run is a recording. To change it, edit the scenario and type the command above.'
+              : 'Pick a node or a message, or drag across links.'}
+          </p>
+        )}
+        {!isRecorded.value && (
+          <button
+            id="write"
+            class="outlined"
+            aria-haspopup="dialog"
+            onClick={({ currentTarget }) => openClusterMenu(currentTarget.getBoundingClientRect())}
+          >
+            Write, read…
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+const changesMembers = computed(() =>
+  timeline.value.entries.some(({ text }) => text.startsWith('configuration')),
+);
+
+/** The voters according to the newest leader, in runs that change them. */
+const voters = computed(() => {
+  if (!changesMembers.value) return '';
+  const leader = nodes.value
+    .filter(({ state }) => state === 'leader')
+    .sort((one, other) => other.term - one.term)
+    .at(0);
+  if (!leader?.members) return '\u00a0';
+  const [next, old] = [leader.members.voters, leader.members.outgoing].map((ids) =>
+    ids.map((id) => `n${id}`).join(' '),
+  );
+  return old === '' ? `Voters: ${next}` : `Joint: a majority of ${old} and of ${next}`;
+});
+
+/** The row from which captions may no longer be true. */
+const outdatedFrom = computed(() => {
+  const [first] = versions.value;
+  if (shown.value?.scenario.text === first.scenario.text) return Infinity;
+  const [differing = -1] = firstDifference(timeline.value, first.run.timeline) ?? [];
+  return differing < 0 ? Infinity : differing;
+});
+
+function Story() {
+  const [at, count] = [currentStep.value, steps.value.length];
+  return (
+    <div class="story">
+      {count > 1 && (
+        <IconButton
+          icon="back"
+          label="Previous step of the story"
+          aria-disabled={at === 0}
+          onClick={() => turnStep(-1)}
+        />
+      )}
+      {/* All captions share one place, so that the ring does not move from step to step. */}
+      <div class="captions" aria-live="polite" tabindex={0}>
+        {steps.value.map(({ text, end, isTask }, step) => (
+          <p class={step === at ? 'caption' : 'unseen'}>
+            {count > 1 && (
+              <small>
+                {step + 1}/{count}{' '}
+              </small>
+            )}
+            <Prose text={text} />
+            {!isTask && end.row >= outdatedFrom.value && (
+              <small> (written before your change)</small>
+            )}
+          </p>
+        ))}
+      </div>
+      {count > 1 && (
+        <button
+          class="primary"
+          aria-label="Next step of the story"
+          aria-disabled={at === count - 1}
+          onClick={() => turnStep(1)}
+        >
+          <span class="roomy">Next</span>
+          <Icon name="forward" />
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The caption of a scenario without comments. */
+function LatestEvent() {
+  const { marks, events } = timeline.value;
+  const told =
+    selected.value >= 0
+      ? selected.value
+      : (marks[lastWhere(marks, (mark) => mark.row <= row.value)]?.row as number | undefined);
+  const failed = hasFailedYet.value && selected.value < 0 ? run.value : undefined;
+  return (
+    <div class="story">
+      <p class="caption latest" aria-live={isPlaying.value ? 'off' : 'polite'}>
+        {failed !== undefined ? (
+          <b class="bad">✕ {verdictText(failed)}</b>
+        ) : told === undefined ? (
+          run.value?.test
+        ) : (
+          <>
+            <small>tick {events.tick[told]} </small>
+            {sentenceOf(timeline.value, told)}
+          </>
+        )}
+      </p>
+    </div>
+  );
+}
+
+/** The story whose task the user has seen. The task stays in sight while the user goes back to solve it. */
+let assigned = '';
+
+function Goal() {
+  const goal = run.value?.narration.goal;
+  const { file } = draft.value.scenario;
+  const isTold = steps.value.at(currentStep.value)?.isTask === true;
+  if (isTold) assigned = file;
+  if (!goal || (assigned !== file && versions.value.length < 2)) return null;
+  const { task, condition, metAt } = goal;
+  const next = isViewer.value ? undefined : STORIES.find((_, at) => STORIES[at - 1]?.path === file);
+  return (
+    <p class={classes({ goal: true, met: metAt !== null })} role="status">
+      <b>{metAt === null ? '○ Not yet' : '✓ Done'}</b>{' '}
+      {metAt === null ? (
+        <Prose text={isTold ? `The page checks \`${condition}\`.` : task} />
+      ) : (
+        <>
+          {run.value?.verdict === 'failed' &&
+            'The test fails only because it expects the old ending. '}
+          <button class="outlined" onClick={() => select(metAt)}>
+            See it at tick {timeline.value.events.tick[metAt] ?? 0}
+          </button>{' '}
+          {next && (
+            <button class="outlined" onClick={() => visit(`story=${next.id}`)}>
+              Next story: {next.title}
+            </button>
+          )}
+        </>
+      )}
+    </p>
+  );
+}
