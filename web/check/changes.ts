@@ -1,0 +1,149 @@
+// Every change on the page becomes text that gives the same run in Node.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { scratchFile, settled, whitewater } from './browser.ts';
+import {
+  assertHash,
+  button,
+  check,
+  choose,
+  FAILING,
+  linkTo,
+  PASSING,
+  press,
+  sees,
+  visit,
+} from './harness.ts';
+
+/** The text in the editor, if all of it is in sight. */
+async function textOf(page: Page): Promise<string> {
+  return (await page.locator('.cm-line').allTextContents()).join('\n');
+}
+
+async function assertForked(page: Page, statement: string): Promise<void> {
+  await sees(page, '.cm-line.added', statement);
+  await assertHash(page, await textOf(page));
+}
+
+check('each change of a node gives the same run in Node', async (page) => {
+  await visit(page, await linkTo(PASSING));
+  for (const verb of [
+    'writes',
+    'reads',
+    'compact',
+    'pause',
+    'resume',
+    'isolate',
+    'heal',
+    'step down',
+    'campaign',
+    'crash',
+    'restart',
+  ]) {
+    await button(page, /^n0 term/).click();
+    await choose(page, verb);
+    await assertForked(page, verb);
+  }
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Download').click(),
+  ]);
+  const file = scratchFile(
+    download.suggestedFilename(),
+    readFileSync(await download.path(), 'utf8'),
+  );
+  assert.ok(whitewater('run', file, '--json').includes(await page.locator('#hash').innerText()));
+});
+
+check('a message is dropped, held and released', async (page) => {
+  await visit(page, await linkTo(PASSING));
+  await press(page, 'Home', ']');
+  await page.locator('.message').last().click();
+  await choose(page, 'drop');
+  await assertForked(page, 'drop');
+  await button(page, 'Undo').click();
+  await assertHash(page, PASSING);
+  await page.locator('.message').last().click();
+  await choose(page, 'hold');
+  await assertForked(page, 'hold');
+  await press(page, 'ArrowRight', 'ArrowRight', 'w');
+  await choose(page, 'release');
+  await assertForked(page, 'release');
+});
+
+check('a drag cuts one link, several, or the whole cluster in two', async (page) => {
+  await visit(page, await linkTo(`${PASSING.replace('of 3', 'of 5')}settle\n`));
+  const { x = 0, y = 0, height = 0 } = (await page.locator('.halo').first().boundingBox()) ?? {};
+  const middle = x + height / 2;
+  for (const [reach, statement] of [
+    [-60, /cut 0 <-> 4$/],
+    [0, /cut 0 <-> 3; cut 0 <-> 4/],
+    [220, /partition 0 \| 1 2 3 4/],
+  ] as const) {
+    await page.mouse.move(middle - 220, y + height + 10);
+    await page.mouse.down();
+    await page.mouse.move(middle + reach, y + height + 10, { steps: 3 });
+    await page.mouse.up();
+    await sees(page, '.versions', statement);
+    await assertHash(page, await textOf(page));
+    await press(page, 'u');
+    await settled(page);
+  }
+});
+
+check('a switch turns a line off, and both runs stay', async (page) => {
+  await visit(page, await linkTo(FAILING));
+  await page.locator('.switch').nth(-2).click();
+  await sees(page, '.verdict', 'passed');
+  await sees(page, '.why', 'The runs diverge at tick 26');
+  await assertForked(page, '# off: crash 0 1');
+  await button(page, 'as it was').click();
+  await assertHash(page, FAILING);
+});
+
+check('the editor reports errors, completes and helps', async (page) => {
+  await visit(page, await linkTo(PASSING));
+  await press(page, 'e', 'ControlOrMeta+End');
+  await page.keyboard.type('isol');
+  await page.getByRole('option', { name: 'isolate', exact: true }).click();
+  await sees(page, '.aside', 'isolate NODE');
+  await page.keyboard.type(' 7');
+  await sees(page, '.problems', /error in line 5.*7/);
+  await sees(page, '.token-error', '7');
+  await press(page, 'Backspace', '1', 'Enter', 'Space', 'Backspace');
+  await assertForked(page, 'isolate 1');
+});
+
+check('a link and an embedded page carry scenario, test, seed and moment', async (page) => {
+  const text = `${FAILING}\ntest "second"\ncluster of 5\ntick 40\n`;
+  await visit(page, await linkTo(text));
+  await page.locator('.tests select').selectOption('second');
+  await settled(page);
+  await page.locator('.settings input').fill('7');
+  await press(page, 'Enter');
+  await sees(page, '.facts', 'seed 7');
+  await press(page, 'Escape', 'Home', 'ArrowRight', 'ArrowRight', 'ArrowRight');
+  await button(page, 'Copy link').click();
+  await button(page, 'Copied').waitFor();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  await button(page, 'Embed').click();
+  const frame = await page.getByRole('textbox', { name: 'Embed' }).inputValue();
+  const local = page.url().split('#')[0];
+
+  await page.goto('about:blank');
+  await visit(page, /#[^"]*/.exec(copied)?.[0] ?? '');
+  await sees(page, '.clock', 'tick 3 of');
+  await assertHash(page, text, { index: 1, seed: '7' });
+
+  await page.goto(
+    pathToFileURL(scratchFile('host.html', frame.replace(/(?<=src=")[^#]*/, local))).href,
+  );
+  const embedded = page.frameLocator('iframe');
+  await embedded.locator('.clock', { hasText: 'tick 3 of' }).waitFor();
+  await embedded.locator('.node').first().click();
+  await embedded.getByRole('button', { name: 'crash 0' }).click();
+  await embedded.locator('.node', { hasText: 'down' }).waitFor();
+});

@@ -1,0 +1,78 @@
+// Stories, the museum, and the scenarios that ship.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { globSync } from 'tinyglobby';
+import { MUSEUM, STORIES } from '../content/index.ts';
+import { narrate } from '../content/narration.ts';
+import { ROOT, settled } from './browser.ts';
+import {
+  assertHash,
+  button,
+  check,
+  choose,
+  EMBEDDED,
+  linkTo,
+  read,
+  sees,
+  visit,
+} from './harness.ts';
+
+void test('the first load is below 400 kB compressed', () => {
+  assert.ok(gzipSync(read('dist/page/index.html')).length < 400_000);
+});
+
+check('every story tells its captions in order, and ends with its task', async (page) => {
+  for (const { id, path } of STORIES) {
+    await visit(page, `#story=${id}`);
+    for (const { text } of narrate({ path, text: read(path), test: 0, seed: '1' }).captions) {
+      await sees(page, '.caption', text.replaceAll('`', ''));
+      await button(page, 'Next step of the story').click();
+    }
+    await sees(page, '.caption', 'Now you');
+    await sees(page, '.goal', 'Not yet');
+  }
+});
+
+check(
+  'a story plays, and a click solves its task',
+  async (page) => {
+    await visit(page, '#story=election');
+    while (await button(page, 'Next step').isEnabled()) {
+      await button(page, 'Next step').click();
+      await button(page, /^Play$/).waitFor();
+    }
+    await button(page, /^n\d.*leader/).click();
+    await choose(page, 'crash');
+    await sees(page, '.goal', 'Done');
+  },
+  { reducedMotion: 'no-preference' },
+);
+
+check('every exhibit fails with its bug, and passes without', async (page) => {
+  for (const { bug, title, url } of MUSEUM) {
+    await visit(page, `#bug=${bug}`);
+    await sees(page, '.exhibit', title);
+    await sees(page, '.versions', /✓ without the bug.*✕ with the bug/);
+    assert.equal(await page.locator('.exhibit a').getAttribute('href'), url);
+  }
+});
+
+check(
+  'every shipped scenario opens from its link, with the hash that Node computes',
+  async (page) => {
+    const files = globSync('scenarios/**/*.raft', { cwd: ROOT });
+    assert.ok(files.length > 0);
+    for (const file of files) {
+      await visit(page, await linkTo(read(file), { file }));
+      // A slow machine can reach the time limit.
+      if ((await page.locator('.notices button').count()) > 0) {
+        await button(page, 'Run for a minute').click();
+        await settled(page);
+      }
+      await assertHash(page, read(file));
+    }
+  },
+  EMBEDDED,
+);

@@ -1,0 +1,11 @@
+// `npm run docs:picture`: takes the picture for the README. It looks best with the fonts Inter and JetBrains Mono.
+
+import { join } from 'node:path';
+import { DESKTOP, launch, PLAYGROUND, ROOT, settled } from './browser.ts';
+
+const browser = await launch();
+const page = await browser.newPage({ ...DESKTOP, deviceScaleFactor: 1.5 });
+await page.goto(`${PLAYGROUND}#bug=commit-old-term-by-count`);
+await settled(page);
+await page.screenshot({ path: join(ROOT, 'docs/pictures/first-screen.png') });
+await browser.close();

@@ -1,0 +1,90 @@
+// The single file, opened from disk without a network.
+
+import assert from 'node:assert/strict';
+import { scratchFile, viewerOf, whitewater } from './browser.ts';
+import {
+  assertAccessible,
+  assertHash,
+  button,
+  check,
+  FAILING,
+  press,
+  sees,
+  visit,
+} from './harness.ts';
+
+const OFFLINE = { offline: true };
+
+check(
+  'a file opens at the failed line, and links explanation, events and lines',
+  async (page) => {
+    await visit(page, viewerOf(scratchFile('failing.raft', FAILING)));
+    await assertHash(page, FAILING);
+    await sees(page, '.facts', /failing.raft.*seed 1.*version \d.*built-in.*npx whitewater run/);
+    await sees(page, '.cm-line.current', 'eventually one leader');
+    await page.locator('.why h2 a', { hasText: 'crash 0 1' }).click();
+    await sees(page, '.selection', 'role leader → down');
+    await sees(page, '.cm-line.current', 'crash 0 1');
+    await page.locator('.cm-line', { hasText: 'tick until' }).click();
+    await sees(page, '.clock', 'tick 5 of');
+    await page.locator('#filter').fill('n0 role leader');
+    assert.deepEqual(await page.locator('.list [role=option]').allTextContents(), [
+      '5 n0 becomes leader in term 1',
+    ]);
+  },
+  OFFLINE,
+);
+
+check(
+  'a recorded run opens at its violation, and offers a command instead of changes',
+  async (page) => {
+    const bug = 'fixtures/bugs/commit-old-term-by-count';
+    await visit(page, viewerOf('scenarios/commit/figure-8.raft', '--bug', bug));
+    await sees(page, '.verdict', '✕');
+    await assertAccessible(page);
+    await press(page, 'n', 'Enter');
+    await sees(page, '.menu', `--bug ${bug}`);
+    assert.equal(await page.locator('.offer, .switch, #write').count(), 0);
+  },
+  OFFLINE,
+);
+
+check('a trace file shows the same logs as its scenario', async (page) => {
+  const [scenario, trace] = ['scenarios/replication/figure-7.raft', scratchFile('trace.jsonl')];
+  whitewater('run', scenario, '--trace-out', trace);
+  const logs = async (): Promise<string> => {
+    await press(page, 'End');
+    return page.locator('.logs').innerHTML();
+  };
+  await visit(page, `#scenario=${scenario}`);
+  const computed = await logs();
+  await page.locator('[type=file]').setInputFiles(trace);
+  await sees(page, '.facts', 'recorded');
+  assert.equal(await logs(), computed);
+});
+
+check(
+  'a long run says what it leaves out',
+  async (page) => {
+    await visit(
+      page,
+      viewerOf(scratchFile('long.raft', 'cluster of 5\ntick 30000\ncheck no leader\n')),
+    );
+    await sees(page, '.notices', /last 200,000 events.*leaves out/);
+    await sees(page, '.node', 'leader');
+    await sees(page, '.verdict', 'failed at line 3');
+  },
+  OFFLINE,
+);
+
+check(
+  'a file works without workers',
+  async (page) => {
+    await page.addInitScript('delete window.Worker');
+    await visit(page, viewerOf(scratchFile('failing.raft', FAILING)));
+    await sees(page, '.notices', 'no workers');
+    await button(page, 'Try without line 5').click();
+    await sees(page, '.verdict', 'passed');
+  },
+  OFFLINE,
+);
