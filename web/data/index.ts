@@ -4,7 +4,6 @@
 export {
   type CarriedRun,
   packRun,
-  type Recorded,
   recordedOf,
   RUN_SLOT,
   type Scenario,
