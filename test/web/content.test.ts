@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { MUSEUM, STORIES } from '../../web/content/index.ts';
 import { narrate } from '../../web/content/narration.ts';
+import { withNewEnding } from '../../web/content/new-ending.ts';
 import { fork, offersAt } from '../../web/fork/index.ts';
 import { runText } from '../bugs/planted.ts';
 import { eventsOf, resultOf, scenarioOf } from './forks.ts';
@@ -69,7 +70,7 @@ function click(start: string, from: number, clicks: readonly Click[]): string {
     if (offer === undefined) throw new Error(`n${node} does not offer ${word}`);
     const result = fork(scenarioOf(text), moment, offer);
     if (!result.ok) throw new Error(result.reason);
-    [text, moment] = [result.text, result.event];
+    [text, moment] = [withNewEnding(scenarioOf(result.text)), result.event];
   }
   return text;
 }
@@ -90,9 +91,7 @@ describe.each(STORIES)('$title', ({ id, path }) => {
     expect(goal?.metAt).toBeNull();
     const solved = click(text, captions.at(caption)?.to ?? 0, clicks);
     expect(narrate(scenarioOf(solved)).goal?.metAt).toBeGreaterThan(0);
-    expect(resultOf(solved).verdict).toBe(
-      goal?.task.includes('will fail') === true ? 'failed' : 'passed',
-    );
+    expect(resultOf(solved).verdict).toBe('passed');
   });
 });
 

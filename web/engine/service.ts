@@ -14,6 +14,7 @@ import { IS_PLANTED, type Server, type TraceEvent } from '../../sim/index.ts';
 import { printable, replayLine, replayOf } from '../../view/index.ts';
 import { MUSEUM } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
+import { withNewEnding } from '../content/new-ending.ts';
 import { readTrace, type Scenario, unpackRun } from '../data/index.ts';
 import { type Fork, fork, offersAt, type Scenario as Source } from '../fork/index.ts';
 import { explain } from '../model/explanation.ts';
@@ -94,7 +95,9 @@ export const service: Service = {
       if (forked.ok)
         forked = fork({ ...sourceOf(scenario), text: forked.text }, forked.event, offer, tick);
     }
-    return forked;
+    return forked.ok
+      ? { ...forked, text: withNewEnding({ ...sourceOf(scenario), text: forked.text }) }
+      : forked;
   },
 };
 
