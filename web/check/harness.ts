@@ -15,6 +15,8 @@ import { DESKTOP, launch, ROOT, settled } from './browser.ts';
 
 /** How long to wait for anything, in milliseconds. No check is about speed. */
 const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 120_000);
+/** A folder for a picture of the page at the end of each check. */
+const { SCREENSHOTS } = process.env;
 export const EMBEDDED = { viewport: { width: 800, height: 580 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
@@ -65,7 +67,8 @@ export function check(
     try {
       await body(page);
     } finally {
-      await page.close();
+      if (SCREENSHOTS !== undefined) await page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
+await page.close();
       assert.deepEqual(problems, []);
     }
   });

@@ -1,7 +1,7 @@
 // `npm run check:page`: drives the built page in Chromium. Each of these files also runs alone.
 
-import './content.ts';
+import './access.ts';
 import './changes.ts';
 import './viewer.ts';
 import './bad-input.ts';
-import './access.ts';
+import './content.ts';

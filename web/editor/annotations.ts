@@ -4,6 +4,7 @@ import { type EditorState, RangeSet, StateEffect, StateField } from '@codemirror
 import { Decoration, type DecorationSet, EditorView, gutter, GutterMarker } from '@codemirror/view';
 import { computed } from '@preact/signals';
 import { switchesOf } from '../fork/switches.ts';
+import { mainStarts } from '../model/queries.ts';
 import { isRecorded, opened, switchLine } from '../state/session.ts';
 import { shown } from '../state/versions.ts';
 import { classes } from '../ui/common.tsx';
@@ -50,7 +51,7 @@ export const lineNotes = computed((): readonly LineNote[] => {
       explanation,
     },
   } = shown.value;
-  const ticks = new Map(lines.toReversed().map(({ line, tick }) => [line, `t${tick}`]));
+  const ticks = new Map([...mainStarts(shown.value.run.timeline)].map(([line, at]) => [line, `t${lines[at].tick}`]));
   const skipped = new Set(
     events.line.filter(
       (_, row) => events.kind[row] === 'note' && events.text[row].startsWith('skipped'),

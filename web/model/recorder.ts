@@ -6,8 +6,9 @@ import { HeartbeatFilter, printable } from '../../view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
+import { flightsOf } from './flights.ts';
 import { momentOf } from './queries.ts';
-import type { Events, Flight, Mark, NodeState, Stretch, Timeline } from './timeline.ts';
+import type { Events, Mark, NodeState, Stretch, Timeline } from './timeline.ts';
 
 /** The most characters of an event's text. */
 const TEXT_MAX = 600;
@@ -16,13 +17,16 @@ const REPAIRS = /^(restart|resume|heal|calm|release|disk-ok|renew|start)/;
 /** What a scenario does without breaking anything. */
 const INSTRUCTIONS = /^(campaign|leaderTimeout|options|snapshot|compact|attach|reseed|retry-reads)/;
 
+/** A line starts in a tick, before the event with this number. */
+interface Start { readonly line: number; readonly tick: number; readonly event: number }
+
 export class Recorder {
   /** The events that are kept: the last ones, because a failure ends a run. */
   events: TraceEvent[] = [];
   private readonly history: ClusterHistory;
   private readonly limit: number;
   private readonly timers = new Map<number, readonly number[]>();
-  private lines: { line: number; tick: number; event: number }[] = [];
+  private lines: Start[] = [];
 
   /** `members` is the first configuration, if it is known. */
   constructor(nodes: number, members: Configuration | null, limit = EVENTS_MAX) {
@@ -56,13 +60,11 @@ export class Recorder {
     const xOf = (row: number): number => momentOf(axis, row).x;
     const end = { x: axis.beats[axis.beats.length - 1].x, row: events.length - 1 };
     const marks: Mark[] = [];
-    const knowsLines = this.lines.length > 0;
+    
     for (const [row, event] of events.entries()) {
       history.take(event, row);
       const kind = markOf(event, history);
       if (kind !== null) marks.push({ kind, row, x: xOf(row) });
-      const startsLine = event.line === 0 ? event.kind === 'phase' : !knowsLines;
-      if (startsLine) this.startLine(event.line, event.tick, event.i);
     }
     const { nodes, entries, cuts } = history;
     return {
@@ -77,8 +79,8 @@ export class Recorder {
       events: columnsOf(events, skipped),
       longestLog: entries.reduce((most, { index }) => Math.max(most, index), 0),
       lanes: history.lanes.map((lane) => ({ ...lane, stretches: stretchesOf(lane.states, xOf) })),
-      flights: flightsOf(events, xOf, end.x),
-      lines: this.lines.map(({ line, tick, event }) => ({
+      flights: flightsOf(events, axis),
+      lines: lineStartsOf(this.lines, events).map(({ line, tick, event }) => ({
         line,
         tick,
         ...momentOf(axis, event - skipped - 1, tick),
@@ -94,6 +96,12 @@ export class Recorder {
     const running = this.lines.findLastIndex(({ event }) => event <= this.events[0].i);
     this.lines = this.lines.slice(Math.max(0, running));
   }
+}
+
+/** Adds what the events reveal: all lines of a recording, and a wait that continues after a `when`. */
+function lineStartsOf(noted: readonly Start[], events: readonly TraceEvent[]): Start[] {
+const revealed = events.filter(({ line, kind }, row) => line === 0 ? kind === 'phase' : line !== events[row - 1]?.line).map(({ line, tick, i }) => ({ line, tick, event: i }));
+return [...noted, ...revealed].sort((one, other) => one.event - other.event).filter(({ line }, at, all) => line !== all[at - 1]?.line);
 }
 
 function markOf({ change, node }: TraceEvent, history: ClusterHistory): Mark['kind'] | null {
@@ -140,62 +148,3 @@ function stretchesOf(states: readonly NodeState[], xOf: (row: number) => number)
   return stretches;
 }
 
-function flightsOf(
-  events: readonly TraceEvent[],
-  xOf: (row: number) => number,
-  end: number,
-): Flight[] {
-  const flights: Flight[] = [];
-  const sent = new Map<number, Flight>();
-  const crashes: number[] = [];
-  for (const [row, { i, kind, cause, message, change }] of events.entries()) {
-    if (change?.kind === 'fault' && ['crash', 'drop-in-flight'].includes(change.code))
-      crashes.push(row);
-    if (message === null) continue;
-    if (kind === 'send') {
-      const entries = 'entries' in message ? message.entries : [];
-      const flight: Flight = {
-        row,
-        endRow: Infinity,
-        heldRow: Infinity,
-        x0: xOf(row),
-        x1: end + 1,
-        isLost: false,
-        kind: message.kind,
-        from: message.from,
-        to: message.to,
-        term: 'term' in message ? message.term : 0,
-        isRefusal:
-          ('granted' in message && !message.granted) || ('success' in message && !message.success),
-        ...(entries.length > 0 && { carries: entries.slice(0, 3).map(({ term }) => term) }),
-      };
-      flights.push(flight);
-      sent.set(i, flight);
-      continue;
-    }
-    const flight = sent.get(cause);
-    if (flight === undefined || kind === 'duplicate') continue;
-    if (kind === 'hold') flight.heldRow = row;
-    else if (flight.endRow === Infinity) land(flight, row, xOf(row), kind);
-    // A duplicate travels beside its original.
-    else flights.push(land({ ...flight }, row, xOf(row), kind));
-  }
-  // No event reports the end of messages that are dropped in bulk, or wait at a paused node when it crashes.
-  for (const flight of flights) {
-    if (flight.endRow < Infinity) continue;
-    const row = crashes.find(
-      (at) => at > flight.row && (events[at].node < 0 || events[at].node === flight.to),
-    );
-    if (row !== undefined) land(flight, row, xOf(row), 'lose');
-  }
-  return flights.sort((one, other) => one.row - other.row);
-}
-
-function land(flight: Flight, endRow: number, x: number, kind: TraceEvent['kind']): Flight {
-  // A message that is lost at once still travels a little, so that it can be seen.
-  return Object.assign(flight, {
-    endRow,
-    x1: x === flight.x0 ? x + 0.9 : x,
-    isLost: kind === 'lose',
-  });
-}

@@ -95,7 +95,7 @@ function compute(
     const { run: made, diagnostics: found } = await simulator.call('run', subject, seconds);
     if (!isWanted()) return;
     diagnostics.value = found;
-    if (made === null) return void (tab.value = 'scenario');
+    if (made === null) return batch(showErrors);
     batch(() => show(made));
     // On an engine of the museum, the cause is its bug and not a line.
     if (made.explanation === null || subject.bug !== undefined) return;
@@ -106,6 +106,14 @@ function compute(
       each.run === made ? { ...each, run: { ...made, explanation } } : each,
     );
   });
+}
+
+/** The last run that worked stays in sight, unless it belongs to another scenario. */
+function showErrors(): void {
+tab.value = 'scenario';
+if (draft.value.scenario !== opened.value) return;
+versions.value = [];
+goToOutcome();
 }
 
 function showOnly(version: Version): void {

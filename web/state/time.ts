@@ -7,7 +7,7 @@ import {
   clamp,
   endOfTick,
   lastWhere,
-  lineAt,
+  lineAt, mainStarts,
   momentAt,
   momentOf,
   nodesAt,
@@ -129,7 +129,7 @@ export function goToOutcome(): void {
 /** Goes to where a line has first been carried out. */
 export function goToLine(line: number): void {
   const { lines, end } = timeline.value;
-  const at = lines.findIndex((start) => start.line === line);
+  const at = mainStarts(timeline.value).get(line) ?? -1;
   if (at >= 0) goTo(lines.at(at + 1) ?? end, { line });
 }
 

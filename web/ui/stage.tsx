@@ -2,23 +2,24 @@
 
 import { computed } from '@preact/signals';
 import { STORIES } from '../content/index.ts';
-import { firstDifference, lastWhere, sentenceOf } from '../model/queries.ts';
+import { lastWhere, momentOf, sentenceOf } from '../model/queries.ts';
 import { isViewer, visit } from '../state/address.ts';
 import { draft, isRecorded } from '../state/session.ts';
-import { currentStep, steps, turnStep } from '../state/story.ts';
-import { hasFailedYet, isPlaying, nodes, row, select, selected } from '../state/time.ts';
-import { run, shown, timeline, versions } from '../state/versions.ts';
+import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
+import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts';
+import { run, timeline, versions } from '../state/versions.ts';
 import { classes, Icon, IconButton, Prose, verdictText } from './common.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu } from './menu.tsx';
 import { Ring } from './ring/ring.tsx';
+import { Cell } from './symbols.tsx';
 
 export function Stage() {
   return (
     <section class="stage" aria-label="Cluster">
       {steps.value.length > 0 ? <Story /> : <LatestEvent />}
       <Goal />
-      <Ring />
+      <Ring /><Key />
       {voters.value !== '' && <p class="voters">{voters.value}</p>}
       <div class="stage-foot">
         <Versions />
@@ -44,6 +45,10 @@ export function Stage() {
   );
 }
 
+function Key() {
+return (<p class="key"><span>Colour is the term.</span><span>Log entries, with their term:</span>{(['committed', 'uncommitted', 'lost'] as const).map((look) => <span><svg viewBox="-9 -9 18 18" aria-hidden="true"><Cell term={1} size={14} look={look} /></svg>{look === 'lost' ? 'overwritten' : look}</span>)}</p>);
+}
+
 const changesMembers = computed(() =>
   timeline.value.entries.some(({ text }) => text.startsWith('configuration')),
 );
@@ -62,13 +67,6 @@ const voters = computed(() => {
   return old === '' ? `Voters: ${next}` : `Joint: a majority of ${old} and of ${next}`;
 });
 
-/** The row from which captions may no longer be true. */
-const outdatedFrom = computed(() => {
-  const [first] = versions.value;
-  if (shown.value?.scenario.text === first.scenario.text) return Infinity;
-  const [differing = -1] = firstDifference(timeline.value, first.run.timeline) ?? [];
-  return differing < 0 ? Infinity : differing;
-});
 
 function Story() {
   const [at, count] = [currentStep.value, steps.value.length];
@@ -92,7 +90,7 @@ function Story() {
               </small>
             )}
             <Prose text={text} />
-            {!isTask && end.row >= outdatedFrom.value && (
+            {!isTask && end.row > outdatedFrom.value && (
               <small> (written before your change)</small>
             )}
           </p>
@@ -158,13 +156,13 @@ function Goal() {
       ) : (
         <>
           {run.value?.verdict === 'failed' &&
-            'The test fails only because it expects the old ending. '}
-          <button class="outlined" onClick={() => select(metAt)}>
+            'The test still expects the old ending. '}
+          <button class="outlined" onClick={() => travelTo(momentOf(timeline.value, metAt))}>
             See it at tick {timeline.value.events.tick[metAt] ?? 0}
           </button>{' '}
           {next && (
             <button class="outlined" onClick={() => visit(`story=${next.id}`)}>
-              Next story: {next.title}
+              Next story
             </button>
           )}
         </>

@@ -109,13 +109,16 @@ export class Painter {
     if (view.top > 0) this.overview(scene, view);
     this.axis(scene, view);
     this.messages(scene, view);
+    for (const [id, { stretches }] of timeline.lanes.entries())
+      this.lane(view, stretches, timeline.end.x, laneY(view, id), 1);
+    this.marks(scene, view);
+this.fadeFuture(scene, view);
+this.pen.globalAlpha = 0.75;
     for (const [id, stretches] of ghost?.lanes.entries() ?? []) {
       if (id < timeline.lanes.length)
         this.lane(view, stretches, ghost?.end ?? 0, laneY(view, id) + view.lane * 0.34, 0.4);
     }
-    for (const [id, { stretches }] of timeline.lanes.entries())
-      this.lane(view, stretches, timeline.end.x, laneY(view, id), 1);
-    this.marks(scene, view);
+this.pen.globalAlpha = 1;
     this.pointers(scene, view);
   }
 
@@ -271,13 +274,16 @@ export class Painter {
     }
   }
 
-  /** The present, the failure and the divergence. The future is paler. */
+private fadeFuture({ x, selected }: Scene, view: Viewport): void {
+this.pen.globalAlpha = selected < 0 ? 0.4 : 0.15;
+this.box('paper', Math.max(0, pixelOf(view, x)), view.top + 17, view.width, view.height);
+this.pen.globalAlpha = 1;
+}
+
+  /** The present, the failure and the divergence. */
   private pointers({ timeline, x, selected, failure, divergence }: Scene, view: Viewport): void {
-    const { top, width, height } = view;
+    const { top, height } = view;
     const now = pixelOf(view, x);
-    this.pen.globalAlpha = selected < 0 ? 0.45 : 0.15;
-    this.box('paper', Math.max(0, now), top + 17, width, height);
-    this.pen.globalAlpha = 1;
     if (divergence !== undefined) {
       this.pen.setLineDash([3, 3]);
       this.draw(`M${pixelOf(view, divergence)} ${top + 17}V${height}`, 'soft', 1);
