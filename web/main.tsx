@@ -11,5 +11,6 @@ if ('document' in self) {
   followTheme();
   start();
   addEventListener('keydown', onKey);
-  render(<App />, document.getElementById('app') ?? document.body);
+  // The worker can only start while this thread is free, so it goes first.
+  setTimeout(() => render(<App />, document.getElementById('app') ?? document.body));
 }

@@ -67,8 +67,9 @@ export function check(
     try {
       await body(page);
     } finally {
-      if (SCREENSHOTS !== undefined) await page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
-await page.close();
+      if (SCREENSHOTS !== undefined)
+        await page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
+      await page.close();
       assert.deepEqual(problems, []);
     }
   });

@@ -65,7 +65,11 @@ async function measure(name: string, address: string): Promise<void> {
     wall.push(
       Number(
         await (
-          await page.waitForFunction(() => document.querySelector('canvas') && performance.now())
+          await page.waitForFunction(
+            () => document.querySelector('canvas') && performance.now(),
+            null,
+            { polling: 25 },
+          )
         ).jsonValue(),
       ),
     );

@@ -51,7 +51,12 @@ export const lineNotes = computed((): readonly LineNote[] => {
       explanation,
     },
   } = shown.value;
-  const ticks = new Map([...mainStarts(shown.value.run.timeline)].map(([line, at]) => [line, `t${lines[at].tick}`]));
+  const ticks = new Map(
+    [...mainStarts(shown.value.run.timeline)].map(([line, at]) => [
+      line,
+      `${lines[at].tick < 1000 ? 'tick ' : ''}${lines[at].tick}`,
+    ]),
+  );
   const skipped = new Set(
     events.line.filter(
       (_, row) => events.kind[row] === 'note' && events.text[row].startsWith('skipped'),
@@ -66,12 +71,13 @@ export const lineNotes = computed((): readonly LineNote[] => {
       skipped: skipped.has(line) && !/\brun random/.test(text),
       added: !original.has(text),
     };
-    const sign = is.failed ? '✕ ' : is.added ? '+ ' : '';
-    const note = is.skipped
-      ? 'skipped'
-      : is.blamed && !is.failed
-        ? 'cause'
-        : `${sign}${ticks.get(line) ?? ''}`;
+    const note = is.failed
+      ? '✕ fails'
+      : is.skipped
+        ? 'skipped'
+        : is.blamed
+          ? 'cause'
+          : (ticks.get(line) ?? '');
     return { line, attributes: { class: classes(is), 'data-note': note } };
   });
 });

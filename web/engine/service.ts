@@ -127,7 +127,7 @@ async function record(
   await repeat(() => {
     const hasEnded = run.advance(1);
     recorder.add(run.takeEvents());
-if (world.trace?.line !== 0) onStatement();
+    if (world.trace?.line !== 0) onStatement();
     recorder.setTimers(world.now, world.nodes.slice(0, LANES_MAX).map(timerPercentage));
     return hasEnded;
   }, seconds);

@@ -1,7 +1,13 @@
 // The report of a failure, with each clause linked to the event that it speaks of.
 
 import type { Failure } from '../../dsl/index.ts';
-import { endpointName, requestName, type TraceEvent } from '../../sim/index.ts';
+import {
+  endpointName,
+  isClient,
+  requestName,
+  type Step,
+  type TraceEvent,
+} from '../../sim/index.ts';
 import { factsOf, headlineOf, printable, stepsOf } from '../../view/index.ts';
 
 /** A part of a sentence, and the row of its event; -1 for none. */
@@ -22,8 +28,12 @@ export interface Explanation {
   readonly blamed: readonly number[];
   /** The row of the violation or the wrong answer; -1 if the failure is at the end. */
   readonly row: number;
-  /** The indexes of the entries that the failure names, and the nodes. */
-  readonly accused: { readonly indexes: readonly number[]; readonly nodes: readonly number[] };
+  /** The indexes of the entries that the failure names, its nodes, and the node at which it shows (-1 for none). */
+  readonly accused: {
+    readonly indexes: readonly number[];
+    readonly nodes: readonly number[];
+    readonly culprit: number;
+  };
 }
 
 /** Words, and the events that they describe. */
@@ -59,6 +69,8 @@ const TOPICS: readonly (readonly [RegExp, (event: TraceEvent) => boolean])[] = [
 /** Where a clause ends, unless that is inside backticks. */
 const BREAK =
   /((?:[;:] |, (?:which|but|and|so|while|although) | (?:although|because|but) | without (?=entry))(?=[^`]*(?:`[^`]*`[^`]*)*$))/;
+/** A message that takes this many ticks is worth a step of its own. */
+const LATE_TICKS = 8;
 const SENTENCE_MAX = 2_000;
 
 /** Explains a failure of the test in file `path`. `events` are those that the page keeps. */
@@ -83,17 +95,31 @@ export function explain(
       : events.findLastIndex(
           ({ kind, text }) => kind === 'client' && text.startsWith(`${requestName(request)} `),
         );
+  const row = answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation');
+  const [symptom, ...reasons] = linked(headlineOf({ ...failure, file: '' }));
+  const clausesOf = (label: string, text: string): Clause[] => {
+    if (label.startsWith('line ')) return [{ text: `\`${printable(text)}\``, row: -1 }];
+    if (label === 'violates') return [{ text, row: -1 }];
+    const divergence =
+      label === 'diverges' &&
+      ((cause?.reference?.passes === true && cause.reference.divergence) || cause?.divergence);
+    return divergence ? [{ text: printable(text), row: divergence.event - skipped }] : linked(text);
+  };
   return {
-    headline: linked(headlineOf({ ...failure, file: '' })),
-    facts: factsOf(failure).map(([label, text]) => ({
-      label,
-      clauses: label.startsWith('line ')
-        ? [{ text: `\`${printable(text)}\``, row: -1 }]
-        : label === 'violates'
-          ? [{ text, row: -1 }]
-          : linked(text),
-    })),
-    steps: stepsOf(failure).map(({ event, tick, text }) => ({
+    // The first clause says what went wrong, so without an event of its own it leads to the failure.
+    headline: [
+      symptom.row >= 0 ? symptom : { ...symptom, row: row >= 0 ? row : events.length - 1 },
+      ...reasons,
+    ],
+    facts: factsOf(failure).flatMap(([label, text]) =>
+      text
+        .split('\n')
+        .map((line, at) => ({
+          label: at === 0 ? label : '',
+          clauses: clausesOf(label, line.replace(/^> /, '✕ ')),
+        })),
+    ),
+    steps: withDelays(stepsOf(failure), events, row).map(({ event, tick, text }) => ({
       tick,
       text: printable(text),
       row: Math.max(-1, event - skipped),
@@ -102,12 +128,59 @@ export function explain(
     difference: difference.map(printable),
     line: file === path && !/^cluster of/i.test(failure.statement) ? span.line : 0,
     blamed: cause?.lines.filter((each) => each.file === path).map(({ line }) => line) ?? [],
-    row: answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation'),
+    row,
     accused: {
       indexes: numbersIn(message, /(?:entry |index |\b(?=\d+@))(\d+)/g),
       nodes: numbersIn(message, /\bn(\d+)\b/g),
+      culprit: culpritOf(events, row),
     },
   };
+}
+
+/** An event, its cause, the cause of that, and so on. */
+function chainOf(events: readonly TraceEvent[], row: number): TraceEvent[] {
+  const chain: TraceEvent[] = [];
+  for (let at = row; at >= 0; at = Math.min(at - 1, events[at].cause - events[0].i))
+    chain.push(events[at]);
+  return chain;
+}
+
+function culpritOf(events: readonly TraceEvent[], row: number): number {
+  return chainOf(events, row).find(({ node }) => node >= 0 && !isClient(node))?.node ?? -1;
+}
+
+/** Adds the late messages that led to the failure or to the last election before it, and that election. */
+function withDelays(steps: readonly Step[], events: readonly TraceEvent[], row: number): Step[] {
+  const election = events.findLastIndex(
+    ({ change }, at) => at <= row && change?.kind === 'role' && change.to === 'leader',
+  );
+  const added = [row, election].flatMap((end): Step[] => {
+    const chain = chainOf(events, end);
+    const at = chain.findIndex(
+      ({ kind, tick }, step) =>
+        kind === 'deliver' && tick - (chain.at(step + 1)?.tick ?? tick) >= LATE_TICKS,
+    );
+    if (at < 0) return [];
+    const [arrival, sent, result] = [chain[at], chain[at + 1], chain[0]];
+    const late = {
+      event: sent.i,
+      tick: sent.tick,
+      text: `${sent.text}, and arrives only in tick ${arrival.tick}`,
+    };
+    return end === row
+      ? [late]
+      : [
+          late,
+          {
+            event: result.i,
+            tick: result.tick,
+            text: `${endpointName(result.node)} ${result.text}`,
+          },
+        ];
+  });
+  return [...new Map([...added, ...steps].map((step) => [step.event, step])).values()].sort(
+    (one, other) => one.event - other.event,
+  );
 }
 
 function numbersIn(text: string, pattern: RegExp): number[] {

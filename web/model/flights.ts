@@ -6,17 +6,17 @@ import type { Flight, Timeline } from './timeline.ts';
 
 /** The messages among consecutive events, in the order in which they were sent. */
 export function flightsOf(events: readonly TraceEvent[], axis: Pick<Timeline, 'beats'>): Flight[] {
-const { beats } = axis;
-const xOf = (row: number): number => momentOf(axis, row).x;
-const land = (flight: Flight, row: number, kind: TraceKind): Flight => {
-const x = xOf(row);
-// A message that is lost at once still travels for most of a beat, so that it can be seen.
-const extra = x > flight.x0 ? 0 : (beats.at(beatNumber(axis, x) + 1)?.x ?? x + 1) - x;
-flight.x1 = x + 0.9 * extra;
-flight.endRow = row;
-flight.isLost = kind === 'lose';
-return flight;
-};
+  const { beats } = axis;
+  const xOf = (row: number): number => momentOf(axis, row).x;
+  const land = (flight: Flight, row: number, kind: TraceKind): Flight => {
+    const x = xOf(row);
+    // A message that is lost at once still travels for most of a beat, so that it can be seen.
+    const extra = x > flight.x0 ? 0 : (beats.at(beatNumber(axis, x) + 1)?.x ?? x + 1) - x;
+    flight.x1 = x + 0.9 * extra;
+    flight.endRow = row;
+    flight.isLost = kind === 'lose';
+    return flight;
+  };
   const flights: Flight[] = [];
   const sent = new Map<number, Flight>();
   const crashes: number[] = [];
@@ -62,4 +62,3 @@ return flight;
   }
   return flights.sort((one, other) => one.row - other.row);
 }
-

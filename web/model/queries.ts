@@ -114,9 +114,9 @@ export function lineAt({ lines }: Timeline, { x, row }: Moment): number {
 
 /** By line: the position in `lines` of its first start that has events, or else of its first start. */
 export function mainStarts({ lines, end }: Timeline): Map<number, number> {
-const latestFirst = lines.map(({ line }, at) => [line, at] as const).reverse();
-const eventful = latestFirst.filter(([, at]) => (lines.at(at + 1) ?? end).row > lines[at].row);
-return new Map([...latestFirst, ...eventful]);
+  const latestFirst = lines.map(({ line }, at) => [line, at] as const).reverse();
+  const eventful = latestFirst.filter(([, at]) => (lines.at(at + 1) ?? end).row > lines[at].row);
+  return new Map([...latestFirst, ...eventful]);
 }
 
 /** By row: 1 for an event, the events that led to it, and those that it led to. */
@@ -134,10 +134,16 @@ export function relativesOf({ events: { cause, kind } }: Timeline, row: number):
 
 /** An event with its node: `n0 crashes`. */
 export function sentenceOf({ events: { node, text } }: Timeline, row: number): string {
-const said = text[row];
-if (node[row] < 0 || /^\S+ -> /.test(said)) return said;
-const joint = said.startsWith('from ') ? ' gets' : said.startsWith('to ') ? ' sends' : /^(its |the |\w+\.\d)|is violated/.test(said) ? ':' : '';
-return `${endpointName(node[row])}${joint} ${said}`;
+  const said = text[row];
+  if (node[row] < 0 || /^\S+ -> /.test(said)) return said;
+  const joint = said.startsWith('from ')
+    ? ' gets'
+    : said.startsWith('to ')
+      ? ' sends'
+      : /^(its |the |\w+\.\d)|is violated/.test(said)
+        ? ':'
+        : '';
+  return `${endpointName(node[row])}${joint} ${said}`;
 }
 
 /**

@@ -18,7 +18,11 @@ const REPAIRS = /^(restart|resume|heal|calm|release|disk-ok|renew|start)/;
 const INSTRUCTIONS = /^(campaign|leaderTimeout|options|snapshot|compact|attach|reseed|retry-reads)/;
 
 /** A line starts in a tick, before the event with this number. */
-interface Start { readonly line: number; readonly tick: number; readonly event: number }
+interface Start {
+  readonly line: number;
+  readonly tick: number;
+  readonly event: number;
+}
 
 export class Recorder {
   /** The events that are kept: the last ones, because a failure ends a run. */
@@ -60,7 +64,7 @@ export class Recorder {
     const xOf = (row: number): number => momentOf(axis, row).x;
     const end = { x: axis.beats[axis.beats.length - 1].x, row: events.length - 1 };
     const marks: Mark[] = [];
-    
+
     for (const [row, event] of events.entries()) {
       history.take(event, row);
       const kind = markOf(event, history);
@@ -100,8 +104,14 @@ export class Recorder {
 
 /** Adds what the events reveal: all lines of a recording, and a wait that continues after a `when`. */
 function lineStartsOf(noted: readonly Start[], events: readonly TraceEvent[]): Start[] {
-const revealed = events.filter(({ line, kind }, row) => line === 0 ? kind === 'phase' : line !== events[row - 1]?.line).map(({ line, tick, i }) => ({ line, tick, event: i }));
-return [...noted, ...revealed].sort((one, other) => one.event - other.event).filter(({ line }, at, all) => line !== all[at - 1]?.line);
+  const revealed = events
+    .filter(({ line, kind }, row) =>
+      line === 0 ? kind === 'phase' : line !== events[row - 1]?.line,
+    )
+    .map(({ line, tick, i }) => ({ line, tick, event: i }));
+  return [...noted, ...revealed]
+    .sort((one, other) => one.event - other.event)
+    .filter(({ line }, at, all) => line !== all[at - 1]?.line);
 }
 
 function markOf({ change, node }: TraceEvent, history: ClusterHistory): Mark['kind'] | null {
@@ -147,4 +157,3 @@ function stretchesOf(states: readonly NodeState[], xOf: (row: number) => number)
   }
   return stretches;
 }
-

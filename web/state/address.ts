@@ -7,7 +7,7 @@ import { carriedText, loadScenario, VERSION } from '../host.ts';
 import { momentOf } from '../model/queries.ts';
 import { notices, notify, notifyError } from './notices.ts';
 import { isEmbedded, remember } from './preferences.ts';
-import { activity, draft, open, openCarried, opened, origin, setBug } from './session.ts';
+import { activity, draft, open, openCarried, opened, origin, setBug, warmUp } from './session.ts';
 import { goToStep } from './story.ts';
 import { goTo, row, tick } from './time.ts';
 import { timeline } from './versions.ts';
@@ -28,6 +28,7 @@ let visits = 0;
 
 /** Opens what the file or the address holds, and keeps the address up to date. */
 export function start(): void {
+  warmUp();
   const carried = carriedText();
   isViewer.value = carried !== null;
   if (carried !== null) return void openCarried(carried);

@@ -10,9 +10,11 @@ import { toggleLine } from '../fork/switches.ts';
 import { endOfTick, momentAt, momentOf, translated } from '../model/queries.ts';
 import { notify, notifyError, notifyOnce } from './notices.ts';
 import { tab } from './preferences.ts';
+import { travelTo } from './story.ts';
 import { goTo, goToOutcome, moment, row, tick } from './time.ts';
 import {
   divergence,
+  other,
   run,
   shown,
   showsPrevious,
@@ -68,6 +70,11 @@ function engineFor(bug: string | undefined, seconds = RUN_SECONDS): Engine {
   return engine;
 }
 
+/** Starts the worker while the scenario is still loading. */
+export function warmUp(): void {
+  engine.hasWorker().catch(notifyError);
+}
+
 /** Does some work in place of any earlier work, and reports its errors. */
 async function work(task: (isWanted: () => boolean) => Promise<void>): Promise<boolean> {
   const mine = (latest += 1);
@@ -110,10 +117,10 @@ function compute(
 
 /** The last run that worked stays in sight, unless it belongs to another scenario. */
 function showErrors(): void {
-tab.value = 'scenario';
-if (draft.value.scenario !== opened.value) return;
-versions.value = [];
-goToOutcome();
+  tab.value = 'scenario';
+  if (draft.value.scenario !== opened.value) return;
+  versions.value = [];
+  goToOutcome();
 }
 
 function showOnly(version: Version): void {
@@ -260,6 +267,10 @@ export function forkWith(...offers: Offer[]): void {
         while (forked.lines.includes(events.line[last + 1]) && events.kind[last + 1] === 'fault')
           last++;
         goTo(momentOf(timeline.value, last, point.tick));
+        // The change that solves a task plays on to its result.
+        const metAt = run.value?.narration.goal?.metAt ?? null;
+        if (metAt !== null && other.value?.run.narration.goal?.metAt === null)
+          travelTo(momentOf(timeline.value, metAt));
       },
     );
   });

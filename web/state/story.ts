@@ -25,27 +25,27 @@ export const steps = computed((): readonly { text: string; end: Moment; isTask?:
 
 /** The row from which captions may no longer be true, because the user has changed the run. */
 export const outdatedFrom = computed(() => {
-const first = versions.value.at(0);
-if (first === undefined || shown.value?.scenario.text === first.scenario.text) return Infinity;
-const [differing = -1] = firstDifference(timeline.value, first.run.timeline) ?? [];
-return differing < 0 ? Infinity : differing;
+  const first = versions.value.at(0);
+  if (first === undefined || shown.value?.scenario.text === first.scenario.text) return Infinity;
+  const [differing = -1] = firstDifference(timeline.value, first.run.timeline) ?? [];
+  return differing < 0 ? Infinity : differing;
 });
 
 /** The step that tells of this moment. The task replaces those that are outdated. */
 export const currentStep = computed(() => {
-const { x, row } = moment.value;
-const last = steps.value.length - 1;
-if (pinned.value.step !== undefined) return pinned.value.step;
-const at = steps.value.findIndex(({ end }) => x <= end.x && row <= end.row);
-if (at < 0) return last;
-return steps.value[last].isTask && steps.value[at].end.row >= outdatedFrom.value ? last : at;
+  const { x, row } = moment.value;
+  const last = steps.value.length - 1;
+  if (pinned.value.step !== undefined) return pinned.value.step;
+  const at = steps.value.findIndex(({ end }) => x <= end.x && row <= end.row);
+  if (at < 0) return last;
+  return steps.value[last].isTask && steps.value[at].end.row >= outdatedFrom.value ? last : at;
 });
 
 /** Plays up to a later moment, or jumps to an earlier one. */
 export function travelTo(target: Moment): void {
-if (target.x <= moment.value.x || prefersReducedMotion()) return goTo(target);
-goTo(moment.value);
-playTo(target, STEP_SECONDS);
+  if (target.x <= moment.value.x || prefersReducedMotion()) return goTo(target);
+  goTo(moment.value);
+  playTo(target, STEP_SECONDS);
 }
 
 export function goToStep(step: number): void {

@@ -178,7 +178,7 @@ export function verdictSign({ verdict, explanation }: Run): string {
 }
 
 export function verdictText({ verdict, explanation }: Run): string {
-  if (explanation === null) return verdict;
+  if (explanation === null) return `test ${verdict}`;
   if (verdict === 'stalled') return 'stalled: the cluster did not recover';
   if (explanation.property !== undefined) return `${explanation.property.name} violated`;
   return explanation.line > 0 ? `${verdict} at line ${explanation.line}` : verdict;

@@ -50,6 +50,23 @@ const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
   [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link'],
 ];
 
+const GLOSSARY = {
+  node: 'one server; the scenario writes n2 as 2',
+  term: 'a numbered period with at most one leader',
+  log: 'the list of commands, such as writes, that all nodes must agree on',
+  entry: 'one command in the log; 2@3 is the second entry, from term 3',
+  'no-op': 'the empty entry with which a leader starts its term',
+  durable: 'on disk, so that it survives a crash',
+  committed: 'final; commitIndex is the position of the last such entry',
+  applied: 'carried out, after it is committed',
+  'pre-vote': 'a trial election that does not start a new term',
+  checkQuorum: 'a leader steps down if no majority answers it',
+  tick: 'one step of simulated time',
+  seed: 'decides all random choices; the same seed gives the same run',
+  engine: 'the implementation of Raft that the nodes run',
+  probe: 'a client that writes at the end, to check that the cluster works',
+};
+
 const EDITOR_KEYS = [
   [['Ctrl+Space'], 'in the editor: complete'],
   [['Ctrl+/'], 'in the editor: switch the line off or on'],
@@ -63,8 +80,7 @@ function Help() {
         <div>
           <h3>The picture</h3>
           <p>
-            Each colour is a term: a numbered period with at most one leader. A tick is one step of
-            simulated time. <code>2@3</code> is log entry 2, from term 3.
+            Raft keeps the same log on several nodes, even when some fail. Each colour is a term.
           </p>
           <ul class="legend">
             {LEGEND.map(([symbol, meaning]) => (
@@ -97,6 +113,15 @@ function Help() {
           </dl>
         </div>
       </div>
+      <h3>Words</h3>
+      <dl class="columns">
+        {Object.entries(GLOSSARY).map(([word, meaning]) => (
+          <div>
+            <dt>{word}</dt>
+            <dd>{meaning}</dd>
+          </div>
+        ))}
+      </dl>
       <details>
         <summary>Licences</summary>
         <pre>{licences()}</pre>

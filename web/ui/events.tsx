@@ -7,7 +7,7 @@ import type { NodeState, Timeline } from '../model/timeline.ts';
 import { filtered, filterText, showsHeartbeats } from '../state/filter.ts';
 import { tab } from '../state/preferences.ts';
 import { newsAfter, related, row, select, selected } from '../state/time.ts';
-import { timeline } from '../state/versions.ts';
+import { run, timeline } from '../state/versions.ts';
 import { classes, IconButton, pressable, useSize } from './common.tsx';
 
 const ROW_HEIGHT = 24;
@@ -39,7 +39,9 @@ export function Events() {
       </div>
       {rows.length === 0 ? (
         <p class="empty">
-          {filterText.value === '' ? 'No events yet.' : 'No event matches this filter.'}
+          {filterText.value === ''
+            ? run.value && 'This run has no events.'
+            : 'No event matches this filter.'}
         </p>
       ) : (
         <List rows={rows} />
@@ -53,13 +55,17 @@ function List({ rows }: { rows: readonly number[] }) {
   const list = useRef<HTMLDivElement>(null);
   const { height, zoom } = useSize(list);
   const [scrollTop, setScrollTop] = useState(0);
+  const measured = useRef(0);
   const pitch = ROW_HEIGHT * zoom;
   const current = lastWhere(rows, (each) => each <= row.value);
 
   useLayoutEffect(() => {
     if (list.current === null) return;
     const top = current * pitch;
+    const isResized = measured.current !== height;
+    measured.current = height;
     if (
+      !(isResized && selected.value < 0) &&
       top >= scrollTop &&
       top + pitch <= scrollTop + height &&
       list.current.scrollTop === scrollTop
@@ -102,7 +108,7 @@ function List({ rows }: { rows: readonly number[] }) {
             aria-posinset={first + offset + 1}
             aria-setsize={rows.length}
             title={text[at]}
-            data-kind={kind[at]}
+            data-kind={at === run.value?.explanation?.row ? 'violation' : kind[at]}
             class={classes({
               faded: related.value === null ? at > row.value : related.value[at] === 0,
               related: related.value?.[at] === 1,

@@ -1,6 +1,6 @@
 // What runs, how it ended, and how to repeat and share it.
 
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted, printable } from '../../view/index.ts';
 import { MUSEUM, STORIES } from '../content/index.ts';
 import { shareText } from '../data/index.ts';
@@ -98,6 +98,8 @@ const OPTIONS = SHELVES.map(({ name, items }) => (
 ));
 
 function Library() {
+  const [isStocked, setStocked] = useState(false);
+  useEffect(() => setStocked(isStocked || activity.value !== 'running'), [activity.value]);
   const picker = useRef<HTMLInputElement>(null);
   const { file } = draft.value.scenario;
   const current =
@@ -125,7 +127,8 @@ function Library() {
             <option value="draft">Your last edit</option>
           )}
         </optgroup>
-        {OPTIONS}
+        {/* Laying out hundreds of options would delay the first picture. */}
+        {isStocked ? OPTIONS : OPTIONS.slice(0, -1)}
       </select>
       <input
         ref={picker}
@@ -208,7 +211,7 @@ function Verdict() {
     ? [verdictSign(ended), verdictText(ended)]
     : errors > 0
       ? ['✕', `${counted(errors, 'error')} in the scenario`]
-      : ['○', isRunning ? 'running' : 'nothing has run'];
+      : ['○', isRunning ? 'loading' : 'nothing has run'];
   const explain = (): void => {
     tab.value = ended ? 'why' : 'scenario';
     goToOutcome();

@@ -4,11 +4,11 @@ import { computed } from '@preact/signals';
 import { STORIES } from '../content/index.ts';
 import { lastWhere, momentOf, sentenceOf } from '../model/queries.ts';
 import { isViewer, visit } from '../state/address.ts';
-import { draft, isRecorded } from '../state/session.ts';
+import { activity, draft, isRecorded } from '../state/session.ts';
 import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
 import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts';
 import { run, timeline, versions } from '../state/versions.ts';
-import { classes, Icon, IconButton, Prose, verdictText } from './common.tsx';
+import { Icon, IconButton, Prose, verdictText } from './common.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu } from './menu.tsx';
 import { Ring } from './ring/ring.tsx';
@@ -19,7 +19,8 @@ export function Stage() {
     <section class="stage" aria-label="Cluster">
       {steps.value.length > 0 ? <Story /> : <LatestEvent />}
       <Goal />
-      <Ring /><Key />
+      <Ring />
+      <Key />
       {voters.value !== '' && <p class="voters">{voters.value}</p>}
       <div class="stage-foot">
         <Versions />
@@ -46,7 +47,20 @@ export function Stage() {
 }
 
 function Key() {
-return (<p class="key"><span>Colour is the term.</span><span>Log entries, with their term:</span>{(['committed', 'uncommitted', 'lost'] as const).map((look) => <span><svg viewBox="-9 -9 18 18" aria-hidden="true"><Cell term={1} size={14} look={look} /></svg>{look === 'lost' ? 'overwritten' : look}</span>)}</p>);
+  return (
+    <p class="key">
+      <span>Arc: election timer.</span>
+      <span>Box: log entry, showing its term,</span>
+      {(['committed', 'uncommitted', 'lost'] as const).map((look) => (
+        <span>
+          <svg viewBox="-9 -9 18 18" aria-hidden="true">
+            <Cell term={1} size={14} look={look} />
+          </svg>
+          {look === 'lost' ? 'overwritten' : look}
+        </span>
+      ))}
+    </p>
+  );
 }
 
 const changesMembers = computed(() =>
@@ -66,7 +80,6 @@ const voters = computed(() => {
   );
   return old === '' ? `Voters: ${next}` : `Joint: a majority of ${old} and of ${next}`;
 });
-
 
 function Story() {
   const [at, count] = [currentStep.value, steps.value.length];
@@ -125,7 +138,7 @@ function LatestEvent() {
         {failed !== undefined ? (
           <b class="bad">✕ {verdictText(failed)}</b>
         ) : told === undefined ? (
-          run.value?.test
+          (run.value?.test ?? (activity.value === 'idle' ? '' : 'Loading…'))
         ) : (
           <>
             <small>tick {events.tick[told]} </small>
@@ -148,20 +161,38 @@ function Goal() {
   if (!goal || (assigned !== file && versions.value.length < 2)) return null;
   const { task, condition, metAt } = goal;
   const next = isViewer.value ? undefined : STORIES.find((_, at) => STORIES[at - 1]?.path === file);
+  if (metAt === null) {
+    return (
+      <p class="goal" role="status" title={`The page checks: ${condition}`}>
+        <span>
+          <b>○ Not yet</b> <Prose text={isTold ? 'Pick a node to see what you can do.' : task} />
+        </span>
+      </p>
+    );
+  }
+  const { marks, events } = timeline.value;
+  const result = marks.findLast(
+    (mark) => mark.row <= metAt && events.tick[mark.row] === events.tick[metAt],
+  );
   return (
-    <p class={classes({ goal: true, met: metAt !== null })} role="status">
-      <b>{metAt === null ? '○ Not yet' : '✓ Done'}</b>{' '}
-      {metAt === null ? (
-        <Prose text={isTold ? `The page checks \`${condition}\`.` : task} />
+    <p class="goal met" role="status">
+      {row.value < metAt ? (
+        <>
+          <span>
+            <b>That will work.</b>
+          </span>
+          <button class="outlined" onClick={() => travelTo(momentOf(timeline.value, metAt))}>
+            Watch it
+          </button>
+        </>
       ) : (
         <>
-          {run.value?.verdict === 'failed' &&
-            'The test still expects the old ending. '}
-          <button class="outlined" onClick={() => travelTo(momentOf(timeline.value, metAt))}>
-            See it at tick {timeline.value.events.tick[metAt] ?? 0}
-          </button>{' '}
+          <span>
+            <b>✓ Done</b> at tick {events.tick[metAt] ?? 0}
+            {result && `: ${sentenceOf(timeline.value, result.row)}`}
+          </span>
           {next && (
-            <button class="outlined" onClick={() => visit(`story=${next.id}`)}>
+            <button class="outlined" title={next.title} onClick={() => visit(`story=${next.id}`)}>
               Next story
             </button>
           )}

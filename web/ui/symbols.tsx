@@ -1,6 +1,7 @@
 // The vocabulary of all pictures: colour is a term, and shape is a role.
 
 import { positionName } from '../../sim/index.ts';
+import { counted } from '../../view/index.ts';
 import { logOf } from '../model/queries.ts';
 import type { Flight, NodeState } from '../model/timeline.ts';
 import { hasFailedYet, newsAfter, nodes, row, select } from '../state/time.ts';
@@ -203,14 +204,15 @@ export function LogStrip({
   );
 }
 
-/** The role of a node, and what else matters about it now: `candidate, 2 of 3 votes`. */
+/** The role of a node, and what else matters about it now: `candidate, needs 1 more vote`. */
 export function statusOf(node: NodeState, id: number): string {
   const { state, isPaused, ballots, members } = node;
   if (!isRunning(node)) return state === 'absent' ? 'not started' : state;
   if (isPaused) return `${state}, paused`;
   if (state.endsWith('candidate')) {
-    const needed = members?.outgoing.length === 0 ? ` of ${(members.voters.length >> 1) + 1}` : '';
-    return `${state}, ${ballots.length}${needed} ${needed === '' && ballots.length === 1 ? 'vote' : 'votes'}`;
+    if (members?.outgoing.length !== 0) return `${state}, ${counted(ballots.length, 'vote')}`;
+    const missing = (members.voters.length >> 1) + 1 - ballots.length;
+    return missing > 0 ? `${state}, needs ${counted(missing, 'more vote')}` : state;
   }
   if (members === null || state === 'read-only' || members.voters.includes(id)) return state;
   if (members.outgoing.includes(id)) return `${state}, leaving`;

@@ -42,9 +42,7 @@ export function Why() {
           {run.value.verdict === 'passed' ? 'passes' : `was ${run.value.verdict}`}
         </h2>
       ) : (
-        <h2>
-          <Sentence clauses={explanation.headline} />
-        </h2>
+        <Headline {...explanation} />
       )}
       {explanation?.property && <p>The rule: {explanation.property.statement}</p>}
       <Exhibit />
@@ -60,6 +58,31 @@ export function Why() {
         </p>
       ))}
     </section>
+  );
+}
+
+/** What went wrong, the line behind it, and the first event that a passing run does not have. */
+function Headline({ headline, facts }: Explanation) {
+  const colon = headline.findIndex(
+    ({ text }, at) => text === ': ' && /\blines? \d/.test(headline[at + 1].text),
+  );
+  const diverges = facts.find(({ label }) => label === 'diverges');
+  return (
+    <>
+      <h2>
+        <Sentence clauses={colon < 0 ? headline : headline.slice(0, colon)} />
+      </h2>
+      {colon >= 0 && (
+        <p>
+          <Sentence clauses={headline.slice(colon + 1)} />
+        </p>
+      )}
+      {diverges && (
+        <p>
+          <b>Diverges</b> <Sentence clauses={diverges.clauses} />
+        </p>
+      )}
+    </>
   );
 }
 
@@ -123,14 +146,16 @@ function Failure({
         </li>
       </ol>
       <dl>
-        {facts.map(({ label, clauses }) => (
-          <div>
-            <dt>{label}</dt>
-            <dd>
-              <Sentence clauses={clauses} />
-            </dd>
-          </div>
-        ))}
+        {facts
+          .filter(({ label }) => label !== 'diverges')
+          .map(({ label, clauses }) => (
+            <div>
+              <dt>{label}</dt>
+              <dd>
+                <Sentence clauses={clauses} />
+              </dd>
+            </div>
+          ))}
       </dl>
       {!isRecorded.value && blamed.length > 0 && (
         <p class="actions">

@@ -7,6 +7,7 @@ export type Spot = readonly [x: number, y: number];
 export interface RingLayout {
   /** By endpoint. */
   readonly spots: ReadonlyMap<number, Spot>;
+  readonly width: number;
   /** The radius of a node. */
   readonly radius: number;
   /** What there is room for next to a node. */
@@ -27,10 +28,10 @@ export function ringLayout(
     Math.min(width, height * 1.2) / Math.max(15, nodes * 2),
     32,
   );
-  const hasLogs = nodes <= 7 && height > 130 + nodes * 42;
+  const hasLogs = nodes <= 5 && height > 130 + nodes * 42;
   const detail = hasLogs ? 'log' : nodes <= 9 ? 'status' : 'none';
   const [above, below] = [
-    radius + (hasLogs ? 22 : 12),
+    radius + (hasLogs ? 22 : 16),
     radius + { none: 12, status: 30, log: 70 }[detail],
   ];
   const angles = Array.from(
@@ -40,7 +41,7 @@ export function ringLayout(
   const depth = nodes < 3 ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
   const room = Math.max(0, height - above - below);
   const ry = Math.min(room / (1 + depth), width * 0.42, nodes < 4 ? 210 : 300);
-  const rx = Math.min(width / 2 - 76, ry * (height < 320 ? 1.9 : 1.35));
+  const rx = Math.min(width / 2 - 76, ry * (height < 320 ? 1.9 : 1.45));
   const middle = above + ry + (room - ry * (1 + depth)) / 2;
   const spots = new Map<number, Spot>(
     angles.map((angle, id) => [
@@ -62,7 +63,7 @@ export function ringLayout(
         ? 'above'
         : 'below',
   );
-  return { spots, radius, detail, sides };
+  return { spots, width, radius, detail, sides };
 }
 
 /** Whether the line from `a` to `b` crosses the one from `c` to `d`. */

@@ -1,21 +1,22 @@
 // One node of the ring, with its election timer and the end of its log.
 
-import { lastIndexOf, nodesAt } from '../../model/queries.ts';
+import { clamp, lastIndexOf, nodesAt } from '../../model/queries.ts';
 import type { NodeState } from '../../model/timeline.ts';
-import { newsAfter, nodes, selected, tick } from '../../state/time.ts';
-import { timeline } from '../../state/versions.ts';
+import { hasFailedYet, newsAfter, nodes, selected, tick } from '../../state/time.ts';
+import { run, timeline } from '../../state/versions.ts';
 import { classes, pressable } from '../common.tsx';
 import { openNodeMenu } from '../menu.tsx';
 import { CELL_GAP, hueOf, isRunning, LogStrip, Shape, statusOf } from '../symbols.tsx';
 import type { RingLayout } from './geometry.ts';
 
+const HALF_LETTER = 3.3;
 const CELL = 16;
-const CELLS_MAX = 6;
+const CELLS_MAX = 5;
 
 export function RingNode({
   id,
   node,
-  layout: { spots, radius, detail, sides },
+  layout: { spots, width, radius, detail, sides },
 }: {
   id: number;
   node: NodeState;
@@ -36,12 +37,16 @@ export function RingNode({
   const last = lastIndexOf(timeline.value, node);
   const cells = Math.min(last, CELLS_MAX);
   const centred = (CELL_GAP - cells * (CELL + CELL_GAP)) / 2;
+  // A long status stays inside the picture. Beside the top node, it has room for two lines.
+  const [x = 0] = spots.get(id) ?? [];
+  const shift = clamp(status.length * HALF_LETTER, x, width - status.length * HALF_LETTER) - x;
+  const lines = sides[id] === 'beside' && detail !== 'log' ? status.split(/(?<=, )/) : [status];
   const place = {
-    above: { status: [0, -radius - 15], log: [centred, -radius - 39], drop: -CELL - 3 },
-    below: { status: [0, radius + 23], log: [centred, radius + 39], drop: CELL + 3 },
+    above: { status: [shift, -radius - 15], log: [centred, -radius - 39], drop: -CELL - 3 },
+    below: { status: [shift, radius + 23], log: [centred, radius + 39], drop: CELL + 3 },
     beside: {
-      status: [radius + 15, detail === 'log' ? -radius + 4 : -6],
-      log: [radius + (last > cells ? 30 : 16), -radius + 20],
+      status: [radius + 15, detail === 'log' ? -radius - 4 : -14],
+      log: [radius + (last > cells ? 30 : 16), -radius + 12],
       drop: CELL + 3,
     },
   }[sides[id]];
@@ -57,7 +62,11 @@ export function RingNode({
         {...pressable((element) => openNodeMenu(id, element.getBoundingClientRect()))}
       >
         <circle
-          class={classes({ halo: true, fresh: timeline.value.events.node[selected.value] === id })}
+          class={classes({
+            halo: true,
+            accused: hasFailedYet.value && run.value?.explanation?.accused.culprit === id,
+            fresh: timeline.value.events.node[selected.value] === id,
+          })}
           r={radius + 11}
         />
         {hasTimer && (
@@ -92,7 +101,11 @@ export function RingNode({
             x={place.status[0]}
             y={place.status[1]}
           >
-            {status}
+            {lines.map((line, at) => (
+              <tspan x={place.status[0]} dy={at * 13}>
+                {line}
+              </tspan>
+            ))}
           </text>
         )}
       </g>

@@ -112,13 +112,13 @@ export class Painter {
     for (const [id, { stretches }] of timeline.lanes.entries())
       this.lane(view, stretches, timeline.end.x, laneY(view, id), 1);
     this.marks(scene, view);
-this.fadeFuture(scene, view);
-this.pen.globalAlpha = 0.75;
+    this.fadeFuture(scene, view);
+    this.pen.globalAlpha = 0.75;
     for (const [id, stretches] of ghost?.lanes.entries() ?? []) {
       if (id < timeline.lanes.length)
         this.lane(view, stretches, ghost?.end ?? 0, laneY(view, id) + view.lane * 0.34, 0.4);
     }
-this.pen.globalAlpha = 1;
+    this.pen.globalAlpha = 1;
     this.pointers(scene, view);
   }
 
@@ -171,14 +171,20 @@ this.pen.globalAlpha = 1;
     for (const { x0, x1, ticks } of folds) {
       const [left, right] = [pixelOf(view, x0), pixelOf(view, x1)];
       this.box('wash', left, view.top + 18, right - left, view.height);
-      this.label(`${grouped(ticks)} quiet`, (left + right) / 2, view.top + 12, 'soft');
+      if (left > 0 && right < view.width)
+        this.label(`${grouped(ticks)} quiet`, (left + right) / 2, view.top + 12, 'soft');
     }
-    for (let x = Math.ceil(view.from), free = 0; x <= Math.min(view.to, end.x); x++) {
+    for (
+      let x = Math.ceil(view.from), free = 0, labelled = -1;
+      x <= Math.min(view.to, end.x);
+      x++
+    ) {
       const [at, pixel] = [beatNumber(timeline, x), pixelOf(view, x)];
       const isFolded = folds.some(
         ({ x0, x1 }) => pixel > pixelOf(view, x0) - 26 && pixel < pixelOf(view, x1) + 26,
       );
-      if (pixel < free || isFolded || beats[at - 1]?.tick === beats[at].tick) continue;
+      if (pixel < free || isFolded || beats[at].tick === labelled) continue;
+      labelled = beats[at].tick;
       const text = grouped(beats[at].tick);
       this.label(text, pixel, view.top + 12, 'soft');
       free = pixel + 24 + 7 * text.length;
@@ -274,11 +280,11 @@ this.pen.globalAlpha = 1;
     }
   }
 
-private fadeFuture({ x, selected }: Scene, view: Viewport): void {
-this.pen.globalAlpha = selected < 0 ? 0.4 : 0.15;
-this.box('paper', Math.max(0, pixelOf(view, x)), view.top + 17, view.width, view.height);
-this.pen.globalAlpha = 1;
-}
+  private fadeFuture({ x, selected }: Scene, view: Viewport): void {
+    this.pen.globalAlpha = selected < 0 ? 0.4 : 0.15;
+    this.box('paper', Math.max(0, pixelOf(view, x)), view.top + 17, view.width, view.height);
+    this.pen.globalAlpha = 1;
+  }
 
   /** The present, the failure and the divergence. */
   private pointers({ timeline, x, selected, failure, divergence }: Scene, view: Viewport): void {

@@ -2,6 +2,7 @@
 
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isClient } from '../../../sim/index.ts';
 import { beatAt, clamp, momentAt, momentOf, sentenceOf, translated } from '../../model/queries.ts';
 import { theme } from '../../state/preferences.ts';
 import {
@@ -46,6 +47,8 @@ const ghost = computed(() => {
   return { lanes, end: moved(from.end.x) };
 });
 
+const hasClients = computed(() => timeline.value.flights.some(({ from }) => isClient(from)));
+
 export function River() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -74,6 +77,11 @@ export function River() {
             <text class="head" x="36" y={top + 12}>
               tick
             </text>
+            {hasClients.value && (
+              <text class="head" x="36" y={laneY(rows, -1) + 3}>
+                clients
+              </text>
+            )}
             {nodes.value.map(({ state, term }, id) => (
               <g transform={`translate(45 ${laneY(rows, id)})`}>
                 <text x="-24" y="4">
