@@ -15,6 +15,9 @@ import { UsageError } from '../exit.ts';
 import { executeTest, explainTest } from '../run/execute.ts';
 import { packageVersion } from '../version.ts';
 
+/** Above this many events, reading a run is noticeably faster than computing it. */
+const PREVIEW_EVENTS = 50_000;
+
 /** A test that has run. */
 export interface Finished {
   readonly test: TestCase;
@@ -56,12 +59,14 @@ export async function carriedRun(
   const isLong = window.count > EVENTS_MAX;
   const isComputable =
     implementation === null && failure?.doubt === undefined && !(hasOwnLimits || isLost || isLong);
+  const isPreview = isComputable && window.count > PREVIEW_EVENTS;
   return {
     version: packageVersion(),
     implementation,
     reproduce: reproduceLine(replay),
     scenario: scenarioOf(test, seed),
-    recorded: isComputable ? null : recordedOf(result, nodes, window),
+    recorded: isComputable && !isPreview ? null : recordedOf(result, nodes, window),
+    ...(isPreview && { isPreview }),
     notices,
   };
 }

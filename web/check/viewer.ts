@@ -7,6 +7,7 @@ import {
   assertHash,
   button,
   check,
+  choose,
   FAILING,
   press,
   sees,
@@ -73,6 +74,17 @@ check(
     await sees(page, '.notices', /last 200,000 events.*leaves out/);
     await sees(page, '.node', 'leader');
     await sees(page, '.verdict', 'failed at line 3');
+  },
+  OFFLINE,
+);
+
+check(
+  'a file that opens with a preview can still be changed',
+  async (page) => {
+    await visit(page, viewerOf(scratchFile('medium.raft', 'cluster of 5\ntick 7000\n')));
+    await page.locator('.ring .timer').first().waitFor();
+    await press(page, 'n', 'Enter');
+    await choose(page, 'crash 0');
   },
   OFFLINE,
 );

@@ -43,6 +43,8 @@ export interface CarriedRun {
   readonly scenario: Scenario;
   /** Null if the page computes the run from the scenario. */
   readonly recorded: Recorded | null;
+  /** Whether the page shows `recorded` only until it has computed the run itself. */
+  readonly isPreview?: boolean;
   /** Sentences to show, such as that a trace is cut off. */
   readonly notices: readonly string[];
 }

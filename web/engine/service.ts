@@ -26,6 +26,8 @@ import type { Run, Service } from './protocol.ts';
 const SLICE_MS = 80;
 /** Captions take a second run, which is not worth the wait above this many events. */
 const NARRATED_EVENTS_MAX = 50_000;
+/** Taking events costs a walk over all statements, so they are taken in batches. */
+const BATCH_EVENTS = 5_000;
 const NO_NARRATION: Run['narration'] = { captions: [], goal: null };
 
 /** Counts pieces of work. One stops when a later one begins. */
@@ -124,14 +126,20 @@ async function record(
   const run = new TestRun(test, { ...optionsFor(test), seed, trace: true, onStatement });
   const { world } = run.scope;
   const recorder = new Recorder(run.nodes, world.initialConfiguration);
+  let taken = 0;
   await repeat(() => {
     const hasEnded = run.advance(1);
-    recorder.add(run.takeEvents());
+    const count = world.trace?.count ?? 0;
+    if (count >= taken + BATCH_EVENTS) {
+      recorder.add(run.takeEvents());
+      taken = count;
+    }
     if (world.trace?.line !== 0) onStatement();
     recorder.setTimers(world.now, world.nodes.slice(0, LANES_MAX).map(timerPercentage));
     return hasEnded;
   }, seconds);
   run.interrupt();
+  recorder.add(run.takeEvents());
   return { result: run.result(), recorder };
 }
 

@@ -39,7 +39,7 @@ export function flightsOf(events: readonly TraceEvent[], axis: Pick<Timeline, 'b
         term: 'term' in message ? message.term : 0,
         isRefusal:
           ('granted' in message && !message.granted) || ('success' in message && !message.success),
-        ...(entries.length > 0 && { carries: entries.slice(0, 3).map(({ term }) => term) }),
+        carries: entries.length === 0 ? undefined : entries.slice(0, 3).map(({ term }) => term),
       };
       flights.push(flight);
       sent.set(i, flight);

@@ -40,7 +40,7 @@ export function momentAt(timeline: Timeline, x: number): Moment {
 export function momentOf({ beats }: Axis, wanted: number, tick = 0): Moment {
   const row = clamp(-1, wanted, beats[beats.length - 1].row);
   const own = lastWhere(beats, (beat) => beat.row < row) + 1;
-  const later = lastWhere(beats, (beat) => beat.row <= row && beat.tick <= tick);
+  const later = tick === 0 ? own : lastWhere(beats, (beat) => beat.row <= row && beat.tick <= tick);
   return { x: beats[Math.max(own, later)].x, row };
 }
 

@@ -91,7 +91,7 @@ export interface Flight {
   readonly term: number;
   readonly isRefusal: boolean;
   /** The terms of its first entries; absent if it has none. */
-  readonly carries?: readonly number[];
+  readonly carries?: readonly number[] | undefined;
 }
 
 /** An event to jump to. A `repair` ends a fault. */

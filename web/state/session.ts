@@ -26,6 +26,7 @@ import {
 /** Seconds that a run may take before the user asks for more. */
 const RUN_SECONDS = 10;
 const TYPING_PAUSE_MS = 250;
+const PREVIEW_MS = 500;
 const VERSIONS_MAX = 12;
 const EDITED = 'with your edit';
 
@@ -152,13 +153,20 @@ export function openCarried(source: string | Blob): Promise<boolean> {
     const { carried, run: recorded } = await engineFor(undefined, seconds).call('read', source);
     if (!isWanted()) return;
     const subject = { scenario: carried.scenario, bug: undefined };
-    origin.value = { ...carried, isRecorded: recorded !== null };
+    origin.value = { ...carried, isRecorded: recorded !== null && carried.isPreview !== true };
     carried.notices.forEach(notify);
     if (recorded === null) return void (await open(subject, undefined, seconds));
     batch(() => {
       [draft.value, opened.value, diagnostics.value] = [subject, subject.scenario, []];
       showOnly({ ...subject, run: recorded, label: '' });
     });
+    if (carried.isPreview !== true) return;
+    // The preview is drawn first. Its events are the same, so the moment stays.
+    await new Promise((drawn) => setTimeout(drawn, PREVIEW_MS));
+    const replace = (made: Run): void => {
+      if (made.hash === recorded.hash) versions.value = [{ ...subject, run: made, label: '' }];
+    };
+    if (isWanted()) await compute(subject, replace, seconds);
   });
 }
 

@@ -38,7 +38,7 @@ export function RingNode({
   const cells = Math.min(last, CELLS_MAX);
   const centred = (CELL_GAP - cells * (CELL + CELL_GAP)) / 2;
   // A long status stays inside the picture. Beside the top node, it has room for two lines.
-  const [x = 0] = spots.get(id) ?? [];
+  const [x = 0, y = 0] = spots.get(id) ?? [];
   const shift = clamp(status.length * HALF_LETTER, x, width - status.length * HALF_LETTER) - x;
   const lines = sides[id] === 'beside' && detail !== 'log' ? status.split(/(?<=, )/) : [status];
   const place = {
@@ -51,10 +51,7 @@ export function RingNode({
     },
   }[sides[id]];
   return (
-    <g
-      transform={`translate(${spots.get(id)?.join()})`}
-      class={classes({ absent: state === 'absent' })}
-    >
+    <g transform={`translate(${x} ${y})`} class={classes({ absent: state === 'absent' })}>
       <g
         class={`node ${hueOf(term)}`}
         aria-label={`n${id} term ${term} ${status}`}

@@ -94,7 +94,10 @@ export function Ring() {
           {[...clients.value].map(
             ([client, since]) =>
               since <= row.value && (
-                <g class="client" transform={`translate(${layout.spots.get(client)?.join()})`}>
+                <g
+                  class="client"
+                  transform={`translate(${layout.spots.get(client)?.join() ?? ''})`}
+                >
                   <rect x="-30" y="-10" width="60" height="20" rx="4" />
                   <text y="4">{endpointName(client).replace(/^c/, 'client ')}</text>
                 </g>
