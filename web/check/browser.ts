@@ -18,9 +18,12 @@ process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 /** Starts the browser that `CHROMIUM` names, or the one on the PATH. */
 export function launch(): Promise<Browser> {
   const { CHROMIUM, PATH = '' } = process.env;
-  const candidates = ['chromium', 'chromium-browser', 'google-chrome'].flatMap((name) =>
-    PATH.split(delimiter).map((folder) => join(folder, name)),
-  );
+  const candidates = [
+    'chromium-headless-shell',
+    'chromium',
+    'chromium-browser',
+    'google-chrome',
+  ].flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
   const executablePath = CHROMIUM ?? candidates.find((path) => existsSync(path));
   if (executablePath === undefined)
     throw new Error(

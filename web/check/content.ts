@@ -26,6 +26,7 @@ void test('the first load is below 400 kB compressed', () => {
 check('every story tells its captions in order, and ends with its task', async (page) => {
   for (const { id, path } of STORIES) {
     await visit(page, `#story=${id}`);
+    assert.equal(await page.locator('.goal').count(), 0);
     for (const { text } of narrate({ path, text: read(path), test: 0, seed: '1' }).captions) {
       await sees(page, '.caption', text.replaceAll('`', ''));
       await button(page, 'Next step of the story').click();

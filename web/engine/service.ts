@@ -140,7 +140,14 @@ async function record(
   }, seconds);
   run.interrupt();
   recorder.add(run.takeEvents());
-  return { result: run.result(), recorder };
+  const result = run.result();
+  const passedOver = world.passedOver
+    .slice(0, 1)
+    .map(
+      (assertion) =>
+        `The page continues after a failed assertion, to show what the bug leads to. The command stops there, so its hash differs: ${assertion}`,
+    );
+  return { result: { ...result, notes: [...result.notes, ...passedOver] }, recorder };
 }
 
 function timerPercentage({ core }: Server): number {

@@ -166,6 +166,25 @@ export function firstDifference(one: Timeline, other: Timeline): readonly [numbe
   }
 }
 
+/** Whether a timeline has, from row `from` on, the event that `other` has in `row`. */
+export function happensIn(
+  { events }: Timeline,
+  from: number,
+  other: Timeline,
+  row: number,
+): boolean {
+  const { tick, node, text } = other.events;
+  for (let at = from; events.tick[at] <= tick[row]; at++) {
+    if (
+      events.tick[at] === tick[row] &&
+      events.node[at] === node[row] &&
+      events.text[at] === text[row]
+    )
+      return true;
+  }
+  return false;
+}
+
 /** The place on the axis of `to` for a place on the axis of `from`. After the end of `to`, the axis of `from` continues. */
 export function translated(x: number, from: Timeline, to: Timeline): number {
   const { tick } = beatAt(from, x);

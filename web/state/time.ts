@@ -66,7 +66,7 @@ export const endOfText = computed(
 export const currentLine = computed(() => {
   if (pinned.value.line !== undefined) return pinned.value.line;
   if (selected.value >= 0) return timeline.value.events.line[selected.value];
-  if (hasFailedYet.value && moment.value.x === timeline.value.end.x)
+  if (hasFailedYet.value && row.value === failureMoment.value?.row)
     return run.value?.explanation?.line ?? 0;
   return lineAt(timeline.value, moment.value);
 });

@@ -4,10 +4,10 @@ import { computed } from '@preact/signals';
 import { STORIES } from '../content/index.ts';
 import { lastWhere, momentOf, sentenceOf } from '../model/queries.ts';
 import { isViewer, visit } from '../state/address.ts';
-import { activity, draft, isRecorded } from '../state/session.ts';
+import { activity, isRecorded } from '../state/session.ts';
 import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
 import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts';
-import { run, timeline, versions } from '../state/versions.ts';
+import { run, shown, timeline, versions } from '../state/versions.ts';
 import { Icon, IconButton, Prose, verdictText } from './common.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu } from './menu.tsx';
@@ -49,8 +49,8 @@ export function Stage() {
 function Key() {
   return (
     <p class="key">
-      <span>Arc: election timer.</span>
-      <span>Box: log entry, showing its term,</span>
+      {!isRecorded.value && <span>Arc: election timer.</span>}
+      <span>Box: log entry with its term.</span>
       {(['committed', 'uncommitted', 'lost'] as const).map((look) => (
         <span>
           <svg viewBox="-9 -9 18 18" aria-hidden="true">
@@ -155,7 +155,7 @@ let assigned = '';
 
 function Goal() {
   const goal = run.value?.narration.goal;
-  const { file } = draft.value.scenario;
+  const file = shown.value?.scenario.file ?? '';
   const isTold = steps.value.at(currentStep.value)?.isTask === true;
   if (isTold) assigned = file;
   if (!goal || (assigned !== file && versions.value.length < 2)) return null;
@@ -165,7 +165,8 @@ function Goal() {
     return (
       <p class="goal" role="status" title={`The page checks: ${condition}`}>
         <span>
-          <b>○ Not yet</b> <Prose text={isTold ? 'Pick a node to see what you can do.' : task} />
+          <b>○ Not yet</b>{' '}
+          <Prose text={isTold ? 'The page checks each change that you make.' : task} />
         </span>
       </p>
     );

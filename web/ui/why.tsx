@@ -4,7 +4,7 @@ import { computed } from '@preact/signals';
 import { grouped } from '../../sim/index.ts';
 import { MUSEUM } from '../content/index.ts';
 import type { Clause, Explanation } from '../model/explanation.ts';
-import { sentenceOf } from '../model/queries.ts';
+import { happensIn, sentenceOf } from '../model/queries.ts';
 import { visit } from '../state/address.ts';
 import { activity, isRecorded, setBug, showVersion, switchLine } from '../state/session.ts';
 import { goToOutcome, select, selected } from '../state/time.ts';
@@ -77,7 +77,7 @@ function Headline({ headline, facts }: Explanation) {
           <Sentence clauses={headline.slice(colon + 1)} />
         </p>
       )}
-      {diverges && (
+      {diverges && other.value === undefined && (
         <p>
           <b>Diverges</b> <Sentence clauses={diverges.clauses} />
         </p>
@@ -182,23 +182,28 @@ function Comparison() {
       </p>
     );
   }
-  const rows = showsPrevious.value ? divergence.value : divergence.value.toReversed();
-  const sides = (['previous', 'latest'] as const).map((which, at) => {
-    const its = versions.value[versions.value.length - 2 + at].run;
+  const rows = showsPrevious.value ? divergence.value.toReversed() : divergence.value;
+  const sides = (['latest', 'previous'] as const).map((which, at) => {
+    const its = versions.value[versions.value.length - 1 - at].run;
     return { which, its, row: rows[at], tick: its.timeline.events.tick[rows[at]] ?? its.ticks };
   });
+  // If one run only does something more, the next event of the other one is unrelated.
+  const isShared = sides.map(({ its, row }, at) =>
+    happensIn(sides[1 - at].its.timeline, sides[1 - at].row, its.timeline, row),
+  );
   return (
     <>
       <h3>The runs diverge at tick {grouped(Math.min(...sides.map(({ tick }) => tick)))}</h3>
-      {sides.map(({ which, its, row, tick }) => (
+      {sides.map(({ which, its, row, tick }, at) => (
         <p class="side">
           <b>
             {verdictSign(its)} <Prose text={versionName(which)} />
           </b>{' '}
           ({verdictText(its)})<br />
-          <small>tick {grouped(tick)} </small>
-          {row < 0 ? (
-            'the run ends'
+          {isShared[at] && !isShared[1 - at] ? (
+            `does not have the event ${at === 0 ? 'below' : 'above'}`
+          ) : row < 0 ? (
+            `ends at tick ${grouped(tick)}`
           ) : (
             <a
               {...pressable(() => {
@@ -206,7 +211,7 @@ function Comparison() {
                 select(row);
               })}
             >
-              {sentenceOf(its.timeline, row)}
+              tick {grouped(tick)}: {sentenceOf(its.timeline, row)}
             </a>
           )}
         </p>

@@ -24,7 +24,7 @@ export function ringLayout(
   clients: readonly number[],
 ): RingLayout {
   const radius = clamp(
-    nodes > 9 ? 11 : 20,
+    nodes > 9 ? 11 : nodes > 5 ? 18 : 20,
     Math.min(width, height * 1.2) / Math.max(15, nodes * 2),
     32,
   );
@@ -41,7 +41,7 @@ export function ringLayout(
   const depth = nodes < 3 ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
   const room = Math.max(0, height - above - below);
   const ry = Math.min(room / (1 + depth), width * 0.42, nodes < 4 ? 210 : 300);
-  const rx = Math.min(width / 2 - 76, ry * (height < 320 ? 1.9 : 1.45));
+  const rx = Math.min(width / 2 - 76, ry * clamp(1.45, 560 / height, 3));
   const middle = above + ry + (room - ry * (1 + depth)) / 2;
   const spots = new Map<number, Spot>(
     angles.map((angle, id) => [

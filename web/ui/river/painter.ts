@@ -274,7 +274,11 @@ export class Painter {
     ) {
       const { kind, x, row } = marks[at];
       const start = `M${pixelOf(view, x)} ${laneY(view, events.node[row])}`;
-      if (kind === 'fault') this.draw(`${start}m-4 -4l8 8m0 -8l-8 8`, 'ink', 2);
+      if (kind === 'fault') {
+        const cross = `${start}m-4 -4l8 8m0 -8l-8 8`;
+        this.draw(cross, 'paper', 5);
+        this.draw(cross, 'ink', 2);
+      }
       if (kind === 'repair') this.draw(`${start}m3.5 0a3.5 3.5 0 1 1 0 -.1z`, 'ink', 1.75, 'paper');
       if (kind === 'commit') this.draw(`${start}m-3.5 -3.5h7v7h-7z`, 'ink', 1.5, 'paper');
     }

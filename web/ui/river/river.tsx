@@ -74,11 +74,11 @@ export function River() {
             width={NAMES_WIDTH * zoom}
             viewBox={`0 0 ${NAMES_WIDTH} ${rows.height}`}
           >
-            <text class="head" x="36" y={top + 12}>
+            <text class="head" x="22" y={top + 12}>
               tick
             </text>
             {hasClients.value && (
-              <text class="head" x="36" y={laneY(rows, -1) + 3}>
+              <text class="head" x="22" y={laneY(rows, -1) + 2}>
                 clients
               </text>
             )}
