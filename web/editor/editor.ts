@@ -89,6 +89,8 @@ export function mountEditor(parent: HTMLElement, showHelp: ShowHelp): void {
       return from < 0 ? [] : Decoration.mark({ attributes }).range(from, to);
     });
     view.dispatch({ effects: problemLayer.set.of(Decoration.set(marks, true)) });
+    const error = own.find(({ severity }) => severity === 'error');
+    if (error !== undefined && !view.hasFocus) reveal(view, error.span.line);
   });
   const showCurrentLine = (): void => {
     const line = isStale.value || lineNotes.value.length === 0 ? 0 : currentLine.value;

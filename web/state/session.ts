@@ -137,12 +137,14 @@ export function open(
   arrive?: () => void,
   seconds = RUN_SECONDS,
 ): Promise<boolean> {
-  opened.value = subject.scenario;
   const show = (made: Run): void => {
     showOnly({ ...subject, run: made, label: '' });
     arrive?.();
   };
-  return compute(subject, show, seconds);
+  return batch(() => {
+    opened.value = subject.scenario;
+    return compute(subject, show, seconds);
+  });
 }
 
 /** Opens the packed run of an HTML file, or a trace file. */

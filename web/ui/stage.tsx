@@ -20,8 +20,9 @@ export function Stage() {
       {steps.value.length > 0 ? <Story /> : <LatestEvent />}
       <Goal />
       <Ring />
-      <Key />
+
       {voters.value !== '' && <p class="voters">{voters.value}</p>}
+      <Key />
       <div class="stage-foot">
         <Versions />
         {versions.value.length === 1 && (
@@ -138,7 +139,10 @@ function LatestEvent() {
         {failed !== undefined ? (
           <b class="bad">✕ {verdictText(failed)}</b>
         ) : told === undefined ? (
-          (run.value?.test ?? (activity.value === 'idle' ? '' : 'Loading…'))
+          (run.value?.test ??
+          (activity.value === 'idle'
+            ? 'The cluster appears here once the scenario runs.'
+            : 'Loading…'))
         ) : (
           <>
             <small>tick {events.tick[told]} </small>

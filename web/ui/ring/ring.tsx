@@ -79,7 +79,7 @@ export function Ring() {
 
   return (
     <div
-      class="ring"
+      class={classes({ ring: true, crowded: count > 9 })}
       ref={frame}
       onPointerDown={press}
       onPointerMove={drag}
