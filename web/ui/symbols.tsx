@@ -1,10 +1,11 @@
 // The vocabulary of all pictures: colour is a term, and shape is a role.
 
+import { useComputed } from '@preact/signals';
 import { positionName } from '../../sim/index.ts';
 import { counted } from '../../view/index.ts';
 import { logOf } from '../model/queries.ts';
 import type { Flight, NodeState } from '../model/timeline.ts';
-import { hasFailedYet, newsAfter, nodes, row, select } from '../state/time.ts';
+import { hasFailedYet, newsAfter, nodes, select } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
 import { classes } from './common.tsx';
 
@@ -135,7 +136,9 @@ export function LogStrip({
   size: number;
   drop: number;
 }) {
-  const node = nodes.value.at(id);
+  // Both change only with this node, so most steps do not draw its log again.
+  const node = useComputed(() => nodes.value.at(id)).value;
+  const oldUpTo = useComputed(() => Math.min(newsAfter.value, nodes.value.at(id)?.row ?? -1)).value;
   if (node === undefined) return null;
   const entries = logOf(timeline.value, node, first, first + count - 1);
   const accused = hasFailedYet.value ? run.value?.explanation?.accused : undefined;
@@ -148,11 +151,11 @@ export function LogStrip({
     const entry = entries.find((each) => each.index === index);
     const lost = timeline.value.lanes[id].lost
       .get(index)
-      ?.findLast((each) => each.row <= row.value && each.term !== entry?.term);
+      ?.findLast((each) => each.row <= node.row && each.term !== entry?.term);
     const look = index <= node.commit ? 'committed' : 'uncommitted';
     const isAccused =
       accused !== undefined && accused.nodes.includes(id) && accused.indexes.includes(index);
-    const isNew = entry !== undefined && entry.row > newsAfter.value;
+    const isNew = entry !== undefined && entry.row > oldUpTo;
     return (
       <g transform={`translate(${at * pitch + size / 2} 0)`}>
         {(isAccused || isNew) && (
