@@ -22,7 +22,7 @@ export interface RunOptions {
   readonly coverage?: boolean;
   /** Ids of properties that are not checked, to test the checks. */
   readonly disabled?: readonly string[];
-  /** Report the implementation's own assertions without stopping the run. */
+  /** Report the implementation's own assertions without stopping the run. The default for a test that expects a planted bug to violate a property. */
   readonly lenient?: boolean;
   /** Run the test as if it had no `expect violation` line. */
   readonly ignoreExpectedViolation?: boolean;

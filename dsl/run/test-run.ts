@@ -3,6 +3,7 @@
 
 import {
   Convergence,
+  IS_PLANTED,
   nameOf,
   PROPERTIES,
   propertyOf,
@@ -419,12 +420,13 @@ function seedOf(test: TestCase, options: RunOptions): string {
 
 function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
   const { stateMachine, raft, disabled = [] } = options;
+  const expected = test.expectedViolation?.name.toLowerCase();
   const world = new World({
     ...clusterSetup(test),
     seed,
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
-    lenient: options.lenient ?? false,
+    lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
     eventsPerTick: test.limits.eventsPerTick,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),

@@ -100,7 +100,7 @@ it.each(MUSEUM)('$title has captions, and fails with its bug', async ({ path, is
   expect(issue).toMatch(/^[\w-]+\/\w+#\d+$/);
   expect(narrate(scenarioOf(text)).captions.length).toBeGreaterThanOrEqual(3);
   const engine = await plantBug(loadBug(dirname(path)));
-  expect(runText(engine, text, { ignoreExpectedViolation: true, lenient: true }).verdict).toMatch(
+  expect(runText(engine, text, { ignoreExpectedViolation: true }).verdict).toMatch(
     /violated|stalled/,
   );
 });

@@ -100,7 +100,7 @@ export async function pageOf(
     '',
     ...['```sh', command, '```'],
     '',
-    'Each bug was searched for several times. The numbers are medians of these searches:',
+    'If a bug was searched for several times, the numbers are medians of these searches:',
     '',
     '- `found`: how many of the searches found the bug.',
     '- `runs`, `ticks` and `seconds`: how long a search took, on one core.',

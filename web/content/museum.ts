@@ -6,7 +6,7 @@ export interface Exhibit {
   /** Its folder in fixtures/bugs. */
   readonly bug: string;
   readonly title: string;
-  /** Its scenario. With `ignoreExpectedViolation` and `lenient`, only the bug makes it fail. */
+  /** Its scenario. With `ignoreExpectedViolation`, only the bug makes it fail. */
   readonly path: string;
   readonly project: string;
   /** The upstream report, as `owner/repository#number`. */

@@ -10,7 +10,7 @@ import {
   TestRun,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { IS_PLANTED, type Server, type TraceEvent } from '../../sim/index.ts';
+import type { Server, TraceEvent } from '../../sim/index.ts';
 import { printable, replayLine, replayOf } from '../../view/index.ts';
 import { MUSEUM } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
@@ -111,7 +111,6 @@ function sourceOf({ file, text, used, test, seed }: Scenario): Source {
 function optionsFor({ file }: TestCase): RunOptions {
   return {
     random: createRandomPort(),
-    lenient: IS_PLANTED,
     ignoreExpectedViolation: MUSEUM.some(({ path }) => path === file),
   };
 }
@@ -140,14 +139,7 @@ async function record(
   }, seconds);
   run.interrupt();
   recorder.add(run.takeEvents());
-  const result = run.result();
-  const passedOver = world.passedOver
-    .slice(0, 1)
-    .map(
-      (assertion) =>
-        `The page continues after a failed assertion, to show what the bug leads to. The command stops there, so its hash differs: ${assertion}`,
-    );
-  return { result: { ...result, notes: [...result.notes, ...passedOver] }, recorder };
+  return { result: run.result(), recorder };
 }
 
 function timerPercentage({ core }: Server): number {

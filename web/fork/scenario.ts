@@ -26,14 +26,13 @@ export function testOf({ path, text, files, test }: Scenario): TestCase | string
   return tests.at(test) ?? diagnostics.at(0)?.message ?? `the file has no test ${test + 1}`;
 }
 
-/** Starts a run that keeps its trace. With a planted bug, it continues until a property breaks. */
+/** Starts a run that keeps its trace. */
 export function tracedRun(test: TestCase, seed: string, options: RunOptions): TestRun {
   const random = createRandomPort();
   return new TestRun(test, {
     seed,
     random,
     trace: true,
-    lenient: true,
     ignoreExpectedViolation: true,
     ...options,
   });
