@@ -112,12 +112,10 @@ export function explain(
       ...reasons,
     ],
     facts: factsOf(failure).flatMap(([label, text]) =>
-      text
-        .split('\n')
-        .map((line, at) => ({
-          label: at === 0 ? label : '',
-          clauses: clausesOf(label, line.replace(/^> /, '✕ ')),
-        })),
+      text.split('\n').map((line, at) => ({
+        label: at === 0 ? label : '',
+        clauses: clausesOf(label, line.replace(/^> /, '✕ ')),
+      })),
     ),
     steps: withDelays(stepsOf(failure), events, row).map(({ event, tick, text }) => ({
       tick,
