@@ -99,6 +99,9 @@ class Search {
       ({ part }) => 'action' in part && part.action.kind === 'runRandom',
     );
     const calm = random.length === 0 ? null : yield* this.trials.cure(random);
+    // If the budget allows only one run, this one tells the most. Its result is remembered.
+    const faults = this.withRoles('fault');
+    if (calm === null && faults.length > 0) yield* this.trials.cure(faults);
     const later = yield* this.patience();
     const cures = calm === null ? yield* this.cures() : [calm];
     const plan = calm === null ? [] : yield* this.plan(random);

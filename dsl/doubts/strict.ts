@@ -55,7 +55,7 @@ export function* strictResult(
       file,
       span,
       statement,
-      message: `this ${message}`,
+      message: `\`${statement}\` ${message}`,
       expected: '',
       observed: '',
       why: [hint],

@@ -84,6 +84,11 @@ test('a search that runs out of budget says what it has not tried, and blames no
   expect(causeOf(text, { budget: 4_000, trace: true })).toEqual(cause);
 });
 
+test('a budget for one run goes to the test without faults', () => {
+  const cause = causeOf(`${ELECTED}crash 1 2\ntick 500\ncheck one leader`, { budget: 600 });
+  expect(cause.lines.map(({ line }) => line)).toEqual([4]);
+});
+
 test('of a random run, the statements that matter are named', () => {
   const text = `${ELECTED}never 1.state is down\nrun random 2000 ticks with crashes`;
   const { lines, plan } = causeOf(text, { random: createRandomPort() });
