@@ -3,6 +3,7 @@
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { deflate, inflate } from './deflate.ts';
+import { eventsOf, type EventTable, tableOf } from './event-table.ts';
 import type { EventWindow } from './event-window.ts';
 
 /** Marks the place of the packed run in the built viewer. */
@@ -76,12 +77,16 @@ function nodesAtStart(nodes: number, events: readonly TraceEvent[]): number {
 
 /** The run as letters, digits, `-` and `_`, so that no name or value can end the element that holds it. */
 export function packRun(run: CarriedRun): Promise<string> {
-  return deflate([JSON.stringify(run)]);
+  const recorded = run.recorded && { ...run.recorded, events: [] };
+  return deflate([JSON.stringify([{ ...run, recorded }, tableOf(run.recorded?.events ?? [])])]);
 }
 
 /** Reverses `packRun`. Errors: throws a sentence for the user if the text is damaged. */
 export async function unpackRun(packed: string): Promise<CarriedRun> {
   const { text, status } = await inflate(packed);
-  if (status === 'complete') return JSON.parse(text) as CarriedRun;
-  throw new Error('This file is cut off or damaged. Write it again with `npx whitewater view`.');
+  if (status !== 'complete') {
+    throw new Error('This file is cut off or damaged. Write it again with `npx whitewater view`.');
+  }
+  const [run, table] = JSON.parse(text) as [CarriedRun, EventTable];
+  return { ...run, recorded: run.recorded && { ...run.recorded, events: eventsOf(table) } };
 }

@@ -193,13 +193,16 @@ export class Painter {
 
   private messages({ timeline, related }: Scene, view: Viewport): void {
     const { pen } = this;
-    for (const flight of visibleFlights(timeline, view)) {
+    const flights = visibleFlights(timeline, view);
+    // In a crowd, thick lines only blur, and they take longer to draw.
+    const isCrowded = flights.length > view.width / 8;
+    for (const flight of flights) {
       const [ax, ay, bx, by] = segmentOf(view, flight);
       const usual = timeline.events.isHeartbeat[flight.row] === 1 ? 0.22 : 0.8;
       const isRelated = related?.[flight.row] === 1;
       pen.globalAlpha = related === null ? usual : isRelated ? 1 : 0.1;
       pen.strokeStyle = this.colour(hueOf(flight.term));
-      pen.lineWidth = isRelated || flight.carries !== undefined ? 1.75 : 1;
+      pen.lineWidth = isRelated || (flight.carries !== undefined && !isCrowded) ? 1.75 : 1;
       pen.beginPath();
       pen.moveTo(ax, ay);
       pen.lineTo(bx, by);
