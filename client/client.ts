@@ -123,7 +123,8 @@ export class Client {
     const last = this.ended.at(-1);
     if (last === undefined) return 0;
     const { sequence } = last.request;
-    this.queue.unshift({ operation: { ...last.operation, to: null }, sequence, submittedAt: now });
+    const { ask, redirects } = last.operation;
+    this.queue.unshift({ operation: { ask, to: null, redirects }, sequence, submittedAt: now });
     return sequence;
   }
 
@@ -192,7 +193,7 @@ export class Client {
   copy(): Client {
     const copy = new Client(this.number);
     copy.queue = this.queue.slice();
-    copy.outstanding = this.outstanding === null ? null : { ...this.outstanding };
+    copy.outstanding = this.outstanding === null ? null : copyOf(this.outstanding);
     copy.ended = this.ended.slice();
     copy.likelyLeader = this.likelyLeader;
     copy.lastSequence = this.lastSequence;
@@ -267,6 +268,24 @@ export class Client {
     this.ended.push(ended);
     out.ended.push(ended);
   }
+}
+
+/** Field by field, because a spread gives the copy another shape, which slows down its readers. */
+function copyOf(outstanding: Outstanding): Outstanding {
+  const { request, operation, submittedAt, target, chosen, retryAt, attempts } = outstanding;
+  const { supersededAt, refused, accepted } = outstanding;
+  return {
+    request,
+    operation,
+    submittedAt,
+    target,
+    chosen,
+    retryAt,
+    attempts,
+    supersededAt,
+    refused,
+    accepted,
+  };
 }
 
 function nodeAfter(nodes: readonly NodeId[], node: NodeId): NodeId {

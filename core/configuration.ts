@@ -52,20 +52,18 @@ export function jointOf(from: Configuration, to: Members): Configuration {
     'only one configuration change happens at a time',
     from.outgoing.join(' '),
   );
-  return { ...configurationOf(to.voters, to.learners, to.staged), outgoing: from.voters };
+  const { voters, learners, staged } = configurationOf(to.voters, to.learners, to.staged);
+  return { voters, outgoing: from.voters, learners, staged };
 }
 
 /** C-new: the configuration that ends a joint one. */
 export function settledOf(joint: Configuration): Configuration {
-  return { ...joint, outgoing: [] };
+  return { voters: joint.voters, outgoing: [], learners: joint.learners, staged: joint.staged };
 }
 
 function ascending(ids: readonly NodeId[]): readonly NodeId[] {
-  assert(
-    ids.every((id) => Number.isSafeInteger(id) && id >= 0),
-    'node ids are whole numbers from 0',
-    ids.join(' '),
-  );
+  const areIds = ids.every((id) => Number.isSafeInteger(id) && id >= 0);
+  assert(areIds, 'node ids are whole numbers from 0', areIds ? undefined : ids.join(' '));
   return [...new Set(ids)].sort((a, b) => a - b);
 }
 

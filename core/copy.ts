@@ -40,7 +40,14 @@ function copyRole(role: Role): Role {
     case 'follower':
       return role;
     case 'read-only':
-      return { ...role };
+      return {
+        kind: 'read-only',
+        source: role.source,
+        silentTicks: role.silentTicks,
+        askedTicks: role.askedTicks,
+        upstream: role.upstream,
+        members: role.members,
+      };
     case 'pre-candidate':
       return { kind: 'pre-candidate', ballots: role.ballots.slice(), round: role.round };
     case 'candidate':
@@ -77,6 +84,10 @@ function copyLeader(role: Leader): Leader {
 
 function copyProgress(progress: PeerProgress): PeerProgress {
   const catchUp = progress.catchUp === null ? null : { ...progress.catchUp };
-  if (progress.flow !== 'replicate') return { ...progress, catchUp };
-  return { ...progress, catchUp, inflight: progress.inflight.slice() };
+  const { flow, silentTicks } = progress;
+  if (flow === 'probe') return { flow, silentTicks, catchUp, paused: progress.paused };
+  if (flow === 'replicate')
+    return { flow, silentTicks, catchUp, inflight: progress.inflight.slice() };
+  const { paused, snapshot, offset } = progress;
+  return { flow, silentTicks, catchUp, paused, snapshot, offset };
 }

@@ -20,7 +20,8 @@ import type { LogIndex } from './types.ts';
  * Handles a message addressed to this node. Late, duplicate and reordered messages are all allowed.
  */
 export function step(node: Node, message: Message, out: Output): void {
-  assert(message.to === node.id, 'a node handles only messages addressed to it', message.to);
+  const { to } = message;
+  assert(to === node.id, 'a node handles only messages addressed to it', to);
   receive(node, message, out);
   if (node.role.kind === 'leader') followUp(node, node.role, out);
   checkNode(node);

@@ -11,7 +11,7 @@ import {
   ignoresCandidate,
   reportRefusal,
 } from './election.ts';
-import type { Message, TermMessage } from './messages.ts';
+import type { AppendRequest, AppendResponse, Message, TermMessage } from './messages.ts';
 import type { Node } from './node.ts';
 import type { Output } from './output.ts';
 import { handleFetchRequest, handleFetchResponse } from './read-only.ts';
@@ -25,6 +25,13 @@ import { NOBODY } from './types.ts';
 /** Passes a message to its handler, unless its term shows that it is outdated. */
 export function receive(node: Node, message: Message, out: Output): void {
   switch (message.kind) {
+    // Most messages are of these two kinds, so they skip the second switch.
+    case 'append-request':
+      if (passesTermGate(node, message, out)) handleAppendRequest(node, message, out);
+      return;
+    case 'append-response':
+      if (passesTermGate(node, message, out)) handleAppendResponse(node, message, out);
+      return;
     case 'read-request':
       return handleReadRequest(node, message, out);
     case 'read-response':
@@ -45,8 +52,13 @@ export function receive(node: Node, message: Message, out: Output): void {
  * requests.
  */
 function passesTermGate(node: Node, message: TermMessage, out: Output): boolean {
-  if (message.term > node.currentTerm) return joinHigherTerm(node, message, out);
-  if (message.term === node.currentTerm) return true;
+  const { term } = message;
+  if (term === node.currentTerm) return true;
+  if (term > node.currentTerm) return joinHigherTerm(node, message, out);
+  return passesWithLowerTerm(node, message, out);
+}
+
+function passesWithLowerTerm(node: Node, message: TermMessage, out: Output): boolean {
   switch (message.kind) {
     case 'append-request':
       refuseStaleAppend(node, message, out);
@@ -98,7 +110,11 @@ function joinHigherTerm(node: Node, message: TermMessage, out: Output): boolean 
   }
 }
 
-function dispatch(node: Node, message: TermMessage, out: Output): void {
+function dispatch(
+  node: Node,
+  message: Exclude<TermMessage, AppendRequest | AppendResponse>,
+  out: Output,
+): void {
   switch (message.kind) {
     case 'pre-vote-request':
       return handlePreVoteRequest(node, message, out);
@@ -108,10 +124,6 @@ function dispatch(node: Node, message: TermMessage, out: Output): void {
       return handleVoteRequest(node, message, out);
     case 'vote-response':
       return handleVoteResponse(node, message, out);
-    case 'append-request':
-      return handleAppendRequest(node, message, out);
-    case 'append-response':
-      return handleAppendResponse(node, message, out);
     case 'snapshot-request':
       return handleSnapshotRequest(node, message, out);
     case 'snapshot-response':

@@ -33,6 +33,7 @@ export class SessionTable {
   private forgotten = new Set<number>();
   /** The most recently used client. -1 if unknown. */
   private newest = -1;
+  private newestSession: Session | undefined = undefined;
 
   constructor(capacity: number) {
     this.capacity = capacity;
@@ -41,7 +42,7 @@ export class SessionTable {
   /** Checks a request before it is applied. Sequence 0 means no session, and is always fresh. */
   check({ client, sequence }: RequestId): SessionCheck {
     if (sequence === 0) return FRESH;
-    const session = this.sessions.get(client);
+    const session = client === this.newest ? this.newestSession : this.sessions.get(client);
     if (session === undefined) return this.forgotten.has(client) ? EXPIRED : FRESH;
     if (sequence > session.sequence) return FRESH;
     return sequence === session.sequence
@@ -52,9 +53,10 @@ export class SessionTable {
   /** Stores a response. Returns the client whose session was forgotten to make room, or -1. */
   record({ client, sequence }: RequestId, response: string): number {
     if (sequence === 0) return -1;
-    const session = this.sessions.get(client);
+    const session = client === this.newest ? this.newestSession : this.sessions.get(client);
     if (session === undefined) {
-      this.sessions.set(client, { sequence, response });
+      this.newestSession = { sequence, response };
+      this.sessions.set(client, this.newestSession);
       this.newest = client;
       return this.forgetOldest();
     }
@@ -65,6 +67,7 @@ export class SessionTable {
       this.sessions.delete(client);
       this.sessions.set(client, session);
       this.newest = client;
+      this.newestSession = session;
     }
     return -1;
   }

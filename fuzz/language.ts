@@ -20,7 +20,8 @@ export interface ClusterLine {
 const CLUSTER = 'cluster of 900\n';
 /** How many texts to remember. */
 const REMEMBERED_MAX = 50_000;
-const NOWHERE: Statement['span'] = { line: 1, column: 1, endLine: 1, endColumn: 1 };
+/** The place of a statement that is in no text. */
+export const NOWHERE: Statement['span'] = { line: 1, column: 1, endLine: 1, endColumn: 1 };
 
 /** Reads and writes statements. */
 export class Language {

@@ -52,7 +52,7 @@ import type {
   Status,
   TickAnswer,
 } from './messages.ts';
-import { type NodeCall, RemoteNode, type Turn } from './remote-node.ts';
+import { addressed, type NodeCall, RemoteNode, type Turn } from './remote-node.ts';
 import { noteAnswer } from './answers.ts';
 import {
   type Carried,
@@ -137,10 +137,9 @@ export class AdapterRaft implements Raft {
       .filter(({ isAheadOfClock }) => !isAheadOfClock);
     if (work.length + remotes.length === 0) return;
     const answers = this.adapter.ask((connection) => {
-      const calls: Call[] = work.map(({ remote, asked }) => ({
-        node: remote.wake(connection),
-        ...asked,
-      }));
+      const calls: Call[] = work.map(({ remote, asked }) =>
+        addressed(remote.wake(connection), asked),
+      );
       if (remotes.length > 0) {
         const nodes = remotes.map((remote) => remote.wake(connection));
         calls.push({ call: 'tick', nodes, count: 1 });

@@ -25,6 +25,11 @@ interface Guess {
   readonly output: AdapterOutput | undefined;
 }
 
+/** A call with the number of its node. Most are steps, for which a spread would be too slow. */
+export function addressed(node: number, asked: NodeCall): Call<NodeCall['call']> {
+  return asked.call === 'step' ? { node, call: 'step', body: asked.body } : { node, ...asked };
+}
+
 export class RemoteNode {
   /** Names the node in calls. The adapter may not have it, or it may have gone on as another copy. */
   number = 0;
@@ -95,7 +100,7 @@ export class RemoteNode {
   ask(call: NodeCall): AdapterOutput {
     this.goBack();
     const output = this.adapter.ask((connection) =>
-      connection.call({ node: this.wake(connection), ...call }),
+      connection.call(addressed(this.wake(connection), call)),
     );
     this.note(call, output);
     return output;
@@ -150,7 +155,9 @@ export class RemoteNode {
     const asked = [...this.past, ...this.guesses.map((guess) => guess.asked)];
     connection.repeat(
       asked.map((one) =>
-        typeof one === 'number' ? { call: 'tick', nodes: [node], count: one } : { node, ...one },
+        typeof one === 'number'
+          ? { call: 'tick', nodes: [node], count: one }
+          : addressed(node, one),
       ),
     );
     return node;

@@ -49,8 +49,13 @@ export function configurationFrom({
   outgoing = [],
   learners = [],
 }: Members): Configuration {
-  const { outgoing: _, ...settled } = configurationOf(voters, learners);
-  return { ...settled, outgoing: [...outgoing].sort((a, b) => a - b) };
+  const sorted = configurationOf(voters, learners);
+  return {
+    voters: sorted.voters,
+    outgoing: outgoing.toSorted((a, b) => a - b),
+    learners: sorted.learners,
+    staged: [],
+  };
 }
 
 /** An entry as the log of the node has it. `previous` is the checksum of the log before it. */
@@ -109,22 +114,43 @@ export function snapshotFrom({ index, term, members, data: all }: AdapterSnapsho
 /** A message of an adapter as the simulator's checks, rules and diagrams see it. */
 export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Carried {
   const { kind, to, term, index = 0, logTerm = 0, refused = false, body } = message;
-  const envelope = { from, to, id: 0 };
   switch (kind) {
     case 'pre-vote-request':
-      return { kind, ...envelope, term, lastLogIndex: index, lastLogTerm: logTerm, round: 0, body };
+      return {
+        kind,
+        from,
+        to,
+        id: 0,
+        term,
+        lastLogIndex: index,
+        lastLogTerm: logTerm,
+        round: 0,
+        body,
+      };
     case 'vote-request': {
       const force = message.forced ?? false;
-      return { kind, ...envelope, term, lastLogIndex: index, lastLogTerm: logTerm, force, body };
+      return {
+        kind,
+        from,
+        to,
+        id: 0,
+        term,
+        lastLogIndex: index,
+        lastLogTerm: logTerm,
+        force,
+        body,
+      };
     }
     case 'pre-vote-response':
-      return { kind, ...envelope, term, granted: !refused, round: 0, body };
+      return { kind, from, to, id: 0, term, granted: !refused, round: 0, body };
     case 'vote-response':
-      return { kind, ...envelope, term, granted: !refused, body };
+      return { kind, from, to, id: 0, term, granted: !refused, body };
     case 'append-request':
       return {
         kind,
-        ...envelope,
+        from,
+        to,
+        id: 0,
         term,
         prevLogIndex: index,
         prevLogTerm: logTerm,
@@ -137,7 +163,9 @@ export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Ca
     case 'append-response':
       return {
         kind,
-        ...envelope,
+        from,
+        to,
+        id: 0,
         term,
         success: !refused,
         matchIndex: refused ? 0 : index,
@@ -151,7 +179,9 @@ export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Ca
     case 'snapshot-request':
       return {
         kind,
-        ...envelope,
+        from,
+        to,
+        id: 0,
         term,
         index,
         indexTerm: logTerm,
@@ -168,7 +198,9 @@ export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Ca
     case 'snapshot-response':
       return {
         kind,
-        ...envelope,
+        from,
+        to,
+        id: 0,
         term,
         index,
         answeredOffset: 0,
@@ -178,11 +210,11 @@ export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Ca
         body,
       };
     case 'timeout-now':
-      return { kind, ...envelope, term, body };
+      return { kind, from, to, id: 0, term, body };
     case 'read-request':
-      return { kind, ...envelope, request: NO_REQUEST, body };
+      return { kind, from, to, id: 0, request: NO_REQUEST, body };
     case 'read-response':
-      return { kind, ...envelope, request: NO_REQUEST, ok: !refused, readIndex: index, body };
+      return { kind, from, to, id: 0, request: NO_REQUEST, ok: !refused, readIndex: index, body };
   }
 }
 

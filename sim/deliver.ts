@@ -3,9 +3,10 @@
 
 import type { Node } from '../core/index.ts';
 import { deliverToClient } from './clients/simulated-clients.ts';
-import { isClient } from './common/endpoint.ts';
+import { type Endpoint, isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/packet-hash.ts';
 import type { Packet } from './common/packet.ts';
+import { takeRequest, takeResponse } from './fast-path.ts';
 import { reportSnapshot } from './send.ts';
 import { linkKey, type LossReason } from './network/network.ts';
 import { afterCall } from './server/output-handler.ts';
@@ -13,43 +14,63 @@ import { serveRequest } from './server/request-handler.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
-/** A packet reaches the end of its link, where cuts, clogs and rules may stop it. */
-export function deliver(world: World, packet: Packet, cause: number): void {
+/** A packet reaches the end of its link, where cuts, clogs and rules may stop it. Returns that end. */
+export function deliver(world: World, packet: Packet, cause: number): Endpoint {
   world.eventOrdinal += 1;
   world.cause = cause;
-  if (world.beforeEvent !== null && !world.beforeEvent(world.eventOrdinal, packet)) {
-    lose(world, packet, 'dropped');
-    return;
+  const { network } = world;
+  const mayBeStopped = world.beforeEvent !== null || network.hasObstacles;
+  if (mayBeStopped && isStopped(world, packet, cause)) return packet.to;
+  const { kind } = packet;
+  if (world.isFast && (kind === 'append-request' || kind === 'append-response')) {
+    const server = world.nodes[packet.to];
+    const { core } = server;
+    if (core !== null && isOrdinary(world, server)) {
+      if (kind === 'append-request') takeRequest(world, server, core, packet);
+      else takeResponse(world, server, core, packet);
+      world.afterEvent?.();
+      return server.id;
+    }
   }
+  handOver(world, packet, cause);
+  return packet.to;
+}
+
+/** Whether a running node takes any packet, whoever sent it. */
+function isOrdinary(world: World, { pausedSince, options }: Server): boolean {
+  return pausedSince < 0 && world.generation === 0 && options.memberAfterIndex === 0;
+}
+
+/** Loses or holds a packet if something is in its way. Returns whether something is. */
+function isStopped(world: World, packet: Packet, cause: number): boolean {
   const { network } = world;
   // Read once: messages come in many shapes, which makes every look at one expensive.
   const { from, to } = packet;
-  if (network.hasCuts && network.isCut(from, to)) {
-    lose(world, packet, 'cut');
-    return;
-  }
-  if (network.clogs.count > 0 && network.clogs.catch(linkKey(from, to), packet, cause)) {
-    for (const listener of world.on.held) listener.held(packet, 'clogged');
-    return;
-  }
-  const rule = network.rules.length === 0 ? undefined : network.catchBy(packet);
-  if (rule?.action === 'drop') {
+  if (world.beforeEvent?.(world.eventOrdinal, packet) === false) {
     lose(world, packet, 'dropped');
-  } else if (rule?.action === 'hold') {
-    network.held.push({ packet, cause });
-    for (const listener of world.on.held) listener.held(packet, 'rule');
+  } else if (network.isCut(from, to)) {
+    lose(world, packet, 'cut');
+  } else if (network.clogs.count > 0 && network.clogs.catch(linkKey(from, to), packet, cause)) {
+    for (const listener of world.on.held) listener.held(packet, 'clogged');
   } else {
-    handOver(world, packet, cause);
+    const rule = network.catchBy(packet);
+    if (rule === undefined) return false;
+    if (rule.action === 'drop') lose(world, packet, 'dropped');
+    else {
+      network.held.push({ packet, cause });
+      for (const listener of world.on.held) listener.held(packet, 'rule');
+    }
   }
+  return true;
 }
 
 /** Gives a packet to its receiver, if that runs. Ends one event. */
 export function handOver(world: World, packet: Packet, cause: number): void {
-  const { from, to } = packet;
+  const { kind, from, to } = packet;
   world.cause = cause;
   if (isClient(to)) {
     noteDelivery(world, packet);
-    if (packet.kind === 'client-response') deliverToClient(world, packet);
+    if (kind === 'client-response') deliverToClient(world, packet);
   } else {
     const server = world.nodes[to];
     const { core } = server;
@@ -64,7 +85,7 @@ export function handOver(world: World, packet: Packet, cause: number): void {
     }
     if (!isClient(from) && isOfAnotherCluster(world, server, packet)) return;
     noteDelivery(world, packet);
-    if (packet.kind !== 'client-response') take(world, server, core, packet);
+    if (kind !== 'client-response') take(world, server, core, packet);
   }
   world.afterEvent?.();
 }
@@ -83,7 +104,7 @@ function take(
   const peer = isAnswer ? from : -1;
   if (isAnswer || kind === 'vote-response') server.answeredAt[from] = world.now;
   before.capture(core, peer);
-  switch (packet.kind) {
+  switch (kind) {
     case 'client-request':
     case 'read-request':
       for (const listener of on.requested) listener.requested(server, core, packet);
@@ -147,13 +168,12 @@ function isForFormer(world: World, server: Server, packet: Packet): boolean {
 
 function lose(world: World, packet: Packet, reason: LossReason): void {
   reportSnapshot(world, packet, false);
-  world.network.lose(packet, reason, world.now);
+  world.network.lose(packet, linkKey(packet.from, packet.to), reason, world.now);
   world.lastFaultAt = world.now;
   for (const listener of world.on.lost) listener.lost(packet, reason);
 }
 
 function noteDelivery(world: World, packet: Packet): void {
-  world.hash.add(world.now);
-  hashPacket(world.hash, packet);
+  hashPacket(world.hash, world.now, packet);
   for (const listener of world.on.delivered) listener.delivered(packet);
 }

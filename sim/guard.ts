@@ -10,11 +10,9 @@ import type { World } from './world.ts';
 export class EndlessTick extends Error {}
 
 /** See `World.guarded`. */
-export function guarded<Result>(world: World, run: () => Result): Result | undefined {
-  const isLenient = world.setup.lenient === true;
+export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
   try {
-    if (!isLenient) return run();
-    return continueAfterFailures((sentence, observed) => passOver(world, sentence, observed), run);
+    return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
     if (error instanceof EndlessTick) {
       reportEndlessTick(world);
@@ -31,6 +29,13 @@ export function guarded<Result>(world: World, run: () => Result): Result | undef
     });
     return undefined;
   }
+}
+
+function runLeniently<Result>(world: World, run: (world: World) => Result): Result {
+  return continueAfterFailures(
+    (sentence, observed) => passOver(world, sentence, observed),
+    () => run(world),
+  );
 }
 
 function reportEndlessTick(world: World): void {

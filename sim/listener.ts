@@ -168,53 +168,73 @@ export type Audience = { readonly [Event in keyof Events]: readonly Pick<Events,
 
 /** Sorts listeners by the events they hear; their order stays. */
 export function audienceOf(listeners: readonly (Listener | null)[]): Audience {
-  const those = <Event extends keyof Events>(event: Event): Pick<Events, Event>[] =>
-    listeners.filter((each): each is Listener & Pick<Events, Event> => each?.[event] !== undefined);
+  const audience = emptyAudience();
+  for (const listener of listeners) {
+    if (listener !== null) for (const event of eventsOf(listener)) audience[event].push(listener);
+  }
+  return audience as Audience;
+}
+
+const eventsByClass = new Map<unknown, readonly (keyof Events)[]>();
+
+/** The events that a listener has a method for. */
+function eventsOf(listener: Listener): readonly (keyof Events)[] {
+  const known = eventsByClass.get(listener.constructor);
+  if (known !== undefined) return known;
+  const all = Object.keys(emptyAudience()) as (keyof Events)[];
+  const events = all.filter((event) => listener[event] !== undefined);
+  const areInherited =
+    listener.constructor !== Object && !all.some((event) => Object.hasOwn(listener, event));
+  if (areInherited) eventsByClass.set(listener.constructor, events);
+  return events;
+}
+
+function emptyAudience(): Record<keyof Events, Listener[]> {
   // A literal: the engine finds its lists faster than those of an object that is put together from
   // names.
   return {
-    nodeAdded: those('nodeAdded'),
-    started: those('started'),
-    rejoinedUnsafely: those('rejoinedUnsafely'),
-    crashing: those('crashing'),
-    retired: those('retired'),
-    recovered: those('recovered'),
-    faulted: those('faulted'),
-    optionsChanged: those('optionsChanged'),
-    hurried: those('hurried'),
-    remarked: those('remarked'),
-    violated: those('violated'),
-    sent: those('sent'),
-    handedOver: those('handedOver'),
-    diverted: those('diverted'),
-    held: those('held'),
-    lost: those('lost'),
-    delivered: those('delivered'),
-    timerDue: those('timerDue'),
-    timedOut: those('timedOut'),
-    voteRequested: those('voteRequested'),
-    voteConsidered: those('voteConsidered'),
-    heardLeader: those('heardLeader'),
-    answered: those('answered'),
-    requested: those('requested'),
-    readReturned: those('readReturned'),
-    leaseUsed: those('leaseUsed'),
-    called: those('called'),
-    installed: those('installed'),
-    advanced: those('advanced'),
-    changed: those('changed'),
-    coreEvent: those('coreEvent'),
-    writing: those('writing'),
-    synced: those('synced'),
-    written: those('written'),
-    writeFailed: those('writeFailed'),
-    snapshotTaken: those('snapshotTaken'),
-    restoring: those('restoring'),
-    applying: those('applying'),
-    applied: those('applied'),
-    readAllowed: those('readAllowed'),
-    requestSent: those('requestSent'),
-    requestEnded: those('requestEnded'),
-    tickEnded: those('tickEnded'),
+    nodeAdded: [],
+    started: [],
+    rejoinedUnsafely: [],
+    crashing: [],
+    retired: [],
+    recovered: [],
+    faulted: [],
+    optionsChanged: [],
+    hurried: [],
+    remarked: [],
+    violated: [],
+    sent: [],
+    handedOver: [],
+    diverted: [],
+    held: [],
+    lost: [],
+    delivered: [],
+    timerDue: [],
+    timedOut: [],
+    voteRequested: [],
+    voteConsidered: [],
+    heardLeader: [],
+    answered: [],
+    requested: [],
+    readReturned: [],
+    leaseUsed: [],
+    called: [],
+    installed: [],
+    advanced: [],
+    changed: [],
+    coreEvent: [],
+    writing: [],
+    synced: [],
+    written: [],
+    writeFailed: [],
+    snapshotTaken: [],
+    restoring: [],
+    applying: [],
+    applied: [],
+    readAllowed: [],
+    requestSent: [],
+    requestEnded: [],
+    tickEnded: [],
   };
 }

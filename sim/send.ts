@@ -1,21 +1,30 @@
 // Packets leave: they get an id, listeners see them, and the network takes or loses them.
 
+import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
+import { linkKey, type Sending } from './network/network.ts';
 import type { World } from './world.ts';
 
 /** Sends a packet. Requests get an id; answers carry the one of their request, and an order needs none. */
 export function send(world: World, packet: Packet): void {
-  if (packet.id === 0 && packet.kind !== 'timeout-now') packet.id = world.nextMessageId();
-  const { cause, now, on } = world;
-  if (packet.kind === 'timeout-now')
-    for (const listener of on.handedOver) listener.handedOver(packet);
+  const { kind, from, to } = packet;
+  const { cause, on } = world;
+  if (kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver(packet);
+  else if (packet.id === 0) packet.id = world.nextMessageId();
   for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
-  const sending = world.network.send(packet, world.cause, now);
-  if (sending !== 'once') {
-    if (sending !== 'twice' && sending !== 'replayed') reportSnapshot(world, packet, false);
-    for (const listener of on.diverted) listener.diverted(packet, sending);
-  }
+  dispatch(world, packet, from, to);
   world.cause = cause;
+}
+
+/** Gives a packet to the network. `from` and `to` are its ends, which the caller has read already. */
+export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpoint): void {
+  const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
+  if (sending !== 'once') divert(world, packet, sending);
+}
+
+function divert(world: World, packet: Packet, sending: Exclude<Sending, 'once'>): void {
+  if (sending !== 'twice' && sending !== 'replayed') reportSnapshot(world, packet, false);
+  for (const listener of world.on.diverted) listener.diverted(packet, sending);
 }
 
 /** A server that sends a snapshot learns from the connection whether it arrived. */

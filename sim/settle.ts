@@ -11,7 +11,7 @@ import type { World } from './world.ts';
 
 /** See `World.settle`. Returns false when `most` deliveries did not suffice. */
 export function settle(world: World, only: readonly NodeId[] | null, most: number): boolean {
-  const accepts = ({ to }: Packet): boolean => only?.includes(to) ?? true;
+  const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
   for (const server of world.nodes) completeWrites(world, server);
   /** What the nodes were given ahead of its turn. */
@@ -21,15 +21,15 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
     if (world.raft.workAhead !== null && ahead.length === 0) {
       // What is sent from now on arrives after these.
       const last = world.now + world.network.latencyMin;
-      const due = wheel.dueNext(world.now, last).filter(accepts);
+      const due = wheel.dueNext(world.now, last).filter((packet) => accepts?.(packet) ?? true);
       ahead = [...lookAhead(world, { due, ticking: [], writesUntil: Infinity })];
     }
     const packet = wheel.takeFirst(world.now, accepts);
     if (packet === undefined) return true;
-    const place = ahead.indexOf(packet);
+    const place = ahead.length === 0 ? -1 : ahead.indexOf(packet);
     if (place >= 0) ahead.splice(place, 1);
-    deliver(world, packet, wheel.cause);
-    if (!isClient(packet.to)) completeWrites(world, world.nodes[packet.to]);
+    const to = deliver(world, packet, wheel.cause);
+    if (!isClient(to)) completeWrites(world, world.nodes[to]);
   }
   return false;
 }

@@ -11,7 +11,9 @@ import { endClogs } from './faults/links.ts';
 import { tickOperators } from './clients/operators.ts';
 import { lookAhead } from './look-ahead.ts';
 import { drawBetween, type Salt } from './common/random.ts';
-import { tickClocks } from './server/timers.ts';
+import { endTick, takeTick } from './fast-path.ts';
+import type { Server } from './server/server.ts';
+import { tickCore } from './server/timers.ts';
 import type { World } from './world.ts';
 
 /** Messages in flight beyond which a run ends: a core that answers each with two fills the memory before long. */
@@ -19,27 +21,62 @@ const IN_FLIGHT_MAX = 1_000_000;
 
 /** Everything that happens within a tick, in its order. */
 export function runTick(world: World): void {
-  for (const server of world.nodes) {
-    if (server.restartAt === world.now && server.core === null) startNode(world, server);
+  const { nodes, now, network } = world;
+  const { wheel } = network;
+  for (let id = 0; id < nodes.length; id++) {
+    if (nodes[id].restartAt === now && nodes[id].core === null) startNode(world, nodes[id]);
   }
   // What was sent without latency between two ticks is still in the last tick's place.
-  deliverDue(world, world.now - 1);
-  if (world.network.clogs.count > 0) endClogs(world);
-  deliverDue(world, world.now, true);
-  if (world.raft.workAhead !== null) {
-    lookAhead(world, { due: [], ticking: world.nodes, writesUntil: world.now });
-  }
+  if (wheel.countDue(now - 1) > 0) deliverDue(world, now - 1);
+  if (network.clogs.count > 0) endClogs(world);
+  if (wheel.countDue(now) > 0) deliverDue(world, now, true);
+  if (world.raft.workAhead !== null)
+    lookAhead(world, { due: [], ticking: nodes, writesUntil: now });
   tickClocks(world);
-  for (const server of world.nodes) {
-    if (server.disk.pending.length > 0) completeDueWrites(world, server, world.now);
+  for (let id = 0; id < nodes.length; id++) {
+    if (nodes[id].disk.pending.length > 0) completeDueWrites(world, nodes[id], now);
   }
-  deliverDue(world, world.now);
+  if (wheel.countDue(now) > 0) deliverDue(world, now);
   if (world.clients.size > 0 && !world.halted) tickClients(world);
   if (world.rejoining.size > 0 && !world.halted) tickOperators(world);
   if (world.chaos !== null && !world.halted) tickChaos(world, world.chaos);
-  deliverDue(world, world.now);
-  for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();
-  if (world.network.wheel.count > IN_FLIGHT_MAX && !world.halted) reportFlood(world);
+  if (wheel.countDue(now) > 0) deliverDue(world, now);
+  if (world.isFast) endTick(world);
+  else for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();
+  if (wheel.count > IN_FLIGHT_MAX && !world.halted) reportFlood(world);
+}
+
+/** Moves every clock by one tick of the world. */
+function tickClocks(world: World): void {
+  const { nodes, now } = world;
+  const order = world.shuffle?.orderOfTimers(nodes.length, now);
+  for (let place = 0; place < (order ?? nodes).length; place++) {
+    const server = nodes[order === undefined ? place : order[place]];
+    if (!server.isLive || world.halted) continue;
+    const { clock } = server;
+    server.lastTick = now;
+    if (clock.stoppedUntil >= now) continue;
+    clock.carry += clock.ratePercent;
+    while (clock.carry >= 100 && server.isLive && !world.halted) {
+      clock.carry -= 100;
+      runTimer(world, server);
+    }
+  }
+}
+
+/** Moves a node by one tick of its own clock, which is one event. Nothing happens when it is down. */
+export function runTimer(world: World, server: Server): void {
+  const { core } = server;
+  if (core === null) return;
+  world.eventOrdinal += 1;
+  world.beforeEvent?.(world.eventOrdinal, null);
+  // What was done before the event may have ended the node.
+  if (server.core !== core) return;
+  server.ownTicks += 1;
+  world.cause = -1;
+  if (world.isFast && world.eventOrdinal <= world.eventsMax) takeTick(world, server, core);
+  else tickCore(world, server, core);
+  world.afterEvent?.();
 }
 
 /** Delivers what is due. `precedesClocks`: whether the clocks move next. */

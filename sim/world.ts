@@ -15,6 +15,7 @@ import {
 } from '../core/index.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
+import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
 import type { Packet } from './common/packet.ts';
 import { ImplementationFailure, Unsupported } from './common/implementation.ts';
@@ -23,6 +24,7 @@ import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
 import { Shuffle } from './common/shuffle.ts';
 import type { ReportViolation, Violation } from './common/violation.ts';
+import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
 import { guarded } from './guard.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
@@ -33,10 +35,9 @@ import { Before } from './server/before.ts';
 import { formatDisks } from './server/initial-logs.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
-import { runTimer } from './server/timers.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
 import { settle } from './settle.ts';
-import { runTick } from './tick.ts';
+import { runTick, runTimer } from './tick.ts';
 
 /** Sees an event before it happens. Returning false suppresses it; only deliveries can be suppressed. */
 export type BeforeEvent = (ordinal: number, packet: Packet | null) => boolean;
@@ -57,6 +58,7 @@ const EVENTS_PER_TICK = 1_000_000;
 export class World implements WorldView {
   /** What the world began with. */
   readonly setup: WorldSetup;
+  readonly isLenient: boolean;
   /** Runs the nodes. */
   readonly raft: Raft;
   /** Every draw follows from it. */
@@ -83,6 +85,8 @@ export class World implements WorldView {
   readonly listeners: Listeners;
   /** The same and those that joined later, by the events they hear. */
   on: Audience;
+  /** Whether the most frequent events take the fast path. It changes nothing about the run. */
+  isFast: boolean;
   private guests: readonly Listener[];
   /** What broke, in order. The first violation halts the world. */
   violations: Violation[] = [];
@@ -102,7 +106,7 @@ export class World implements WorldView {
   /** Events that a tick may have. */
   readonly eventsPerTick: number;
   /** The same inside a tick; between two ticks a scenario may do as much as it likes. */
-  eventsMax = Infinity;
+  eventsMax = NEVER;
   /** Called around events by whatever drives the world. Not part of its state; a copy has none. */
   beforeEvent: BeforeEvent | null = null;
   afterEvent: (() => void) | null = null;
@@ -129,6 +133,7 @@ export class World implements WorldView {
     const count = voters + learners;
     const ids = Array.from({ length: count }, (_, id) => id);
     this.setup = setup;
+    this.isLenient = setup.lenient === true;
     this.raft = setup.raft ?? CORE;
     this.eventsPerTick = Math.max(setup.eventsPerTick ?? EVENTS_PER_TICK, 4 * count * count);
     this.initialConfiguration = configurationOf(ids.slice(0, voters), ids.slice(voters));
@@ -143,6 +148,7 @@ export class World implements WorldView {
         : copyListeners(original.listeners, this);
     this.guests = original?.guests.flatMap((guest) => guest.copy(this) ?? []) ?? [];
     this.on = audienceOf([...Object.values(this.listeners), ...this.guests]);
+    this.isFast = allowsFastPath(this);
     if (original === undefined) this.begin();
   }
 
@@ -245,8 +251,8 @@ export class World implements WorldView {
     this.now += 1;
     this.eventOrdinal = 0;
     this.eventsMax = this.eventsPerTick;
-    this.guarded(() => runTick(this));
-    this.eventsMax = Infinity;
+    guarded(this, runTick);
+    this.eventsMax = NEVER;
   }
 
   /** Moves the clock of one node by one tick of its own, and nothing else. */
@@ -278,6 +284,7 @@ export class World implements WorldView {
   listen(listener: Listener): void {
     this.guests = [...this.guests, listener];
     this.on = audienceOf([...Object.values(this.listeners), ...this.guests]);
+    this.isFast = allowsFastPath(this);
   }
 
   /** Notes something that the scenario does to the world. `code` is covered by the hash, so it never changes. */

@@ -28,7 +28,7 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   }
   if (operand.kind !== 'number' && operand.kind !== 'word') return [];
   const { world } = scope;
-  const index = nodeIndex(operand.text);
+  const index = operand.kind === 'number' ? operand.value : nodeIndex(operand.text);
   if (index !== undefined) {
     // The test names nodes before they join. It was checked that they do.
     if (index < NODES_MAX) world.makeRoom(index);

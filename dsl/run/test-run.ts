@@ -279,7 +279,8 @@ export class TestRun {
     if (statement === null) return null;
     // Reports name the line of the random run.
     const { span } = place.statement;
-    return { ...place, statement: { action: statement.action, span }, isGenerated: true };
+    const { file, variables } = place;
+    return { statement: { action: statement.action, span }, file, variables, isGenerated: true };
   }
 
   private endFrame(frame: Frame): void {
@@ -341,7 +342,9 @@ export class TestRun {
     if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
     const lack =
-      mayBeSkipped === true ? lackForStatement(action, state.world.raft.about) : undefined;
+      mayBeSkipped === true && state.options.raft !== undefined
+        ? lackForStatement(action, state.world.raft.about)
+        : undefined;
     if (lack !== undefined) return void outcome.lack(place, lack);
     if (kind?.changes !== undefined) {
       const duration = 'duration' in action ? action.duration : null;

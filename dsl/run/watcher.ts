@@ -130,6 +130,7 @@ export class Watcher {
 
   /** Checks everything. Called after every event and every statement. */
   check(): void {
+    if (this.watches.length + this.invariants.length === 0) return;
     if (this.isInside || this.state.world.halted) return;
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;

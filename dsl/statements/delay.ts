@@ -25,7 +25,7 @@ export const delay = statement({
   changes: ({ on }, run) => travel('delay', on, run),
   act: ({ ticks, shape, on }, run) => {
     const latency = rangeOf(ticks, run);
-    const shaped = shape === null ? latency : { ...latency, shape };
+    const shaped = shape === null ? latency : { min: latency.min, max: latency.max, shape };
     return onNetwork(on, run, (link) => faults.delay(run.world, shaped, link));
   },
 });

@@ -69,7 +69,12 @@ export const filter = checked(
     made(
       written,
       // While Chevrotain records the grammar, these are not arrays, so they cannot be spread.
-      ({ first, second, last, ...rest }) => ({ ...rest, contents: [first, second, last].flat() }),
+      ({ message, from, to, first, second, last }) => ({
+        message,
+        from,
+        to,
+        contents: [first, second, last].flat(),
+      }),
       ({ contents, ...rest }) => ({ ...rest, first: [], second: [], last: contents }),
     ),
   ),
@@ -85,15 +90,16 @@ export function entriesIn(
     if (content.kind === 'term') return [];
     if (content.kind === 'without') return { min: 0, max: 0 };
     const bound = content.kind === 'size' ? content : content.bound;
-    if (bound === null) return { min: 1, max: Infinity };
+    if (bound === null) return { max: Infinity, min: 1 };
     const size = numberOf(bound.size);
     const isAbove = bound.how === 'larger than' || bound.how === 'more than';
-    return isAbove ? { min: size + 1, max: Infinity } : { min: 0, max: size - 1 };
+    // With `max` first, Infinity does not make V8 box the numbers of all other ranges.
+    return isAbove ? { max: Infinity, min: size + 1 } : { min: 0, max: size - 1 };
   });
   if (ranges.length === 0) return undefined;
   return {
-    min: Math.max(...ranges.map(({ min }) => min)),
     max: Math.min(...ranges.map(({ max }) => max)),
+    min: Math.max(...ranges.map(({ min }) => min)),
   };
 }
 

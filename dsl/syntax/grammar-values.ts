@@ -227,7 +227,10 @@ function wordOperand(token: IToken): Operand {
 }
 
 function numberOperand(token: IToken): NumberOperand {
-  return { kind: 'number', value: Number(token.image), text: token.image, span: t.spanOf(token) };
+  // While Chevrotain records the grammar, the image is no number. After a single NaN, V8 would box
+  // this field for good, and every field of the simulator that it is copied to.
+  const value = Number(token.image) || 0;
+  return { kind: 'number', value, text: token.image, span: t.spanOf(token) };
 }
 
 /** The operand that a quoted token spells. */

@@ -1,7 +1,13 @@
 // The one parser: a rule for each kind of statement. A line is a statement, and the parser is given one rule for it, so
 // that every line has errors of its own and all errors of a file are found.
 
-import type { IOrAlt, IParserErrorMessageProvider, ParserMethod } from 'chevrotain';
+import {
+  type ILookaheadStrategy,
+  type IOrAlt,
+  type IParserErrorMessageProvider,
+  LLkLookaheadStrategy,
+  type ParserMethod,
+} from 'chevrotain';
 import { kinds } from '../statements/kinds.ts';
 import { ValueGrammar } from './grammar-values.ts';
 import { errorMessages } from './parse-errors.ts';
@@ -32,6 +38,7 @@ export class Grammar extends ValueGrammar {
     super(t.vocabulary(), {
       errorMessageProvider: messages,
       maxLookahead: 1,
+      lookaheadStrategy: lazyLookahead(),
       skipValidations: isTrusted,
     });
     for (const [name, { syntax }] of wanted) {
@@ -58,6 +65,25 @@ export class Grammar extends ValueGrammar {
     const read = this.compile(part);
     return rule;
   }
+}
+
+/** Works out each choice of the grammar when it is first made, because most files need few. */
+function lazyLookahead(): ILookaheadStrategy {
+  const eager = new LLkLookaheadStrategy({ maxLookahead: 1 });
+  const lazy = <This, Given extends unknown[], Choice>(
+    build: () => (this: This, ...given: Given) => Choice,
+  ) => {
+    let choose: ReturnType<typeof build> | undefined;
+    return function (this: This, ...given: Given): Choice {
+      return (choose ??= build()).apply(this, given);
+    };
+  };
+  return {
+    validate: (options) => eager.validate(options),
+    buildLookaheadForAlternation: (options) =>
+      lazy(() => eager.buildLookaheadForAlternation(options)),
+    buildLookaheadForOptional: (options) => lazy(() => eager.buildLookaheadForOptional(options)),
+  };
 }
 
 let built: Grammar | undefined;

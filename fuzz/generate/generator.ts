@@ -4,7 +4,8 @@
 import { parseStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import { drawIsolatedQuorum, saltOf, SITUATIONS, type World } from '../../sim/index.ts';
-import { type Context, isOn, present, type Step } from './context.ts';
+import { NOWHERE } from '../language.ts';
+import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { busyPhases } from './fault-sequences/index.ts';
 import { repairNetwork } from './network-faults.ts';
@@ -20,7 +21,7 @@ const NOTHING_NEW_TICKS = 2_000;
 
 /** Statements by their text. Random runs repeat most of their lines, so all runs share them. */
 const statements = new Map<string, Statement>();
-const STATEMENTS_MAX = 50_000;
+const STATEMENTS_MAX = 20_000;
 
 /** Called with the kind of every fault and operation that a random run chooses. */
 export type FaultListener = (fault: RandomFault) => void;
@@ -60,7 +61,8 @@ export class Generator implements RandomStream {
   private statements = 0;
   /** Values that clients were given to write so far. */
   private values = 0;
-  private queue: Step[] = [];
+  /** A number is a tick to wait for. */
+  private queue: (Step | number)[] = [];
   private hasEnded = false;
   /** Situations covered so far, and the time of the last new one. */
   private covered = 0;
@@ -85,9 +87,9 @@ export class Generator implements RandomStream {
       if (step === undefined) {
         if (this.hasEnded) return null;
         this.decide(world);
-      } else if (typeof step === 'string') {
+      } else if (typeof step === 'string' || typeof step === 'number') {
         this.statements += 1;
-        return statementOf(step);
+        return typeof step === 'string' ? statementOf(step) : tickTo(step);
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;
         this.queue.unshift(step(this.context(world, this.laterSteps.at(this.laterDecisions))));
@@ -115,7 +117,7 @@ export class Generator implements RandomStream {
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
       this.queue.push(this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
-      this.queue.push(`tick to ${until}`);
+      this.queue.push(until);
     } else {
       this.hasEnded = true;
       if (this.order.until === null) noteCoverage(world);
@@ -151,7 +153,7 @@ export class Generator implements RandomStream {
   private fault(world: World): Step {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
-    if (present(context).length === 0) return null;
+    if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
     // Some faults leave traces for good, so only the start of a run is certain to be healthy.
     if (this.decisions === 1 && isOn(context, 'busy-phases')) {
       this.onFault('busy-phases');
@@ -176,7 +178,7 @@ export class Generator implements RandomStream {
   }
 
   /** The time until the next fault. */
-  private wait(world: World, until: number): Step {
+  private wait(world: World, until: number): Step | number {
     const { profile, time, order } = this;
     time.at(this.decisions);
     if (profile.pace === 'stepwise') {
@@ -190,11 +192,29 @@ export class Generator implements RandomStream {
       const since = (to - order.from) % (profile.quietEvery + profile.quiet);
       if (since >= profile.quietEvery) to += profile.quietEvery + profile.quiet - since;
     }
-    return `tick to ${Math.min(to, until)}`;
+    return Math.min(to, until);
   }
 }
 
+/** `tick to TIME`. It is a third of all statements, and rarely the same twice in a long run. */
+function tickTo(value: number): Statement {
+  const span = NOWHERE;
+  const time = { kind: 'number', value, text: `${value}`, span } as const;
+  return { action: { time, kind: 'tickTo' }, span };
+}
+
+/** A write differs from an earlier one only in its value, so it is not parsed again. */
 function statementOf(line: string): Statement {
+  const write = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/.exec(line);
+  if (write === null) return parsed(line);
+  const { action, span } = parsed(`${write[1]}v${write[3]}`);
+  const value = { kind: 'word', text: write[2], span } as const;
+  if (action.kind === 'clientWrites') return { action: { ...action, value }, span };
+  if (action.kind === 'clientSends') return { action: { ...action, command: value }, span };
+  return parsed(line);
+}
+
+function parsed(line: string): Statement {
   const known = statements.get(line);
   if (known !== undefined) return known;
   const statement = parseStatement(line);

@@ -142,7 +142,8 @@ function operationOf(record: HistoryRecord): HistoryOperation | undefined {
   if (call === undefined) return undefined;
   const { ask } = operation;
   return {
-    ...call,
+    key: call.key,
+    call: call.call,
     process: clientName(request.client),
     invokedAt: sending.order,
     returnedAt: outcome.status === 'unknown' ? Infinity : endedOrder,

@@ -4,6 +4,7 @@
 import { Client, type Operation, type Outbox, type Patience } from '../../client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
+import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
 import type { Server } from '../server/server.ts';
@@ -107,7 +108,9 @@ function nodesOf({ nodes, generation }: World, { number }: Client): readonly Nod
     if (isProbe(number)) return isCurrent && server.isLive;
     return server.condition !== 'absent' && (isCurrent || number < OPERATORS_FIRST);
   };
-  return nodes.filter(mayAsk).map(({ id }) => id);
+  const ids: NodeId[] = [];
+  for (const server of nodes) if (mayAsk(server)) ids.push(server.id);
+  return ids;
 }
 
 /** A probe never gives up, because its check has a deadline of its own. */
@@ -115,5 +118,5 @@ function patienceOf({ settings, network }: World, { number }: Client): Patience 
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number)) return { timeout: clientTimeout, retry: clientRetry, pause: PAUSE };
   const retry = Math.max(PROBE_RETRY, REQUEST_TRIPS * (network.latency.max + diskLatency.max));
-  return { timeout: Infinity, retry, pause: PAUSE };
+  return { timeout: NEVER, retry, pause: PAUSE };
 }

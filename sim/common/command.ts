@@ -35,7 +35,7 @@ export function commandAsk(command: Command): Ask {
 
 /** Whether an encoded command is a plain value, which is carried as it is. */
 export function isPlainValue(text: string): boolean {
-  return !text.startsWith(SEPARATOR);
+  return text === '' || text[0] !== SEPARATOR;
 }
 
 /** The inverse of `encodeCommand`. */

@@ -33,6 +33,14 @@ export class RollingHash {
     this.b = Math.imul((this.b + value) | 0, 0xc2b2ae35) ^ this.a;
   }
 
+  /** Folds four integers in. */
+  addFour(first: number, second: number, third: number, fourth: number): void {
+    this.add(first);
+    this.add(second);
+    this.add(third);
+    this.add(fourth);
+  }
+
   /** Folds a text in. */
   addText(text: string): void {
     this.add(foldText(0, text));

@@ -67,3 +67,9 @@ function partAt(knots: readonly Knot[], share: number): number {
   }
   return below[1];
 }
+
+/**
+ * More than any tick, term or count. Fields of the simulator hold this instead of Infinity, which
+ * makes V8 box the field in all objects of that shape, and every field that it is copied to.
+ */
+export const NEVER = 2 ** 31 - 1;

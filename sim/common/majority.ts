@@ -42,6 +42,8 @@ export function areSameNodes(one: readonly NodeId[], other: readonly NodeId[]): 
 
 function isMost(voters: readonly NodeId[], counts: (id: NodeId) => boolean): boolean {
   let count = 0;
-  for (const id of voters) if (counts(id)) count += 1;
+  for (let at = 0; at < voters.length && 2 * count <= voters.length; at++) {
+    if (counts(voters[at])) count += 1;
+  }
   return 2 * count > voters.length;
 }

@@ -1,25 +1,18 @@
 // What the hash of a run covers of a packet that is delivered.
 
-import type { Answer } from '../../client/index.ts';
+import type { Answer, Ask } from '../../client/index.ts';
+import type { AppendRequest, AppendResponse } from '../../core/index.ts';
 import type { RollingHash } from './hash.ts';
 import type { Packet } from './packet.ts';
 
-/** Adds a packet to a hash: its kind, its ends and what it says. The codes of the kinds never change. */
-export function hashPacket(hash: RollingHash, packet: Packet): void {
+/** Adds a delivery to a hash: its tick, kind, ends and content. The codes of the kinds never change. */
+export function hashPacket(hash: RollingHash, now: number, packet: Packet): void {
+  const { kind } = packet;
+  if (kind === 'append-request') return hashAppendRequest(hash, now, packet);
+  if (kind === 'append-response') return hashAppendResponse(hash, now, packet);
+  hash.add(now);
   hash.add(packet.from * 8192 + packet.to);
-  switch (packet.kind) {
-    case 'append-request':
-      hash.add(1);
-      hash.add(packet.term);
-      hash.add(packet.prevLogIndex);
-      hash.add(packet.entries.length);
-      hash.add(packet.leaderCommit);
-      return;
-    case 'append-response':
-      hash.add(2);
-      hash.add(packet.term);
-      hash.add(packet.success ? packet.matchIndex : -packet.rejectedIndex - 1);
-      return;
+  switch (kind) {
     case 'pre-vote-request':
     case 'vote-request':
       hash.add(packet.kind === 'vote-request' ? 3 : 4);
@@ -35,16 +28,11 @@ export function hashPacket(hash: RollingHash, packet: Packet): void {
     case 'client-request':
       hash.add(7);
       hash.add(packet.request.sequence);
-      // The ordinary ones field by field, since there may be one in every tick.
-      if (packet.ask.kind === 'command') hash.addText(packet.ask.command);
-      else hash.addData(packet.ask);
-      return;
+      return hashAsk(hash, packet.ask);
     case 'client-response':
       hash.add(8);
       hash.add(packet.request.sequence);
-      if (packet.answer.ok && packet.answer.kind === 'applied') hashApplied(hash, packet.answer);
-      else hash.addData(packet.answer);
-      return;
+      return hashAnswer(hash, packet.answer);
     case 'snapshot-request':
       hash.add(9);
       hash.add(packet.index);
@@ -79,12 +67,37 @@ export function hashPacket(hash: RollingHash, packet: Packet): void {
   }
 }
 
-function hashApplied(
-  hash: RollingHash,
-  { result, index, term }: Extract<Answer, { kind: 'applied' }>,
-): void {
-  hash.add(result.outcome === 'done' ? 1 : 2);
-  hash.addText(result.value);
-  hash.add(index);
-  hash.add(term);
+export function hashAppendRequest(hash: RollingHash, now: number, request: AppendRequest): void {
+  hash.addFour(now, request.from * 8192 + request.to, 1, request.term);
+  hash.add(request.prevLogIndex);
+  hash.add(request.entries.length);
+  hash.add(request.leaderCommit);
+}
+
+export function hashAppendResponse(hash: RollingHash, now: number, response: AppendResponse): void {
+  hash.addFour(now, response.from * 8192 + response.to, 2, response.term);
+  hash.add(response.success ? response.matchIndex : -response.rejectedIndex - 1);
+}
+
+/** The frequent kinds go field by field, which is faster than `addData`. */
+function hashAsk(hash: RollingHash, ask: Ask): void {
+  if (ask.kind === 'command') return hash.addText(ask.command);
+  hash.addText(ask.kind);
+  if (ask.kind === 'transfer') return hash.add(ask.target);
+  if (ask.kind === 'change') return hash.addData(ask.change);
+  hash.addText(ask.query);
+  hash.addText(ask.manner);
+}
+
+function hashAnswer(hash: RollingHash, answer: Answer): void {
+  if (answer.ok && answer.kind === 'applied') {
+    hash.add(answer.result.outcome === 'done' ? 1 : 2);
+    hash.addText(answer.result.value);
+    hash.add(answer.index);
+    hash.add(answer.term);
+  } else if (!answer.ok && answer.reason === 'not-leader') {
+    hash.add(0);
+    hash.addText(answer.reason);
+    hash.add(answer.leader);
+  } else hash.addData(answer);
 }

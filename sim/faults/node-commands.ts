@@ -53,8 +53,10 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
       if (whole.force) server.forcedTerms.push(core.currentTerm);
     }),
   );
-  if (server.campaigned?.tick === world.now)
-    server.campaigned = { ...server.campaigned, isOrdered: true };
+  if (server.campaigned?.tick === world.now) {
+    const { tick, term, pre } = server.campaigned;
+    server.campaigned = { tick, term, pre, isOrdered: true };
+  }
   return true;
 }
 

@@ -27,6 +27,8 @@ interface Leadership {
   readonly timeout: number;
   /** Its own clock when this began. */
   readonly since: number;
+  /** Its own clock when it may first have been without a quorum for too long. */
+  readonly dueAt: number;
 }
 
 /** A transfer that must succeed if nothing fails. */
@@ -131,14 +133,17 @@ export class LeadershipWatch implements Listener {
   tickEnded(): void {
     for (const server of this.world.nodes) {
       const { core, id } = server;
-      // While it writes, an implementation may not say that it stepped down.
-      const isCurrent = this.world.raft.about.isAlwaysCurrent || server.disk.pending.length === 0;
-      if (core?.role.kind === 'leader' && core.options.checkQuorum && server.isLive && isCurrent) {
+      if (core?.role.kind === 'leader' && core.options.checkQuorum && this.isCurrent(server)) {
         this.checkQuorum(server, core);
       } else this.leaderships[id] = undefined;
-      const transfer = this.transfers[id];
+      const transfer = this.transfers.at(id);
       if (transfer !== undefined) this.checkTransfer(server, transfer);
     }
+  }
+
+  /** While it writes, an implementation may not say that it stepped down. */
+  private isCurrent({ isLive, disk }: Server): boolean {
+    return isLive && (this.world.raft.about.isAlwaysCurrent || disk.pending.length === 0);
   }
 
   /** The old leader ends a transfer after the shortest election timeout. */
@@ -167,21 +172,41 @@ export class LeadershipWatch implements Listener {
    * A leader checks its quorum once per shortest election timeout, and steps down at the first
    * check that fails. So it leads for at most two timeouts after the last answers.
    */
-  private checkQuorum({ id, name, ownTicks }: Server, core: Node): void {
+  private checkQuorum(server: Server, core: Node): void {
+    const { id, ownTicks } = server;
     const { configuration, currentTerm: term } = core;
     const timeout = core.options.electionTimeoutTicksMin;
     const known = this.leaderships[id];
     const isSame =
       known?.term === term && known.configuration === configuration && known.timeout === timeout;
     if (!isSame) {
-      this.leaderships[id] = { term, configuration, timeout, since: ownTicks };
+      this.leaderships[id] = {
+        term,
+        configuration,
+        timeout,
+        since: ownTicks,
+        dueAt: ownTicks + 2 * timeout,
+      };
+    } else if (ownTicks >= known.dueAt) this.checkAnswers(server, known);
+  }
+
+  private checkAnswers({ id, name, ownTicks }: Server, known: Leadership): void {
+    const { term, configuration, timeout } = known;
+    const span = 2 * timeout;
+    const answeredAt = this.answeredAt.at(id) ?? [];
+    const since = (tick: number) => (other: NodeId) => other === id || answeredAt[other] > tick;
+    // A quorum that answered within one timeout is good for another.
+    if (hasMajority(configuration, since(ownTicks - timeout))) {
+      this.leaderships[id] = {
+        term,
+        configuration,
+        timeout,
+        since: known.since,
+        dueAt: ownTicks + timeout,
+      };
       return;
     }
-    const span = 2 * timeout;
-    if (ownTicks - known.since < span) return;
-    const answeredAt = this.answeredAt.at(id) ?? [];
-    const isRecent = (other: NodeId): boolean =>
-      other === id || ownTicks - (answeredAt.at(other) ?? -Infinity) < span;
+    const isRecent = since(ownTicks - span);
     if (hasMajority(configuration, isRecent)) return;
     const others = this.world.nodes.filter((other) => other.id !== id && isRecent(other.id));
     const names = others.length === 0 ? 'no node' : endpointNames(others.map((other) => other.id));

@@ -12,6 +12,7 @@ import {
   isClient,
   requestName,
 } from '../common/endpoint.ts';
+import { NEVER } from '../common/latency.ts';
 import { hasMajority, isJoint } from '../common/majority.ts';
 import { isSameRequest, type Packet } from '../common/packet.ts';
 import type { Listener, PeerResponse, Request } from '../listener.ts';
@@ -54,6 +55,8 @@ export class RequestWatch implements Listener {
   private readonly world: World;
   /** By node and sender. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
+  /** By node: false if it had none at the last look, and has got none since. */
+  private mayHaveOpen: boolean[] = [];
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
 
@@ -72,6 +75,7 @@ export class RequestWatch implements Listener {
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
     else wait = { for: 'nothing', since, because: 'a leader accepts or refuses it by itself' };
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
+    this.mayHaveOpen[core.id] = true;
     const open = { packet, arrivedAt: now, wait };
     const requests = bySender.get(packet.from);
     if (requests === undefined) bySender.set(packet.from, [open]);
@@ -80,7 +84,7 @@ export class RequestWatch implements Listener {
 
   answered(server: Server, _core: Node, by: Endpoint, _term: Term, { id }: PeerResponse): void {
     const answered = (this.newestAnswered[server.id] ??= []);
-    answered[by] = Math.max(answered[by] ?? 0, id);
+    if (id > (answered[by] ?? 0)) answered[by] = id;
   }
 
   readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
@@ -102,7 +106,7 @@ export class RequestWatch implements Listener {
 
   readAllowed({ id }: Server, { packet, readIndex: index }: PendingRead): void {
     for (const open of this.readsOf(id, packet.request)) {
-      open.wait = { for: 'commit', index, term: Infinity };
+      open.wait = { for: 'commit', index, term: NEVER };
     }
   }
 
@@ -117,7 +121,10 @@ export class RequestWatch implements Listener {
       const { core, id } = server;
       const bySender = this.open[id];
       if (core === null || bySender === undefined || server.generation !== generation) continue;
+      if (!this.mayHaveOpen[id]) continue;
+      this.mayHaveOpen[id] = false;
       for (const requests of bySender.values()) {
+        this.mayHaveOpen[id] ||= requests.length > 0;
         for (const open of requests) this.check(server, core, open);
       }
     }
@@ -200,8 +207,14 @@ export class RequestWatch implements Listener {
     const copy = new RequestWatch(world);
     copy.open = this.open.map(
       (bySender) =>
-        new Map([...(bySender ?? [])].map(([from, all]) => [from, all.map((one) => ({ ...one }))])),
+        new Map(
+          [...(bySender ?? [])].map(([from, all]) => [
+            from,
+            all.map(({ packet, arrivedAt, wait }) => ({ packet, arrivedAt, wait })),
+          ]),
+        ),
     );
+    copy.mayHaveOpen = this.mayHaveOpen.slice();
     copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
     return copy;
   }

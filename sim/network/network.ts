@@ -72,7 +72,7 @@ const DRAWS_PER_PACKET = 8;
 
 /** The key of a link. */
 export function linkKey(from: Endpoint, to: Endpoint): number {
-  return from * LINK_BASE + to;
+  return (from * LINK_BASE + to) | 0;
 }
 
 /** One direction between two endpoints. */
@@ -150,7 +150,10 @@ function replayAfter(salt: Salt, tick: number, ordinal: number, percent: number)
 
 const NO_CHANCES: Chances = { lose: 0, duplicate: 0, reorder: 0, replay: 0 };
 
-interface LinkDraws {
+/** The settings of one link as of a revision, and its draws in a tick. */
+interface LinkState extends Chances {
+  readonly revision: number;
+  readonly latency: Latency;
   readonly salt: Salt;
   tick: number;
   ordinal: number;
@@ -182,7 +185,9 @@ export class Network {
   /** What `hold` rules caught, in order of arrival. */
   held: Travelling[] = [];
   private readonly losses = new Map<number, Loss>();
-  private readonly draws = new Map<number, LinkDraws>();
+  private readonly links = new Map<number, LinkState>();
+  /** Counts changes of the settings. */
+  private revision = 0;
   /** Packets on their way. */
   readonly wheel: Wheel;
 
@@ -193,6 +198,7 @@ export class Network {
 
   /** Takes note of new settings. */
   private update(): void {
+    this.revision += 1;
     const { min, max } = this.latency;
     this.plainLatency = min === max && this.isWithoutChances && !this.hasDelays ? min : -1;
   }
@@ -231,29 +237,24 @@ export class Network {
     );
   }
 
-  /** Sends a packet in tick `now`: puts it on the way, perhaps more than once, or loses it. Returns which. */
-  send(packet: Packet, cause: number, now: number): Sending {
-    if (this.cuts.size > 0 && this.isCut(packet.from, packet.to)) {
-      return this.lose(packet, 'cut', now);
-    }
+  /** Sends a packet over the link `key` in tick `now`: once, more often, or not at all. Returns which. */
+  send(packet: Packet, key: number, cause: number, now: number): Sending {
+    if (this.cuts.size > 0 && this.cuts.has(key)) return this.lose(packet, key, 'cut', now);
     if (this.plainLatency >= 0) {
       this.wheel.put(packet, cause, now + this.plainLatency, now);
       return 'once';
     }
-    return this.sendByChance(packet, cause, now);
+    return this.sendByChance(packet, key, cause, now);
   }
 
-  private sendByChance(packet: Packet, cause: number, now: number): Sending {
-    const key = linkKey(packet.from, packet.to);
-    const latency = this.delays.get(key) ?? this.delay ?? this.latency;
-    const { salt, base } = this.nextDraw(key, now);
-    const own = this.ownChances.get(key);
-    const all = isClient(packet.from) || isClient(packet.to) ? NO_CHANCES : this.chances;
-    const { lose, duplicate, reorder, replay } = own === undefined ? all : { ...all, ...own };
-    if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, 'lost', now);
+  private sendByChance(packet: Packet, key: number, cause: number, now: number): Sending {
+    const link = this.linkState(key, now);
+    const { salt, latency, lose, duplicate, reorder, replay } = link;
+    const base = link.ordinal++ * DRAWS_PER_PACKET;
+    if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
     let due = now + drawLatency(salt, now, base, latency);
     if (drawChance(salt, now, base + 2, reorder)) due += drawReordering(salt, now, base + 3);
-    if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, 'overflow', now);
+    if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, key, 'overflow', now);
     let sending: Sending = 'once';
     if (drawChance(salt, now, base + 4, duplicate)) {
       const travel = drawLatency(salt, now, base + 5, latency);
@@ -267,13 +268,15 @@ export class Network {
 
   /** Puts a packet on the way unless its link is full. Links of clients never are. */
   private enqueue(packet: Packet, cause: number, due: number, now: number): boolean {
-    const { from, to } = packet;
-    if (this.queue > 0 && !isClient(from) && !isClient(to)) {
-      const waiting = this.clogs.waitingOn(linkKey(from, to));
-      if (waiting + this.wheel.countBetween(from, to) >= this.queue) return false;
-    }
+    if (this.queue > 0 && this.isFull(packet, now)) return false;
     this.wheel.put(packet, cause, due, now);
     return true;
+  }
+
+  private isFull({ from, to }: Link, now: number): boolean {
+    if (isClient(from) || isClient(to)) return false;
+    const waiting = this.clogs.waitingOn(linkKey(from, to));
+    return waiting + this.wheel.countBetween(from, to, now) >= this.queue;
   }
 
   /**
@@ -286,23 +289,43 @@ export class Network {
     return freed.length;
   }
 
-  private nextDraw(key: number, now: number): { salt: Salt; base: number } {
-    let state = this.draws.get(key);
-    if (state === undefined) {
-      const { from, to } = linkEnds(key);
-      state = { salt: saltOf(this.seed, `link/${from}/${to}`), tick: now, ordinal: 0 };
-      this.draws.set(key, state);
+  /** The settings and draws of a link in tick `now`. */
+  private linkState(key: number, now: number): LinkState {
+    let link = this.links.get(key);
+    if (link?.revision !== this.revision) this.links.set(key, (link = this.resolve(key, link)));
+    if (link.tick !== now) {
+      link.tick = now;
+      link.ordinal = 0;
     }
-    if (state.tick !== now) {
-      state.tick = now;
-      state.ordinal = 0;
-    }
-    return { salt: state.salt, base: state.ordinal++ * DRAWS_PER_PACKET };
+    return link;
   }
 
-  /** Notes that a packet did not arrive. Returns the reason. */
-  lose<Reason extends LossReason>(packet: Packet, reason: Reason, now: number): Reason {
-    this.losses.set(linkKey(packet.from, packet.to), { tick: now, reason, kind: packet.kind });
+  /** Works out which settings apply to a link. Its draws continue from `known`. */
+  private resolve(key: number, known: LinkState | undefined): LinkState {
+    const { from, to } = linkEnds(key);
+    const own = this.ownChances.get(key);
+    const all = isClient(from) || isClient(to) ? NO_CHANCES : this.chances;
+    return {
+      revision: this.revision,
+      latency: this.latencyOf(from, to),
+      lose: own?.lose ?? all.lose,
+      duplicate: own?.duplicate ?? all.duplicate,
+      reorder: own?.reorder ?? all.reorder,
+      replay: own?.replay ?? all.replay,
+      salt: known?.salt ?? saltOf(this.seed, `link/${from}/${to}`),
+      tick: known?.tick ?? 0,
+      ordinal: known?.ordinal ?? 0,
+    };
+  }
+
+  /** Notes that a packet did not arrive over the link `key`. Returns the reason. */
+  lose<Reason extends LossReason>(
+    packet: Packet,
+    key: number,
+    reason: Reason,
+    now: number,
+  ): Reason {
+    this.losses.set(key, { tick: now, reason, kind: packet.kind });
     return reason;
   }
 
@@ -345,6 +368,11 @@ export class Network {
       this.rules.length,
       this.held.length,
     ];
+  }
+
+  /** Whether anything can stop a packet when it arrives. */
+  get hasObstacles(): boolean {
+    return this.cuts.size > 0 || this.rules.length > 0 || this.clogs.count > 0;
   }
 
   /** Whether any link is cut. */
@@ -485,7 +513,7 @@ export class Network {
     copy.rules = this.rules.map((rule) => ({ ...rule }));
     copy.held = this.held.slice();
     for (const [key, loss] of this.losses) copy.losses.set(key, loss);
-    for (const [key, state] of this.draws) copy.draws.set(key, { ...state });
+    for (const [key, link] of this.links) copy.links.set(key, copy.resolve(key, link));
     copy.plainLatency = this.plainLatency;
     return copy;
   }
@@ -493,6 +521,6 @@ export class Network {
   /** Restarts every stream of draws from another seed. */
   reseed(seed: string): void {
     this.seed = seed;
-    this.draws.clear();
+    this.links.clear();
   }
 }

@@ -41,12 +41,8 @@ class Slot {
     this.count = 0;
   }
 
-  /** Takes out the packet at `offset`. */
+  /** Takes out the packet at `offset`, which is not the first. */
   remove(offset: number): void {
-    if (offset === this.head) {
-      this.advance();
-      return;
-    }
     this.packets.splice(offset, 1);
     this.causes.splice(offset, 1);
     this.count -= 1;
@@ -97,7 +93,9 @@ export class Wheel {
   /** Trace event that sent the packet taken last; -1 without a trace. */
   cause = -1;
   /** By due tick modulo the size. */
-  private slots: Slot[] = Array.from({ length: SIZE }, () => new Slot());
+  private slots: Slot[] = Array<null>(SIZE)
+    .fill(null)
+    .map(() => new Slot());
   /** What is due later than that: by due tick, and then in the order in which it was sent. */
   private far: Due[] = [];
 
@@ -105,7 +103,11 @@ export class Wheel {
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
     if (due - now < NEAR) this.slots[due % SIZE].push(packet, cause);
-    else this.far.splice(this.countFarUpTo(due), 0, { due, travelling: { packet, cause } });
+    else this.putFar(packet, cause, due);
+  }
+
+  private putFar(packet: Packet, cause: number, due: number): void {
+    this.far.splice(this.countFarUpTo(due), 0, { due, travelling: { packet, cause } });
   }
 
   /** Takes the next packet that is due in tick `now`; undefined when there is none (left). */
@@ -150,10 +152,14 @@ export class Wheel {
     this.count += list.length;
   }
 
-  /** How many packets are on their way from one endpoint to another. */
-  countBetween(from: Endpoint, to: Endpoint): number {
+  /** How many packets are on their way from one endpoint to another in tick `now`. */
+  countBetween(from: Endpoint, to: Endpoint, now: number): number {
     let count = 0;
-    for (const slot of this.slots) count += slot.countBetween(from, to);
+    for (let due = now + SIZE - 1, left = this.count - this.far.length; left > 0; due++) {
+      const slot = this.slots[due % SIZE];
+      count += slot.countBetween(from, to);
+      left -= slot.count - slot.head;
+    }
     for (const { travelling } of this.far) {
       if (travelling.packet.from === from && travelling.packet.to === to) count++;
     }
@@ -161,12 +167,12 @@ export class Wheel {
   }
 
   /** Takes the first packet, in due order, that `accepts` agrees to; undefined when none does. */
-  takeFirst(now: number, accepts: (packet: Packet) => boolean): Packet | undefined {
+  takeFirst(now: number, accepts?: (packet: Packet) => boolean): Packet | undefined {
     if (this.count === 0) return undefined;
     for (let due = now; due < now + SIZE; due++) {
       const slot = this.slots[due % SIZE];
       if (slot.count === 0) continue;
-      const offset = slot.find(accepts);
+      const offset = accepts === undefined ? slot.head : slot.find(accepts);
       if (offset >= 0) return this.take(slot, offset);
     }
     return this.takeFar(accepts);
@@ -195,12 +201,13 @@ export class Wheel {
     const packet = slot.packets[offset];
     this.cause = slot.causes[offset];
     this.count -= 1;
-    slot.remove(offset);
+    if (offset === slot.head) slot.advance();
+    else slot.remove(offset);
     return packet;
   }
 
-  private takeFar(accepts: (packet: Packet) => boolean): Packet | undefined {
-    const offset = this.far.findIndex(({ travelling }) => accepts(travelling.packet));
+  private takeFar(accepts?: (packet: Packet) => boolean): Packet | undefined {
+    const offset = this.far.findIndex(({ travelling }) => accepts?.(travelling.packet) ?? true);
     if (offset < 0) return undefined;
     const [found] = this.far.splice(offset, 1);
     this.count -= 1;

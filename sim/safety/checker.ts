@@ -1,6 +1,14 @@
 // Checks the safety properties after every event, looking only at what the event changed.
 
-import type { Entry, LogIndex, Node, NodeId, Snapshot } from '../../core/index.ts';
+import type {
+  AppendRequest,
+  AppendResponse,
+  Entry,
+  LogIndex,
+  Node,
+  NodeId,
+  Snapshot,
+} from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { PropertyId } from '../common/properties.ts';
@@ -19,7 +27,7 @@ import {
   checkRemovedLeader,
   startConfigurations,
 } from './member-rules.ts';
-import { checkPromises } from './promise-rules.ts';
+import { checkAcknowledged, checkDurable, checkTerm } from './promise-rules.ts';
 import { checkApplied, checkApplying, checkLogStart, checkSnapshot } from './state-rules.ts';
 import {
   checkDurableVote,
@@ -104,12 +112,35 @@ export class SafetyChecker extends History implements Listener {
   }
 
   sent(packet: Packet): void {
-    const sender = this.world.nodes.at(packet.from);
-    if (sender === undefined || !this.isChecked(sender)) return;
-    if (packet.kind === 'vote-response' && packet.granted) {
-      checkVote(this, packet.from, packet.term, packet.to);
+    const { kind } = packet;
+    if (kind === 'append-request' || kind === 'append-response') {
+      this.sentAppend(this.world.nodes[packet.from], packet);
+    } else if (
+      kind === 'vote-request' ||
+      kind === 'vote-response' ||
+      kind === 'snapshot-response'
+    ) {
+      const { from, to, term } = packet;
+      const sender = this.world.nodes[from];
+      if (!this.isChecked(sender)) return;
+      if (kind === 'vote-response' && packet.granted) checkVote(this, from, term, to);
+      checkTerm(this, sender, term);
+      if (kind === 'snapshot-response') checkDurable(this, sender, packet.matchIndex);
     }
-    checkPromises(this, packet);
+  }
+
+  /** `sent`, for the two most frequent kinds. */
+  sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
+    if (!this.isChecked(sender)) return;
+    checkTerm(this, sender, message.term);
+    if (message.kind === 'append-response' && message.success)
+      checkAcknowledged(this, sender, message);
+  }
+
+  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
+  progressed(server: Server, node: Node, before: Before, peer: NodeId): void {
+    if (before.matchIndex >= 0 && this.isChecked(server))
+      checkProgress(this, server, node, before, peer);
   }
 
   changed(server: Server, node: Node, before: Before, changedFrom: LogIndex, peer: NodeId): void {
@@ -129,7 +160,10 @@ export class SafetyChecker extends History implements Listener {
     if (before.matchIndex >= 0 && node.currentTerm === before.term) {
       checkProgress(this, server, node, before, peer);
     }
-    if (node.configurationIndex > (server.configurations.at(-1)?.index ?? 0)) {
+    if (
+      node.configurationIndex > 0 &&
+      node.configurationIndex > (server.configurations.at(-1)?.index ?? 0)
+    ) {
       adoptApplied(this, server, node);
     }
   }

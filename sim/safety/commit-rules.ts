@@ -211,6 +211,7 @@ function logText({ core }: Server, index: LogIndex): string {
 
 /** Whether two entries are equal, or were before one of them was damaged on its disk. */
 function isSameEntry(one: Entry, other: Entry): boolean {
+  if (one === other) return true;
   const hasSameContent = one.command === other.command || one.checksum === other.checksum;
-  return one === other || (one.term === other.term && hasSameContent);
+  return one.term === other.term && hasSameContent;
 }

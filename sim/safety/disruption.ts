@@ -4,13 +4,11 @@
 
 import { type Node, NOBODY, type NodeId, type Term, type VoteRequest } from '../../core/index.ts';
 import { type Endpoint, endpointName } from '../common/endpoint.ts';
+import { NEVER } from '../common/latency.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
-
-/** Later than any tick, and small enough for the engine to keep it as a whole number. */
-const NEVER = 2 ** 31 - 1;
 
 /** When a node began to request pre-votes, and for which term. */
 interface Asked {
@@ -33,14 +31,17 @@ interface Contact {
   hasShortTimer: boolean;
 }
 
-const NO_CONTACT: Contact = {
-  since: NEVER,
-  heardAt: -1,
-  answeredAt: -1,
-  asked: null,
-  askedEarlier: null,
-  hasShortTimer: false,
-};
+/** A copy of a contact, or the contact of a new node. */
+function contactLike(other?: Contact): Contact {
+  return {
+    since: other?.since ?? NEVER,
+    heardAt: other?.heardAt ?? -1,
+    answeredAt: other?.answeredAt ?? -1,
+    asked: other?.asked ?? null,
+    askedEarlier: other?.askedEarlier ?? null,
+    hasShortTimer: other?.hasShortTimer ?? false,
+  };
+}
 
 /** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
 export class DisruptionWatch implements Listener {
@@ -59,11 +60,11 @@ export class DisruptionWatch implements Listener {
 
   constructor(world: WorldView) {
     this.world = world;
-    this.contacts = world.nodes.map(() => ({ ...NO_CONTACT }));
+    this.contacts = world.nodes.map(() => contactLike());
   }
 
   nodeAdded(): void {
-    this.contacts.push({ ...NO_CONTACT });
+    this.contacts.push(contactLike());
   }
 
   voteRequested(server: Server, node: Node, { from, term }: VoteRequest): void {
@@ -119,10 +120,9 @@ export class DisruptionWatch implements Listener {
 
   /** Some statements of a scenario interfere with leadership. */
   faulted(endpoint: Endpoint, code: string): void {
-    const [order] = code.split(' ', 1);
-    if (order === 'step-down') this.forgetLeader();
-    else if (order === 'campaign' || order === 'forget-leader') this.forget();
-    else if (order === 'leaderTimeout') this.optionsChanged(this.world.nodes[endpoint]);
+    if (code === 'step-down') this.forgetLeader();
+    else if (code === 'campaign' || code === 'forget-leader') this.forget();
+    else if (code.startsWith('leaderTimeout')) this.optionsChanged(this.world.nodes[endpoint]);
   }
 
   optionsChanged({ id, core }: Server): void {
@@ -294,7 +294,7 @@ export class DisruptionWatch implements Listener {
   }
 
   copy(world: WorldView): DisruptionWatch {
-    const contacts = this.contacts.map((contact) => ({ ...contact }));
+    const contacts = this.contacts.map(contactLike);
     return Object.assign(new DisruptionWatch(world), this, { world, contacts });
   }
 }

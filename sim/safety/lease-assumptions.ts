@@ -29,10 +29,9 @@ export class LeaseWatch implements Listener {
   faulted(endpoint: Endpoint, code: string): void {
     if (endpoint < 0) return;
     const server = this.world.nodes[endpoint];
-    const [order, how] = code.split(' ', 2);
-    if (order === 'campaign' || order === 'forget-leader') this.hurried(server);
-    else if (order === 'pause' || (order === 'clock' && how === 'stops')) this.stopped(server);
-    else if (order === 'clock') this.checkPaces();
+    if (code === 'campaign' || code === 'forget-leader') this.hurried(server);
+    else if (code === 'pause' || code.startsWith('clock stops')) this.stopped(server);
+    else if (code.startsWith('clock ')) this.checkPaces();
   }
 
   /** A node can also be elected while its clock is stopped. */

@@ -1,7 +1,7 @@
 // Checks "snapshot integrity" and "bounded log": snapshots keep their content, and they replace the
 // start of the log. Source: paper section 7, thesis section 5.1.
 
-import type { LogIndex, Node, Snapshot } from '../../core/index.ts';
+import type { LogBase, LogIndex, Node, Snapshot } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { foldText } from '../common/hash.ts';
 import type { Listener } from '../listener.ts';
@@ -80,7 +80,7 @@ export class SnapshotWatch implements Listener {
     const { id, name, disk } = server;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
     const limit = snapshotEvery + snapshotKeep;
-    const stored = disk.pending.findLast(({ base }) => base !== null)?.base ?? disk.base;
+    const stored = newestBase(disk);
     const length = lastApplied - Math.min(log.baseIndex, stored.index);
     if (length <= limit || disk.isSpoilt || !knowsMembers(server, lastApplied)) {
       this.excess[id] = undefined;
@@ -113,4 +113,10 @@ function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
   return configurations.some(
     ({ index, configuration }) => index <= upTo && configuration.voters.length > 0,
   );
+}
+
+/** Where the log of a disk begins once its writes are complete. */
+function newestBase({ pending, base }: Server['disk']): LogBase {
+  if (pending.length === 0) return base;
+  return pending.findLast((write) => write.base !== null)?.base ?? base;
 }

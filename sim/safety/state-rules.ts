@@ -113,7 +113,10 @@ export function checkApplied(
 function checkState(history: History, server: Server, index: LogIndex): void {
   const { digest } = server.machine;
   const first = (history.digests[index] ??= digest);
-  if (first === digest) return;
+  if (first !== digest) reportState(history, server, index);
+}
+
+function reportState(history: History, server: Server, index: LogIndex): void {
   history.report('state-machine-safety', server.id, {
     message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
     expected: 'equal states after equal entries',

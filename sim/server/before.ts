@@ -35,4 +35,28 @@ export class Before {
     this.matchIndex =
       peer >= 0 && node.role.kind === 'leader' ? (node.role.matchIndex[peer] ?? -1) : -1;
   }
+
+  /**
+   * Whether a node has the same term, vote, role, leader and members. False for a candidate, whose
+   * ballots may have changed.
+   */
+  hasSameRole(node: Node): boolean {
+    return (
+      node.currentTerm === this.term &&
+      node.votedFor === this.votedFor &&
+      node.role.kind === this.role &&
+      node.leaderId === this.leaderId &&
+      node.configuration === this.configuration &&
+      this.role !== 'candidate'
+    );
+  }
+
+  /** Whether its log has the same end, and is committed as far. */
+  hasSameLog({ log, commitIndex }: Node): boolean {
+    return (
+      commitIndex === this.commitIndex &&
+      log.lastIndex === this.lastIndex &&
+      log.lastTerm === this.lastTerm
+    );
+  }
 }

@@ -10,18 +10,19 @@ const CAMPAIGNS_KEPT = 8;
 /** Remembers an event, at the end of the call that it happened in. */
 export function rememberEvent(server: Server, event: CoreEvent, now: number): void {
   const { core } = server;
-  if (event.kind === 'vote-refused') {
+  const { kind } = event;
+  if (kind === 'vote-refused') {
     if (core !== null) server.voteRefusals.set(event.candidate, voteRefusedBy(core, event, now));
-  } else if (event.kind === 'append-refused') {
+  } else if (kind === 'append-refused') {
     const { leader, reason, index } = event;
     server.appendRefused = { tick: now, leader, reason, index };
-  } else if (event.kind === 'stepped-down') {
+  } else if (kind === 'stepped-down') {
     server.steppedDown = { tick: now, reason: event.reason };
-  } else if (event.kind === 'campaign-started') {
+  } else if (kind === 'campaign-started') {
     server.campaigns = [...server.campaigns.slice(1 - CAMPAIGNS_KEPT), now];
     server.campaigned = { tick: now, term: event.term, pre: event.pre, isOrdered: false };
   }
-  server.eventCounts.set(event.kind, (server.eventCounts.get(event.kind) ?? 0) + 1);
+  server.eventCounts.set(kind, (server.eventCounts.get(kind) ?? 0) + 1);
 }
 
 /** What there is to know of a refused vote, looked at while the refuser is still as it was. */

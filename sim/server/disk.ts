@@ -212,7 +212,7 @@ export class Disk {
 
   /** Notes a write of the node's present state, durable in tick `due` at the earliest. */
   startWrite(node: Node, { fromIndex, snapshot, movesBase }: Write, due: number): PendingWrite {
-    const last = this.pending.at(-1);
+    const last = this.pending.length === 0 ? undefined : this.pending.at(-1);
     const write: PendingWrite = {
       term: node.currentTerm,
       votedFor: node.votedFor,
@@ -335,5 +335,6 @@ export class Disk {
 
 /** An entry whose content no longer fits its checksum. */
 export function damagedEntry(entry: Entry): Entry {
-  return { ...entry, command: `${entry.command}\u0000` };
+  const { index, term, kind, command, configuration, request, checksum } = entry;
+  return { index, term, kind, command: `${command}\u0000`, configuration, request, checksum };
 }

@@ -28,13 +28,20 @@ import type { Server } from './server.ts';
 const HASH_STEP = 102;
 
 /** What the hash covers of a role. These numbers never change. */
-const ROLE_CODES: Readonly<Record<RoleKind, number>> = {
-  follower: 1,
-  'pre-candidate': 2,
-  candidate: 3,
-  leader: 4,
-  'read-only': 5,
-};
+function roleCode(kind: RoleKind): number {
+  switch (kind) {
+    case 'follower':
+      return 1;
+    case 'pre-candidate':
+      return 2;
+    case 'candidate':
+      return 3;
+    case 'leader':
+      return 4;
+    case 'read-only':
+      return 5;
+  }
+}
 
 /** Calls a node, and does what follows. Messages and timers do the same without a closure, since they are so many. */
 export function callNode<Result>(
@@ -95,16 +102,14 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
   hash.add(snapshot.dataChecksum);
 }
 
-function hashState({ hash }: World, server: Server, core: Node): void {
-  hash.add(HASH_STEP + server.id);
-  hash.add(core.currentTerm);
-  hash.add(core.votedFor);
-  hash.add(core.commitIndex);
-  hash.add(ROLE_CODES[core.role.kind]);
+/** Adds a node's term, vote, commitIndex and role to the hash of the run. */
+export function hashState({ hash }: World, server: Server, core: Node): void {
+  hash.addFour(HASH_STEP + server.id, core.currentTerm, core.votedFor, core.commitIndex);
+  hash.add(roleCode(core.role.kind));
 }
 
 /** The first index of the log that a call changed, seen from outside as well; 0 when none did. */
-function firstChange(before: Before, core: Node, reported: LogIndex): LogIndex {
+export function firstChange(before: Before, core: Node, reported: LogIndex): LogIndex {
   const { lastIndex } = core.log;
   let seen = 0;
   if (lastIndex > before.lastIndex) seen = before.lastIndex + 1;
@@ -118,7 +123,7 @@ function firstChange(before: Before, core: Node, reported: LogIndex): LogIndex {
  * Carries out what the node wants done, and empties the output. Calls the node again when a write
  * is durable at once.
  */
-function carryOut(world: World, server: Server, core: Node): void {
+export function carryOut(world: World, server: Server, core: Node): void {
   const { out } = world;
   const { disk } = server;
   let syncedAtOnce = false;
@@ -136,10 +141,7 @@ function carryOut(world: World, server: Server, core: Node): void {
     else last.waiting.push(message);
   }
   if (out.install !== null) answerInstalled(world, server, out.install);
-  for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
-    apply(world, server, core, out.committed.items[offset]);
-  }
-  if (out.committed.count > 0 || out.install !== null) answerReads(world, server);
+  applyCommitted(world, server, core);
   for (let offset = 0; offset < out.reads.count; offset++) {
     takeReadOutcome(world, server, out.reads.items[offset]);
   }
@@ -157,6 +159,15 @@ function carryOut(world: World, server: Server, core: Node): void {
   const { membersCountOn, removedLeaderStepsDown } = world.raft.about;
   if (membersCountOn === 'apply') snapshotForNewcomers(world, server, core);
   if (!removedLeaderStepsDown) restartRemovedLeader(world, server, core);
+}
+
+/** Applies the entries that a call has committed, and answers the reads that waited for them. */
+export function applyCommitted(world: World, server: Server, core: Node): void {
+  const { out } = world;
+  for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
+    apply(world, server, core, out.committed.items[offset]);
+  }
+  if (out.committed.count > 0 || out.install !== null) answerReads(world, server);
 }
 
 /** Some implementations rely on their host to stop a leader that has applied its own removal. */
@@ -193,7 +204,8 @@ export function isSnapshotDue(
   return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
 }
 
-function snapshotByPolicy(world: World, server: Server, core: Node): void {
+/** Takes a snapshot and compacts the log, if that is due. */
+export function snapshotByPolicy(world: World, server: Server, core: Node): void {
   const { snapshotKeep } = world.settings;
   if (!isSnapshotDue(world, core, core.lastApplied)) return;
   snapshotNow(world, server, core);
@@ -220,7 +232,7 @@ export function compactNow(world: World, server: Server, core: Node, upTo: LogIn
 }
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
-function syncsAtOnce(world: World, server: Server): boolean {
+export function syncsAtOnce(world: World, server: Server): boolean {
   return (server.disk.latency ?? world.settings.diskLatency).max === 0 && isIdle(server);
 }
 
@@ -290,7 +302,8 @@ function completeWrite(world: World, server: Server, core: Node): void {
   world.cause = cause;
 }
 
-function positionOf(core: Node): WritePosition {
+/** What a write of a node's present state makes durable. */
+export function positionOf(core: Node): WritePosition {
   return { term: core.currentTerm, lastIndex: core.log.lastIndex, lastTerm: core.log.lastTerm };
 }
 
@@ -306,23 +319,24 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
   return previous === undefined || entry.checksum === checksumAfter(previous, entry);
 }
 
+function retireOver(world: World, server: Server, { index }: Entry): void {
+  crashNode(world, server, `it read entry ${index} to apply it`);
+  const reason = `its entry ${index} does not fit its checksum`;
+  retire(world, server, { condition: 'corrupt', during: 'apply', reason });
+}
+
 function apply(world: World, server: Server, core: Node, entry: Entry): void {
   if (server.disk.hasSeenDamage && !fitsChecksum(core, entry)) {
-    crashNode(world, server, `it read entry ${entry.index} to apply it`);
-    const reason = `its entry ${entry.index} does not fit its checksum`;
-    retire(world, server, { condition: 'corrupt', during: 'apply', reason });
-    return;
+    return retireOver(world, server, entry);
   }
   const { hash, on } = world;
-  for (const listener of on.applying) listener.applying(server, core, entry);
+  for (let at = 0; at < on.applying.length; at++) on.applying[at].applying(server, core, entry);
   const { effects } = server.machine;
   const result = server.machine.apply(entry);
   const hadEffect = server.machine.effects > effects;
-  for (const listener of on.applied) listener.applied(server, entry, result, hadEffect);
+  for (let at = 0; at < on.applied.length; at++)
+    on.applied[at].applied(server, entry, result, hadEffect);
   world.raft.acknowledgeApply(core, entry.index);
-  hash.add(server.id);
-  hash.add(entry.index);
-  hash.add(entry.term);
-  hash.add(server.machine.digest);
+  hash.addFour(server.id, entry.index, entry.term, server.machine.digest);
   answerApplied(world, server, entry, result);
 }

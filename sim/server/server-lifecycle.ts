@@ -8,7 +8,7 @@ import {
   type DurableState,
   type Snapshot,
 } from '../../core/index.ts';
-import type { Boot } from '../common/raft.ts';
+import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
@@ -83,7 +83,11 @@ function bootOf(world: World, server: Server): Boot {
     members: world.initialConfiguration,
     commitIndex: server.disk.commitIndex,
     incarnation: server.incarnation,
-    seed: saltOf(world.seed, `raft/${server.id}/${server.incarnation}`) & 0x7fffffff,
+    // The core draws nothing by itself, and a salt takes a while.
+    seed:
+      world.raft === CORE
+        ? 0
+        : saltOf(world.seed, `raft/${server.id}/${server.incarnation}`) & 0x7fffffff,
   };
 }
 

@@ -221,12 +221,13 @@ export class Server {
   /** A copy that continues the same way. */
   copy(raft: Raft): Server {
     const { id, options, initialConfiguration } = this;
+    const { ratePercent, carry, stoppedUntil } = this.clock;
     return Object.assign(new Server(id, options, initialConfiguration), this, {
       options: completeOptions(options),
       core: this.core === null ? null : raft.copyNode(this.core),
       backlog: this.backlog.slice(),
       disk: this.disk.copy(),
-      clock: { ...this.clock },
+      clock: { ratePercent, carry, stoppedUntil },
       machine: this.machine.copy(),
       chain: this.chain.slice(),
       configurations: this.configurations.slice(),

@@ -2,6 +2,7 @@
 // on packets.
 
 import { describe, expect, it } from 'vitest';
+import { linkKey } from '../../sim/network/network.ts';
 import { DEFAULT_OPTIONS } from '../../core/index.ts';
 import { drawLatency, type Latency } from '../../sim/common/latency.ts';
 import {
@@ -27,7 +28,9 @@ function quietWorld(seed = '1', nodes = 3): World {
 }
 
 function send(world: World, ...packets: readonly Packet[]): readonly string[] {
-  return packets.map((each) => world.network.send(each, -1, world.now));
+  return packets.map((each) =>
+    world.network.send(each, linkKey(each.from, each.to), -1, world.now),
+  );
 }
 
 /** Ticks in which the packets with these terms arrive, as `tick:term`, in order. */

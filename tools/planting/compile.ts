@@ -18,7 +18,14 @@ export interface CompiledModule {
 
 /** Compiles one file. `file` is its path from the root. Errors: throws an `Error` that names each place. */
 export async function compileModule(file: string, text: string): Promise<CompiledModule> {
-  const options = { loader: 'ts', format: 'cjs', target: 'node20', sourcefile: file } as const;
+  const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false } };
+  const options = {
+    loader: 'ts',
+    format: 'cjs',
+    target: 'node20',
+    sourcefile: file,
+    tsconfigRaw,
+  } as const;
   const { code } = await transform(text, options).catch((error: unknown) => {
     const { errors } = error as TransformFailure;
     const places = errors.map(

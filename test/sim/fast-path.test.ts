@@ -1,0 +1,45 @@
+// The fast path and the general path make the same run, and leave the checks knowing the same.
+
+import { expect, it } from 'vitest';
+import { type TestCase, TestRun } from '../../dsl/index.ts';
+import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
+import { World } from '../../sim/index.ts';
+import { scenarios } from '../scenarios/scenarios.ts';
+
+function endOf(test: TestCase, path: 'fast' | 'general') {
+  const run = new TestRun(test, { random: createRandomPort() });
+  const { world } = run.scope;
+  // Copies of the world keep this listener, so they take the general path too.
+  const guest = { called: () => undefined, copy: () => guest };
+  if (path === 'general') world.listen(guest);
+  while (!run.advance(10_000)) continue;
+  const known = JSON.stringify(world.listeners, (key, value: unknown) => {
+    if (key === 'world' || key === 'trace' || key === 'coverage') return undefined;
+    return value instanceof Map ? [...value] : value;
+  });
+  const { hash, verdict, notes } = run.result();
+  return { hash, verdict, notes, known };
+}
+
+it('is taken only while nothing but the checks listens', () => {
+  const setup = { nodes: 3, seed: '1' };
+  const world = new World(setup);
+  expect([world.isFast, world.copy().isFast]).toEqual([true, true]);
+  world.listen({ called: () => undefined, copy: () => null });
+  expect(world.isFast).toBe(false);
+  expect(new World({ ...setup, trace: true }).isFast).toBe(false);
+  expect(new World({ ...setup, coverage: true }).isFast).toBe(false);
+});
+
+it('agrees with the general path on every scenario', () => {
+  for (const test of scenarios.flatMap(({ tests }) => tests)) {
+    expect(endOf(test, 'fast'), test.name).toEqual(endOf(test, 'general'));
+  }
+});
+
+it('agrees with the general path on random runs', () => {
+  for (let seed = 0; seed < 100; seed++) {
+    const { test } = new RandomRun({ seed: `twin.${seed}`, profile: 'everything', overrides: {} });
+    expect(endOf(test, 'fast'), `seed ${seed}`).toEqual(endOf(test, 'general'));
+  }
+});
