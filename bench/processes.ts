@@ -1,7 +1,9 @@
 // Compiles what a benchmark measures, and runs each measurement in its own process.
 
 import { execFileSync } from 'node:child_process';
-import { join, resolve } from 'node:path';
+import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { buildSync } from 'esbuild';
 
 /** The folder of the project. */
 export const root = resolve(import.meta.dirname, '..');
@@ -18,20 +20,66 @@ export function wholeNumber(name: string, text: string): number {
   return Number(text);
 }
 
-/** Compiles to JavaScript, because a loader for TypeScript would be measured too. */
-export function compile(): void {
-  progress('bench: compiling');
-  const compiler = join(root, 'node_modules/typescript/bin/tsc');
-  node([compiler, '-p', join(root, 'bench/tsconfig.json')], 'inherit');
+/**
+ * Compiles a program of this folder as the command is compiled: into one script. Returns its path.
+ * With a `revision`, it measures the code of that commit instead.
+ */
+export function compile(name: string, revision?: string): string {
+  const sources = revision === undefined ? root : checkOut(revision);
+  const outfile = join(revision === undefined ? built : sources, `${name}.cjs`);
+  const entryPoints = [join(sources, 'bench', `${name}.ts`)];
+  buildSync({
+    entryPoints,
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    target: 'node20',
+  });
+  return outfile;
 }
 
-/** Runs a program to its end. Returns its output if that is piped. */
-export function node(args: string[], stdout: 'pipe' | 'inherit'): string {
-  const output = execFileSync(process.execPath, args, {
+/** A folder with the sources of a commit, and the benchmarks as they are now. */
+function checkOut(revision: string): string {
+  const folder = join(built, 'revision');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  const archive = join(folder, 'sources.tar');
+  outputOf('git', ['archive', '--output', archive, '--end-of-options', revision]);
+  outputOf('tar', ['-xf', archive, '-C', folder]);
+  cpSync(join(root, 'bench'), join(folder, 'bench'), {
+    recursive: true,
+    filter: (path) => basename(path) !== 'peers',
+  });
+  return folder;
+}
+
+/** Runs a program to its end. Errors: throws if it fails. */
+export function outputOf(program: string, words: readonly string[]): string {
+  return execFileSync(program, words, {
     cwd: root,
-    stdio: ['ignore', stdout, 'inherit'],
-  }) as Buffer | null;
-  return output?.toString() ?? '';
+    stdio: ['ignore', 'pipe', 'inherit'],
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+}
+
+/** Measures each contender once per round. Returns the results by contender and round. */
+export function inTurns<Contender, Result>(
+  contenders: readonly Contender[],
+  rounds: number,
+  measure: (contender: Contender) => Result,
+): Result[][] {
+  const results = contenders.map((): Result[] => []);
+  for (let round = 0; round < rounds; round++) {
+    if (rounds <= 10) progress(`bench: round ${round + 1} of ${rounds}`);
+    for (let turn = 0; turn < contenders.length; turn++) {
+      // Each round starts with another contender, because the first one finds cold caches.
+      const position = (turn + round) % contenders.length;
+      results[position].push(measure(contenders[position]));
+    }
+  }
+  return results;
 }
 
 /** Prints the progress, separately from the report. */

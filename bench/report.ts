@@ -1,7 +1,7 @@
 // Turns measurements into comparable numbers: medians, spreads and ratios to one contender.
 
 import { cpus } from 'node:os';
-import type { Measurement } from './measurement.ts';
+import { BLOCK_TICKS, type Measurement, undisturbed } from './measurement.ts';
 
 /** All measurements of one contender, by round. */
 export interface Series {
@@ -18,26 +18,36 @@ export interface Spread {
 export interface Summary {
   readonly contender: string;
   readonly committedPerSecond: Spread;
-  readonly ticksPerSecond: Spread;
+  /** The same in the fastest fifth of the blocks of all rounds. */
+  readonly undisturbedPerSecond: number;
   readonly messagesPerSecond: Spread;
-  /** Committed proposals per second, relative to the baseline in the same round. */
+  /** Null if the contender does not measure it. */
+  readonly bytesPerEntry: number | null;
+  /** How many times as fast the first contender is: round by round, and undisturbed. */
   readonly ratio: Spread;
+  readonly undisturbedRatio: number;
 }
 
-export function summarize(all: readonly Series[], baselineName: string): Summary[] {
-  const baseline = all.find(({ name }) => name === baselineName);
-  if (baseline === undefined) throw new Error(`no contender ${baselineName}`);
-  const baselineRates = baseline.measurements.map(committedRate);
+/** Compares the first contender with each of them. */
+export function summarize(all: readonly Series[]): Summary[] {
+  const ours = all[0].measurements;
   return all.map(({ name, measurements }) => {
     const rates = measurements.map(committedRate);
     return {
       contender: name,
       committedPerSecond: spreadOf(rates),
-      ticksPerSecond: spreadOf(measurements.map(({ ticks, seconds }) => ticks / seconds)),
+      undisturbedPerSecond: undisturbedRate(measurements),
       messagesPerSecond: spreadOf(measurements.map(({ messages, seconds }) => messages / seconds)),
-      ratio: spreadOf(rates.map((rate, round) => rate / (baselineRates[round] ?? Number.NaN))),
+      bytesPerEntry: measurements[0].bytesPerEntry ?? null,
+      ratio: spreadOf(rates.map((rate, round) => committedRate(ours[round]) / rate)),
+      undisturbedRatio: undisturbedRate(ours) / undisturbedRate(measurements),
     };
   });
+}
+
+/** Ticks per second in the fastest fifth of all blocks. Without faults, each commits one command. */
+export function undisturbedRate(measurements: readonly Measurement[]): number {
+  return BLOCK_TICKS / undisturbed(measurements.flatMap(({ blocks }) => blocks));
 }
 
 function committedRate({ committed, seconds }: Measurement): number {
@@ -56,20 +66,30 @@ export function spreadOf(values: readonly number[]): Spread {
 
 export function renderReport(
   summaries: readonly Summary[],
-  run: { readonly rounds: number; readonly ticks: number; readonly baseline: string },
+  run: { readonly rounds: number; readonly ticks: number },
 ): string {
-  const head = ['', 'committed/s (min..max)', 'ticks/s', 'messages/s', 'ratio (min..max)'];
+  const head = [
+    '',
+    'undisturbed',
+    'ratio',
+    'overall (min..max)',
+    'ratio (min..max)',
+    'messages/s',
+    'B/entry',
+  ];
   const rows = summaries.map((summary) => [
     summary.contender,
+    thousands(summary.undisturbedPerSecond),
+    summary.undisturbedRatio.toFixed(2),
     `${thousands(summary.committedPerSecond.median)} (${range(summary.committedPerSecond)})`,
-    thousands(summary.ticksPerSecond.median),
-    thousands(summary.messagesPerSecond.median),
     ratioText(summary.ratio),
+    thousands(summary.messagesPerSecond.median),
+    summary.bytesPerEntry?.toFixed(0) ?? '',
   ]);
   const machine = `node ${process.version}, ${cpus().length} cores, ${cpus()[0]?.model ?? ''}`;
   return [
     `5 nodes, one proposal a tick; ${run.rounds} rounds of ${run.ticks} ticks; ${machine.trim()}`,
-    `medians; ratios to ${run.baseline}, per round`,
+    'commands committed per second; a ratio says how many times as fast the first row is',
     '',
     ...table([head, ...rows]),
   ].join('\n');
@@ -79,16 +99,16 @@ function range({ min, max }: Spread): string {
   return `${thousands(min)}..${thousands(max)}`;
 }
 
-function ratioText({ median, min, max }: Spread): string {
+export function ratioText({ median, min, max }: Spread): string {
   return `${median.toFixed(2)} (${min.toFixed(2)}..${max.toFixed(2)})`;
 }
 
-function thousands(value: number): string {
+export function thousands(value: number): string {
   return `${(value / 1000).toFixed(1)}k`;
 }
 
 /** Columns of equal width; numbers to the right. */
-function table(rows: readonly (readonly string[])[]): string[] {
+export function table(rows: readonly (readonly string[])[]): string[] {
   const columns = rows[0]?.map((_, column) => rows.map((row) => row[column] ?? '')) ?? [];
   const widths = columns.map((cells) => Math.max(...cells.map((cell) => cell.length)));
   return rows.map((row) =>

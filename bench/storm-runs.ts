@@ -6,7 +6,7 @@
 import { parseFile, TestRun } from '../dsl/index.ts';
 import { createRandomPort, RandomRun, type RunSpec, specText } from '../fuzz/index.ts';
 import type { World } from '../sim/index.ts';
-import { cpuSeconds, NODES, readArguments } from './measurement.ts';
+import { cpuSeconds, liveBytes, NODES, readArguments } from './measurement.ts';
 
 /** Ticks of each run, before the final checks. */
 const STORM_TICKS = 2_000;
@@ -29,12 +29,11 @@ export interface StormMeasurement {
   /** Ticks of the random runs, without those of the final checks. */
   readonly ticks: number;
   readonly stages: StormStages;
+  /** By run: the elapsed seconds of its ticks. */
+  readonly seconds: readonly number[];
   /** Deliveries, timers and completed writes per tick. */
   readonly eventsPerTick: number;
-  /**
-   * Bytes of live objects after the measured runs, and after as many more. Empty unless garbage can
-   * be collected on demand.
-   */
+  /** Bytes of live objects after the measured runs, and after as many more. */
   readonly heap: readonly number[];
 }
 
@@ -45,6 +44,7 @@ function specOf(index: number): RunSpec {
 }
 
 class Stopwatch {
+  readonly seconds: number[] = [];
   private readonly sums = { setUp: 0, ticks: 0, alone: 0, convergence: 0, clients: 0 };
   private last = cpuSeconds();
 
@@ -69,8 +69,10 @@ function runOne(index: number, watch: Stopwatch): number {
   watch.restart();
   const run = new RandomRun(specOf(index));
   watch.lap('setUp');
+  const start = performance.now();
   while (run.ticks < STORM_TICKS && !run.advance(STORM_TICKS - run.ticks)) continue;
   const ticks = Math.min(run.ticks, STORM_TICKS);
+  watch.seconds.push((performance.now() - start) / 1000);
   watch.lap('ticks');
   let hasEnded = run.advance(1);
   watch.lap('alone');
@@ -102,12 +104,6 @@ function eventsOf(index: number): number {
   return events;
 }
 
-function liveBytes(): number[] {
-  if (globalThis.gc === undefined) return [];
-  globalThis.gc();
-  return [process.memoryUsage().heapUsed];
-}
-
 function measureRuns(runs: number, warmUpRuns: number): StormMeasurement {
   for (let index = 0; index < warmUpRuns; index++) runOne(runs + index, new Stopwatch());
   const watch = new Stopwatch();
@@ -115,12 +111,12 @@ function measureRuns(runs: number, warmUpRuns: number): StormMeasurement {
   for (let index = 0; index < runs; index++) ticks += runOne(index, watch);
   // Not earlier, because a collection discards compiled code, which would slow down the measured
   // runs.
-  const heap = liveBytes();
+  const heap = [liveBytes()];
   let events = 0;
   for (let index = 0; index < runs; index++) events += eventsOf(index);
-  heap.push(...liveBytes());
-  const { stages } = watch;
-  return { runs, ticks, stages, eventsPerTick: events / ticks, heap };
+  heap.push(liveBytes());
+  const { stages, seconds } = watch;
+  return { runs, ticks, stages, seconds, eventsPerTick: events / ticks, heap };
 }
 
 const { ticks: runs, warmUpTicks: warmUpRuns } = readArguments();

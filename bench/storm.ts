@@ -1,107 +1,115 @@
 // `npm run bench:storm`: compares random runs as in a campaign with the minimal Raft under random
-// faults, in turns. It measures processor time, not elapsed time. Compare only ratios from the same
-// round.
+// faults, or with an earlier commit, in turns.
 
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { Measurement } from './measurement.ts';
-import { built, compile, node, progress, runBench, wholeNumber } from './processes.ts';
-import { spreadOf } from './report.ts';
+import { V8_FLAGS } from '../cli/workers/v8-flags.ts';
+import { type Measurement, sumOf, undisturbed } from './measurement.ts';
+import { compile, inTurns, outputOf, runBench, wholeNumber } from './processes.ts';
+import { ratioText, spreadOf, table, thousands, undisturbedRate } from './report.ts';
 import type { StormMeasurement, StormStages } from './storm-runs.ts';
 
-/** The measured ticks of the minimal Raft. */
-const SKETCH_TICKS = 100_000;
-const SKETCH_WARM_UP = 3_000;
-/** Timers of the minimal Raft per tick, which also count as events. */
-const SKETCH_TIMERS = 5;
-
 const HELP = `npm run bench:storm -- [options]
-  --rounds N    how often both are measured (default 5)
-  --runs N      random runs of 2,000 ticks per measurement (default 150)
-  --warm-up N   random runs before them, which are not timed (default 150)
-  --json        one JSON object a round instead of the report`;
+  --rounds N      measurements per contender (default 5)
+  --runs N        random runs of 2,000 ticks per measurement (default 100)
+  --warm-up N     random runs before them, which are not timed (default 400)
+  --against REV   also measure the code of this commit
+  --json          one JSON object a contender instead of the report`;
 
-interface Round {
-  readonly storm: StormMeasurement;
-  readonly sketch: Measurement;
+/** Ticks per second. */
+interface Rates {
+  readonly contender: string;
+  readonly undisturbed: number;
+  /** By round. For random runs, per second of processor time, which includes the compiler's. */
+  readonly overall: readonly number[];
 }
-
-const perSecond = ({ storm }: Round): number => storm.ticks / storm.stages.ticks;
-const sketchPerSecond = ({ sketch }: Round): number => sketch.ticks / sketch.cpuSeconds;
-const ratio = (round: Round): number => perSecond(round) / sketchPerSecond(round);
 
 function main(): void {
   const { values } = parseArgs({
     options: {
       rounds: { type: 'string', default: '5' },
-      runs: { type: 'string', default: '150' },
-      'warm-up': { type: 'string', default: '150' },
+      runs: { type: 'string', default: '100' },
+      'warm-up': { type: 'string', default: '400' },
+      against: { type: 'string' },
       json: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
-  if (values.help) {
-    console.log(HELP);
-    return;
-  }
-  const count = wholeNumber('--rounds', values.rounds);
-  const runs = wholeNumber('--runs', values.runs);
-  const warmUp = wholeNumber('--warm-up', values['warm-up']);
-  compile();
-  const rounds: Round[] = [];
-  for (let number = 1; number <= count; number++) {
-    progress(`bench: round ${number} of ${count}`);
-    const round = measureRound(runs, warmUp);
-    rounds.push(round);
-    if (values.json) console.log(JSON.stringify({ ...round, ratio: ratio(round) }));
-  }
-  if (!values.json) console.log(report(rounds));
+  if (values.help) return console.log(HELP);
+  const { against } = values;
+  const rounds = wholeNumber('--rounds', values.rounds);
+  const sizes = [
+    wholeNumber('--runs', values.runs),
+    wholeNumber('--warm-up', values['warm-up']),
+  ].map(String);
+  const commands = [
+    [compile('sketch'), '100000', '30000', 'storm', 'checked'],
+    [...V8_FLAGS, compile('storm-runs'), ...sizes],
+    ...(against === undefined
+      ? []
+      : [[...flagsAt(against), compile('storm-runs', against), ...sizes]]),
+  ];
+  const [sketch, ours, earlier] = inTurns(commands, rounds, (words): unknown =>
+    JSON.parse(outputOf(process.execPath, ['--expose-gc', ...words])),
+  ) as [Measurement[], StormMeasurement[], StormMeasurement[]?];
+  const all: Rates[] = [
+    ratesOf('whitewater, all checks', ours),
+    ...(earlier === undefined ? [] : [ratesOf(`at ${against ?? ''}`, earlier)]),
+    {
+      contender: 'bare sketch, with checks',
+      undisturbed: undisturbedRate(sketch),
+      overall: sketch.map(({ ticks, seconds }) => ticks / seconds),
+    },
+  ];
+  if (values.json) for (const rates of all) console.log(JSON.stringify(rates));
+  else console.log([...comparison(all), '', ...details(ours)].join('\n'));
 }
 
-function measureRound(runs: number, warmUp: number): Round {
-  const storm = node(
-    ['--expose-gc', join(built, 'bench/storm-runs.js'), String(runs), String(warmUp)],
-    'pipe',
-  );
-  const sketch = node(
-    [
-      ...[join(built, 'bench/sketch.js'), String(SKETCH_TICKS), String(SKETCH_WARM_UP)],
-      ...['storm', 'checked'],
-    ],
-    'pipe',
-  );
-  return {
-    storm: JSON.parse(storm) as StormMeasurement,
-    sketch: JSON.parse(sketch) as Measurement,
-  };
+/** Each commit is measured as its campaigns run, and the early ones set no flags. */
+function flagsAt(revision: string): readonly string[] {
+  return outputOf('git', ['ls-tree', revision, 'cli/workers/v8-flags.ts']) === '' ? [] : V8_FLAGS;
 }
 
-function report(rounds: readonly Round[]): string {
-  const median = (of: (round: Round) => number): number => spreadOf(rounds.map(of)).median;
-  const thousands = (of: (round: Round) => number): string => `${(median(of) / 1000).toFixed(1)}k`;
-  const { min, max } = spreadOf(rounds.map(ratio));
-  const stage = (name: keyof StormStages): number =>
-    median(({ storm }) => (1000 * storm.stages[name]) / storm.runs);
-  const milliseconds = (name: keyof StormStages): string => `${stage(name).toFixed(2)} ms`;
-  const around = stage('setUp') + stage('alone') + stage('convergence') + stage('clients');
-  const microseconds = (of: (round: Round) => number): string => (median(of) * 1e6).toFixed(2);
-  const perEvent = ({ storm }: Round): number =>
-    storm.stages.ticks / (storm.ticks * storm.eventsPerTick);
-  const sketchEvents = ({ sketch }: Round): number =>
-    SKETCH_TIMERS + sketch.messages / sketch.ticks;
-  const sketchPerEvent = (round: Round): number =>
-    round.sketch.cpuSeconds / (round.sketch.ticks * sketchEvents(round));
-  const heap = (at: 0 | 1): string =>
-    `${(median(({ storm }) => storm.heap[at] ?? Number.NaN) / 2 ** 20).toFixed(1)} MB`;
+/** Runs differ tenfold, so each is compared only with itself in the other rounds. */
+function ratesOf(contender: string, rounds: readonly StormMeasurement[]): Rates {
+  const [first] = rounds;
+  const times = first.seconds.map((_, run) =>
+    undisturbed(rounds.map(({ seconds }) => seconds[run])),
+  );
+  const overall = rounds.map(({ ticks, stages }) => ticks / stages.ticks);
+  return { contender, undisturbed: first.ticks / sumOf(times), overall };
+}
+
+function comparison(all: readonly Rates[]): string[] {
+  const [ours] = all;
   return [
-    `medians of ${rounds.length} rounds; processor time; node ${process.version}`,
-    `runs:   ${thousands(perSecond)} ticks/s, ${median(({ storm }) => storm.eventsPerTick).toFixed(1)} events a tick, ${microseconds(perEvent)} µs an event, including statements`,
-    `sketch: ${thousands(sketchPerSecond)} ticks/s, ${median(sketchEvents).toFixed(1)} events a tick, ${microseconds(sketchPerEvent)} µs an event`,
-    `ratio:  ${median(ratio).toFixed(2)} (${min.toFixed(2)}..${max.toFixed(2)})`,
-    `a run of 2,000 ticks: set-up ${milliseconds('setUp')}, ticks ${milliseconds('ticks')}, isolated quorum ${milliseconds('alone')}, convergence ${milliseconds('convergence')}, clients ${milliseconds('clients')}`,
-    `all but the ticks: ${((100 * around) / stage('ticks')).toFixed(0)} % of the ticks`,
-    `live memory: ${heap(0)} after the runs, ${heap(1)} after as many more`,
-  ].join('\n');
+    `${ours.overall.length} rounds; node ${process.version}`,
+    'ticks per second; a ratio says how many times as fast the first row is',
+    '',
+    ...table([
+      ['', 'undisturbed', 'ratio', 'overall', 'ratio (min..max)'],
+      ...all.map((rates) => [
+        rates.contender,
+        thousands(rates.undisturbed),
+        (ours.undisturbed / rates.undisturbed).toFixed(2),
+        thousands(spreadOf(rates.overall).median),
+        ratioText(spreadOf(rates.overall.map((rate, round) => ours.overall[round] / rate))),
+      ]),
+    ]),
+  ];
+}
+
+function details(rounds: readonly StormMeasurement[]): string[] {
+  const median = (of: (round: StormMeasurement) => number): number =>
+    spreadOf(rounds.map(of)).median;
+  const stage = (name: keyof StormStages): string =>
+    `${median(({ stages, runs }) => (1000 * stages[name]) / runs).toFixed(2)} ms`;
+  const memory = (at: 0 | 1): string =>
+    `${(median(({ heap }) => heap[at]) / 2 ** 20).toFixed(1)} MB`;
+  return [
+    `a run of 2,000 ticks has ${rounds[0].eventsPerTick.toFixed(1)} events a tick`,
+    `set-up ${stage('setUp')}, ticks ${stage('ticks')}, isolated quorum ${stage('alone')}, convergence ${stage('convergence')}, clients ${stage('clients')}`,
+    `live memory: ${memory(0)} after the runs, ${memory(1)} after as many more`,
+  ];
 }
 
 runBench(main);

@@ -1,16 +1,16 @@
 // Contender: Whitewater's own world, without faults and without a trace. It checks all invariants
-// after every event, or none (`off`).
-// Usage: node whitewater.js <ticks> <warm-up ticks> [off]
+// after every event. `general` turns its fast path off.
+// Usage: node whitewater.js <ticks> <warm-up ticks> [general]
 
 import { propose } from '../core/index.ts';
-import { audienceOf, callNode, World } from '../sim/index.ts';
+import { callNode, World } from '../sim/index.ts';
 import { ELECTION_TICKS, measure, NODES, readArguments, type Contender } from './measurement.ts';
 
 class WorldContender implements Contender {
   readonly #world: World;
   #messages = 0;
 
-  constructor(judged: boolean) {
+  constructor(variants: readonly string[]) {
     this.#world = new World({
       nodes: NODES,
       seed: '1',
@@ -20,8 +20,7 @@ class WorldContender implements Contender {
         heartbeatTicks: 1,
       },
     });
-    // Disabled properties would still cost time.
-    if (!judged) this.#world.on = audienceOf([]);
+    if (variants.includes('general')) this.#world.isFast = false;
   }
 
   tick(): void {
@@ -56,5 +55,5 @@ class WorldContender implements Contender {
 }
 
 const { ticks, warmUpTicks, variants } = readArguments();
-const contender = new WorldContender(!variants.includes('off'));
+const contender = new WorldContender(variants);
 console.log(JSON.stringify(measure(contender, ticks, warmUpTicks)));

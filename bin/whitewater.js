@@ -1,16 +1,46 @@
 #!/usr/bin/env node
-// Starts the compiled command. In a clone, `npm ci` or `npm run build` compiles it.
+// Starts the compiled command, which is one script (tools/build/command.ts). The first `run` saves
+// what V8 has compiled, so that later commands start sooner.
+'use strict';
 
-import { existsSync } from 'node:fs';
+const { existsSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
+const { join } = require('node:path');
+const { pathToFileURL } = require('node:url');
+const { Script } = require('node:vm');
 
-// The bundle starts faster; the plain modules serve where only the compiler ran.
-const mains = ['../dist/command/main.js', '../dist/cli/main.js'].map(
-  (place) => new URL(place, import.meta.url),
-);
-const main = mains.find((place) => existsSync(place));
-if (main !== undefined) {
-  await import(main.href);
-} else {
+const filename = join(__dirname, '../dist/command/main.js');
+// The help needs so little that it gets a cache of its own.
+const [, , word] = process.argv;
+const purpose = word === '--help' ? word : 'run';
+const cache = `${filename}.${purpose}.${process.version}.${process.arch}.cache`;
+
+function start() {
+  const cachedData = attempt(() => readFileSync(cache));
+  const script = new Script(readFileSync(filename, 'ascii'), { filename, cachedData });
+  if (cachedData === undefined && word === purpose) {
+    process.once('exit', () => attempt(() => save(script)));
+  }
+  script.runInThisContext()(require, pathToFileURL(filename).href, (name) => import(name));
+}
+
+/** In two steps, so that another process never reads half a file. */
+function save(script) {
+  const draft = `${filename}.${process.pid}.cache`;
+  writeFileSync(draft, script.createCachedData());
+  renameSync(draft, cache);
+}
+
+/** The command also works without its cache, for instance in a folder that is read-only. */
+function attempt(action) {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}
+
+if (existsSync(filename)) start();
+else {
   process.stderr.write(
     'whitewater: not built yet, so there is nothing to start\nhint: type `npm run build`\n',
   );

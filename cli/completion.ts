@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
-import tab from '@bomb.sh/tab';
+import type Tab from '@bomb.sh/tab';
 import { RANDOM_PROFILES } from '../dsl/index.ts';
 import { EXIT, type ExitStatus, UsageError } from './exit.ts';
 import type { Host } from './host.ts';
@@ -20,8 +20,14 @@ const OFFERED: Readonly<Record<string, readonly string[]>> = {
  * `complete SHELL` prints the script for a shell; `complete -- WORDS` is what the script asks, and answers
  * with a candidate a line.
  */
-export function complete(words: readonly string[], program: Command, host: Host): ExitStatus {
-  describeProgram(program, host, words.at(-1) ?? '');
+export async function complete(
+  words: readonly string[],
+  program: Command,
+  host: Host,
+): Promise<ExitStatus> {
+  // It is not bundled, and the bundle cannot `require` it.
+  const { default: tab } = await import('@bomb.sh/tab');
+  describeProgram(tab, program, host, words.at(-1) ?? '');
   const [first = ''] = words;
   if (first === '--') {
     tab.parse(words.slice(1));
@@ -36,7 +42,7 @@ export function complete(words: readonly string[], program: Command, host: Host)
   return EXIT.ok;
 }
 
-function describeProgram(program: Command, host: Host, typed: string): void {
+function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: string): void {
   for (const command of program.createHelp().visibleCommands(program)) {
     const name = command.name();
     const entry = tab.command(name, command.description());

@@ -13,10 +13,9 @@ process.on('unhandledRejection', (error) => void fail(error));
 const words = process.argv.slice(2);
 const host = createProcessHost({ colours: !words.includes('--no-color') });
 // Also accepted after a command: `whitewater run --no-color`.
-const status = await runCommandLine(
-  words.filter((word) => word !== '--no-color'),
-  host,
-);
-// Ends by itself when all output is written; a signal's handler would keep it alive for nothing else. An
-// output that failed has set the status already.
-process.exitCode ??= status;
+const rest = words.filter((word) => word !== '--no-color');
+void runCommandLine(rest, host).then((status) => {
+  // Ends by itself when all output is written; a signal's handler would keep it alive for nothing else. An
+  // output that failed has set the status already.
+  process.exitCode ??= status;
+});

@@ -70,7 +70,7 @@ export { grouped } from './common/grouped.ts';
 export { hasMajority, mayVote } from './common/majority.ts';
 export { foldText, RollingHash } from './common/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
-export { audienceOf, type Events, type Listener, type WorldView } from './listener.ts';
+export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover } from './clients/recovery.ts';

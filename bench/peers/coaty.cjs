@@ -10,9 +10,13 @@ const { Raft, RaftConfig, StateType } = require(`${ported}/raft.js`);
 const { ConfState } = require(`${ported}/raftpb/raft.pb.js`);
 const { RawNode } = require(`${ported}/rawnode.js`);
 const { MemoryStorage } = require(`${ported}/storage.js`);
-
-const NODES = 5;
-const ELECTION_TICKS = 10;
+// `npm run bench` compiles this.
+const {
+  ELECTION_TICKS,
+  measure,
+  NODES,
+  readArguments,
+} = require('../../.whitewater/bench/measurement.cjs');
 
 // The library's only use of chance, replaced so that every run is the same.
 let state = 1;
@@ -83,21 +87,12 @@ class Cluster {
   }
 }
 
-function measure(ticks, warmUpTicks) {
-  const cluster = new Cluster();
-  for (let tick = 0; tick < warmUpTicks; tick++) cluster.tick(`p${tick}`);
-  const committedBefore = Math.max(...cluster.committed);
-  const messagesBefore = cluster.messages;
-  const start = process.hrtime.bigint();
-  for (let tick = 0; tick < ticks; tick++) cluster.tick(`p${tick}`);
-  const seconds = Number(process.hrtime.bigint() - start) / 1e9;
-  return {
-    ticks,
-    committed: Math.max(...cluster.committed) - committedBefore,
-    messages: cluster.messages - messagesBefore,
-    seconds,
-  };
-}
-
-const [ticks, warmUpTicks] = process.argv.slice(2).map(Number);
-console.log(JSON.stringify(measure(ticks, warmUpTicks)));
+const cluster = new Cluster();
+let now = 0;
+const contender = {
+  tick: () => cluster.tick(`p${now++}`),
+  committed: () => Math.max(...cluster.committed),
+  messages: () => cluster.messages,
+};
+const { ticks, warmUpTicks } = readArguments();
+console.log(JSON.stringify(measure(contender, ticks, warmUpTicks)));

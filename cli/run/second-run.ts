@@ -3,7 +3,6 @@
 import type { TestResult } from '../../dsl/index.ts';
 import type { RunSettings } from '../engine-loader.ts';
 import type { TestOrder } from '../fuzz/tasks.ts';
-import { THREADS } from '../fuzz/workers.ts';
 
 /** What runs are compared by. */
 export type ComparedRun = Pick<TestResult, 'hash' | 'verdict' | 'ticks' | 'trace' | 'failure'>;
@@ -17,6 +16,7 @@ export type SecondRun = (
 
 /** Rejects if the thread fails. */
 export const runInFreshThread: SecondRun = async (order, { seed, trace, tested = {} }, signal) => {
+  const { THREADS } = await import('../fuzz/workers.ts');
   if (signal.aborted) return undefined;
   const workers = THREADS.openWorkers(1, tested, signal);
   try {

@@ -2,8 +2,10 @@
 
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
 import { type Envelope, Pulse } from './pulse.ts';
+import { V8_FLAGS } from './v8-flags.ts';
 
 /** What a pool is made of. */
 export interface PoolOptions {
@@ -44,6 +46,7 @@ export class WorkerPool<Order, Answer> {
   constructor({ worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX }: PoolOptions) {
     this.patienceMs = patienceMs;
     this.growthMax = growthMax;
+    for (const flag of V8_FLAGS) setFlagsFromString(flag);
     this.threads = new Piscina({
       filename: worker.href,
       minThreads: 1,

@@ -7,7 +7,7 @@ const measured = (committed: number, seconds: number): Measurement => ({
   committed,
   messages: 16_000,
   seconds,
-  cpuSeconds: seconds,
+  blocks: Array<number>(10).fill(seconds / 10),
 });
 
 test.each([
@@ -23,31 +23,25 @@ test('ratios compare what was measured in the same round', () => {
     { name: 'ours', measurements: [measured(1000, 0.1), measured(1000, 0.5)] },
     { name: 'theirs', measurements: [measured(1000, 0.2), measured(1000, 1)] },
   ];
-  const [ours, theirs] = summarize(series, 'theirs');
-  expect(ours).toEqual({
-    contender: 'ours',
-    committedPerSecond: { median: 6000, min: 2000, max: 10_000 },
-    ticksPerSecond: { median: 6000, min: 2000, max: 10_000 },
-    messagesPerSecond: { median: 96_000, min: 32_000, max: 160_000 },
-    ratio: { median: 2, min: 2, max: 2 },
-  });
-  expect(theirs?.ratio).toEqual({ median: 1, min: 1, max: 1 });
+  const [ours, theirs] = summarize(series);
+  expect(ours.committedPerSecond).toEqual({ median: 6000, min: 2000, max: 10_000 });
+  expect(ours.ratio).toEqual({ median: 1, min: 1, max: 1 });
+  expect(theirs.ratio).toEqual({ median: 2, min: 2, max: 2 });
 });
 
-test('the report has a line per contender and names what the ratios are to', () => {
+test('the undisturbed rate goes by the fastest fifth of the blocks', () => {
+  const blocks = [9, 9, 0.75, 9, 9, 9, 0.25, 9, 9, 9];
+  const [ours] = summarize([{ name: 'ours', measurements: [{ ...measured(1000, 73), blocks }] }]);
+  expect(ours.undisturbedPerSecond).toBe(200);
+});
+
+test('the report has a line per contender', () => {
   const series = [
     { name: 'ours', measurements: [measured(1000, 0.1)] },
     { name: 'theirs', measurements: [measured(1000, 0.2)] },
   ];
-  const run = { rounds: 1, ticks: 1000, baseline: 'theirs' };
-  const lines = renderReport(summarize(series, 'theirs'), run).split('\n');
-  expect(lines[1]).toBe('medians; ratios to theirs, per round');
-  expect(lines.slice(4)).toEqual([
-    'ours      10.0k (10.0k..10.0k)    10.0k      160.0k  2.00 (2.00..2.00)',
-    'theirs       5.0k (5.0k..5.0k)     5.0k       80.0k  1.00 (1.00..1.00)',
+  expect(renderReport(summarize(series), { rounds: 1, ticks: 1000 }).split('\n').slice(4)).toEqual([
+    'ours          10.0k   1.00  10.0k (10.0k..10.0k)  1.00 (1.00..1.00)      160.0k',
+    'theirs         5.0k   2.00     5.0k (5.0k..5.0k)  2.00 (2.00..2.00)       80.0k',
   ]);
-});
-
-test('a run without the contender to compare with is refused', () => {
-  expect(() => summarize([], 'theirs')).toThrow('no contender theirs');
 });

@@ -1,18 +1,18 @@
 // Bundles the command from the current sources, as it would be installed, and runs it as a process.
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import {
   chmodSync,
   cpSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../web/build/shell.ts';
 import type { Ended } from './surroundings.ts';
 
@@ -27,15 +27,7 @@ function main(): string {
 function build(): string {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-built-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
-    scripts: { 'build:command': string };
-  };
-  const [bundler = '', ...words] = scripts['build:command'].split(' ');
-  const elsewhere = words.map((word) =>
-    word.startsWith('--outdir=') ? `--outdir=${join(folder, 'dist/command')}` : word,
-  );
-  const { status, stderr } = spawnSync(resolve('node_modules/.bin', bundler), elsewhere);
-  if (status !== 0) throw new Error(`the command does not build: ${String(stderr)}`);
+  buildCommand(join(folder, 'dist/command'));
   cpSync('package.json', join(folder, 'package.json'));
   // The page without its application, which needs libraries and a browser of its own.
   const empty = { script: '', style: '', licences: '' };

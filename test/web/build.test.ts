@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { isCurrent, stampOf } from '../../cli/page/stamp.ts';
-import { licencesOf } from '../../web/build/licences.ts';
+import { licencesOf } from '../../tools/build/index.ts';
 import { viewerHtml } from '../../web/build/shell.ts';
 import { folderWith } from '../cli/surroundings.ts';
 

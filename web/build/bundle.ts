@@ -77,7 +77,7 @@ async function bundle(options: BuildOptions): Promise<Bundle> {
     loader: { '.raft': 'text' },
     // Without `global`, lodash looks for the global object with `Function`, which the policy forbids.
     define: { global: 'globalThis', ...options.define },
-    // licences.ts collects the full texts.
+    // tools/build/licences.ts collects the full texts.
     legalComments: 'none',
     logLevel: 'error',
     write: false,

@@ -9,7 +9,7 @@ import { stampOf } from '../../cli/page/stamp.ts';
 import { MUSEUM } from '../content/index.ts';
 import { bundleExhibit, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
 import { installLibraries } from './libraries.ts';
-import { licencesOf } from './licences.ts';
+import { licencesOf } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from './shell.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

@@ -1,0 +1,8 @@
+/**
+ * How V8 is set for threads that make many runs. Otherwise it takes the objects of a run for
+ * long-lived ones, and gives up on code that meets more than four of the fifteen kinds of packets.
+ */
+export const V8_FLAGS = [
+  '--no-allocation-site-pretenuring',
+  '--max-valid-polymorphic-map-count=16',
+];

@@ -1,0 +1,73 @@
+// Bundles the command, its threads and the vitest plugin. The command and the threads are one
+// function each: V8 can cache a script but not a module, and inlines more within a function.
+
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type BuildOptions, buildSync } from 'esbuild';
+import { licencesOf } from './licences.ts';
+
+const COMMON = {
+  absWorkingDir: resolve(import.meta.dirname, '../..'),
+  bundle: true,
+  platform: 'node',
+  target: 'node20',
+  alias: { chevrotain: './node_modules/chevrotain/lib/chevrotain.min.mjs' },
+  logLevel: 'warning',
+} satisfies BuildOptions;
+
+/** Replaces the content of a folder by the bundles. Errors: throws if a source does not compile. */
+export function buildCommand(outdir: string): void {
+  rmSync(outdir, { recursive: true, force: true });
+  mkdirSync(outdir, { recursive: true });
+  const main = functionOf('cli/main.ts');
+  writeFileSync(join(outdir, 'main.js'), main.source);
+  writeFileSync(join(outdir, 'LICENSES.txt'), licencesOf(COMMON.absWorkingDir, main.inputs));
+  const thread = [
+    "import { createRequire } from 'node:module';",
+    `const start = ${functionOf('cli/fuzz/fuzz-worker.ts').source};`,
+    'export default start(createRequire(import.meta.url), import.meta.url, (name) => import(name)).default;',
+  ];
+  writeFileSync(join(outdir, 'fuzz-worker.js'), thread.join('\n'));
+  buildSync({
+    ...COMMON,
+    entryPoints: {
+      guard: 'cli/adapter/guard.js',
+      vitest: 'integrations/vitest/index.ts',
+      'vitest-runtime': 'integrations/vitest/runtime.ts',
+    },
+    format: 'esm',
+    splitting: true,
+    packages: 'external',
+    outdir,
+  });
+}
+
+/** The source of a function that runs a module and returns its exports, and the files in it. */
+function functionOf(entry: string): { source: string; inputs: readonly string[] } {
+  const { outputFiles, metafile } = buildSync({
+    ...COMMON,
+    entryPoints: [entry],
+    format: 'cjs',
+    // A plain run needs none of these.
+    external: [
+      '@bomb.sh/tab',
+      '@sinclair/typebox',
+      'piscina',
+      'cli-progress',
+      'tinyglobby',
+      'shell-quote',
+    ],
+    define: { 'import.meta.url': 'bundleUrl' },
+    metafile: true,
+    write: false,
+  });
+  const body = outputFiles[0].text
+    // A script from V8's cache cannot import by itself.
+    .replaceAll('await import(', 'await importModule(')
+    // With one such character, the whole source would take twice the memory.
+    .replace(/[\u0080-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return {
+    source: `(function (require, bundleUrl, importModule) {'use strict'; const module = {};\n${body}return module.exports;\n})`,
+    inputs: Object.keys(metafile.inputs),
+  };
+}

@@ -1,0 +1,2 @@
+export { buildCommand } from './command.ts';
+export { licencesOf } from './licences.ts';
