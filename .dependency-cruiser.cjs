@@ -1,4 +1,4 @@
-// Which folder may import what. Arrows: core <- client <- sim <- dsl <- fuzz, sim <- view, api on all of these;
+// Which folder may import what. Arrows: core <- client <- sim <- explore <- dsl <- fuzz, sim <- view, api on all of these;
 // cli, web and integrations stand on top and are imported by nobody. Another folder is reached through its
 // index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
 
@@ -8,7 +8,8 @@ const arrows = {
   linearizability: [],
   client: ['core'],
   sim: ['core', 'client', 'linearizability'],
-  dsl: ['core', 'client', 'sim'],
+  explore: ['core', 'client', 'sim'],
+  dsl: ['core', 'client', 'sim', 'explore'],
   fuzz: ['core', 'client', 'sim', 'dsl'],
   view: ['core', 'sim'],
   protocol: ['core', 'sim'],
@@ -40,6 +41,7 @@ const packages = {
   sim: ['seedrandom'],
   dsl: ['chevrotain'],
   fuzz: [],
+  explore: [],
   view: [],
   protocol: ['@sinclair/typebox'],
   api: [],

@@ -260,6 +260,11 @@ export class Cluster extends Verbs {
     this.statement(`check ${condition}`);
   }
 
+  /** Tries every short scenario from here, and throws at the shortest that fails: `explore('2 campaigns, partitions')`. */
+  explore(scope: string): void {
+    this.statement(`explore ${scope}`);
+  }
+
   /** Injects random faults for so many ticks: `runRandom(500, ['crashes', 'partitions'])`; all kinds by default. */
   runRandom(ticks: number, faults: readonly string[] = []): void {
     const kinds = faults.length === 0 ? '' : ` with ${faults.join(', ')}`;

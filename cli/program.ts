@@ -5,6 +5,7 @@ import { bugOption } from './clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  decimal,
   newProgram,
   nonEmpty,
   runProgram,
@@ -133,6 +134,17 @@ Examples:
   whitewater fuzz --minutes 10 --seed random
   whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
   whitewater fuzz --coverage --runs 10000`;
+
+const EXPLORE_HELP = `
+The search starts at the file's \`explore\` line, or else after its last line. A
+scope can limit terms, campaigns, commands, crashes, changes, snapshots,
+partitions, interruptions, races and lines. The default is a small one.
+
+Examples:
+  whitewater explore
+  whitewater explore --scope "3 terms, 2 commands, 1 crash, partitions"
+  whitewater explore my-test.raft --scope "2 campaigns, 1 change, 1 race"
+  whitewater explore --adapter ./my-adapter --minutes 10`;
 
 const REPLAY_HELP = `
 A campaign prints a ticket for each run that fails.
@@ -428,6 +440,26 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .action(async (file, typed) => {
       const { shrinkCommand } = await import('./fuzz/shrink.ts');
       onStatus(await shrinkCommand(file, typed, host));
+    });
+  program
+    .command('explore')
+    .description('try every short scenario, and save the shortest that fails')
+    .argument('[file]', 'a .raft file to start from (default: a new cluster)')
+    .option('--scope <limits>', 'what may happen, as after `explore` in a test', nonEmpty)
+    .option('--nodes <count>', 'nodes of the new cluster (default: 3)', wholeNumber(1, 7))
+    .option('--minutes <minutes>', 'stop after this time, and say what was covered', decimal)
+    .option('--memory <megabytes>', 'the memory limit (default: 4000)', wholeNumber(1, 16_000))
+    .option('--worlds', 'run every line in the full simulator, which is much slower')
+    .option('--out <file>', 'the file for a finding (default: in whitewater-out)')
+    .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .option('--json', 'print one JSON object per line')
+    .addHelpText('after', EXPLORE_HELP)
+    .action(async (file, typed) => {
+      const { exploreCommand } = await import('./explore.ts');
+      onStatus(await exploreCommand(file, typed, host));
     });
   program
     .command('diagram')

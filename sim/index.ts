@@ -3,7 +3,7 @@
 // at its `violations`. `Convergence` checks whether it recovers, `checkIsolatedQuorum` whether some
 // nodes recover without the others, and `explainStall` says what blocks it.
 
-export type { Before } from './server/before.ts';
+export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
 export { SafetyChecker } from './safety/checker.ts';
 export type { Violation } from './common/violation.ts';
@@ -38,7 +38,7 @@ export {
 export { clientReasons, memberFacts } from './explain/clients.ts';
 export { commandFacts, keyFacts } from './explain/data.ts';
 export { nodeFacts, type Topic, victoryFact } from './explain/facts.ts';
-export type { Disk, PendingWrite } from './server/disk.ts';
+export { Disk, type PendingWrite } from './server/disk.ts';
 export {
   clientEndpoint,
   clientName,
@@ -68,7 +68,7 @@ export * as faults from './faults/index.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export { grouped } from './common/grouped.ts';
 export { hasMajority, mayVote } from './common/majority.ts';
-export { foldText, RollingHash } from './common/hash.ts';
+export { foldNumber, foldText, RollingHash } from './common/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
 export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
@@ -129,9 +129,9 @@ export {
 } from './common/implementation.ts';
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
-export { callNode } from './server/output-handler.ts';
+export { callNode, firstChange, positionOf } from './server/output-handler.ts';
 export type { Condition, Server } from './server/server.ts';
-export type { ApplyResult, StateMachine } from './server/state-machine.ts';
+export { type ApplyResult, StateMachine } from './server/state-machine.ts';
 export { type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';

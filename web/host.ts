@@ -34,7 +34,7 @@ export function carriedText(): string | null {
   return document.getElementById('whitewater-run')?.textContent ?? null;
 }
 
-/** The licences of everything in the page, as plain text. */
+/** The licences of everything in the page, as plain text. Empty in the playground, which has a file. */
 export function licences(): string {
   return (
     document.querySelector<HTMLTemplateElement>('#whitewater-licences')?.content.textContent ?? ''

@@ -129,7 +129,8 @@ async function subjectOf(
   const hasSeed = test.seed !== null || !/^seed /m.test(recorded);
   const statements = statementsIn(recorded) - (hasSeed ? 0 : 1);
   const text = test.sources.get(test.file) ?? '';
-  const isWhole = test.sources.size === 1 && !/\brun\s+random\b/i.test(text);
+  const isWhole =
+    test.sources.size === 1 && !modules.explores(test) && !/\brun\s+random\b/i.test(text);
   return isWhole
     ? { text, place: test.index, statements }
     : { text: recorded, place: 0, statements };

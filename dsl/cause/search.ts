@@ -4,6 +4,7 @@
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
 import type { BlamedLine, Cause, Failure, TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
+import { explores } from '../run/shows.ts';
 import { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
@@ -50,6 +51,8 @@ export function* findCause(
   const isUnmet = first?.span.line === test.expectedViolation?.span.line;
   const isOfRun = (verdict === 'failed' && !isUnmet) || first?.property !== undefined;
   if (first === undefined || first.difference !== undefined || !isOfRun) return result;
+  // Each changed test would search again, and a finding has no line to spare.
+  if (explores(test)) return result;
   const options = { ...given, seed: result.seed, trace: false };
   const trace = result.ticks <= TRACED_TICKS_MAX;
   const original = new TestRun(test, { ...options, trace, record: true });

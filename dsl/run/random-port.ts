@@ -112,8 +112,8 @@ export interface RandomOrder {
 
 /** A stream of statements that depends on the order and on the world alone. */
 export interface RandomStream {
-  /** The next statement, in view of the world; null when the random run is over. */
-  next(world: World): Statement | null;
+  /** The next statement, in view of the world; null when the random run is over, `busy` if it needs another call. */
+  next(world: World): Statement | null | 'busy';
   /** A stream that goes on the same way. */
   copy(): RandomStream;
 }

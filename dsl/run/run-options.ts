@@ -1,5 +1,6 @@
 // How a test is run.
 
+import type { Exploration, ExploreOptions, Refusal } from '../../explore/index.ts';
 import type { MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';
@@ -34,6 +35,11 @@ export interface RunOptions {
   readonly onStatement?: (place: Place) => void;
   /** Generates the statements of `run random`. Without it, such a line ends the test. */
   readonly random?: RandomPort;
+  /** How `explore` searches, and what hears that a search starts or is refused. */
+  readonly explore?: Pick<ExploreOptions, 'megabytes' | 'worlds'> & {
+    readonly onStart?: (search: Exploration) => void;
+    readonly onRefusal?: (refusal: Refusal) => void;
+  };
   /** The Raft implementation that all nodes run. Without it, they run the core that ships. */
   readonly raft?: RaftFactory | undefined;
   /** Custom invariants. */

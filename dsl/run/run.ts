@@ -1,5 +1,6 @@
 // A running test, as its parts and its statements see it.
 
+import type { Trial } from '../../explore/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -31,6 +32,10 @@ export interface Run extends Scope {
   readonly state: RunState;
   readonly outcome: Outcome;
   readonly watcher: Watcher;
+  /** A copy of the test as it is now, in which further lines can be tried. */
+  trial(): Trial;
+  /** The statement in a line that the program itself wrote. */
+  parse(line: string): Statement;
   /** Lets no statement follow before this is over. */
   wait(what: Wait): void;
   /** Ends the test with a failure of this statement, even in a plan. */

@@ -23,3 +23,8 @@ export function goldenShows({ statements }: TestCase): readonly number[] {
     action.kind === 'show' && action.golden.length > 0 ? [span.line] : [],
   );
 }
+
+/** Whether a test has an `explore` line. */
+export function explores({ statements, define }: TestCase): boolean {
+  return reachable(statements, define).some(({ action }) => action.kind === 'explore');
+}

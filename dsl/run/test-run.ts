@@ -1,6 +1,7 @@
 // A running test. It can stop after any number of ticks, be looked at and copied, and go on. Statements are carried out one after
 // the other; while one waits, time passes.
 
+import type { Trial } from '../../explore/index.ts';
 import {
   Convergence,
   IS_PLANTED,
@@ -13,6 +14,7 @@ import {
 } from '../../sim/index.ts';
 import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
+import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { lackFor, lackForStatement } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
@@ -164,7 +166,7 @@ export class TestRun {
     try {
       for (let steps = 0; steps < STEPS_PER_ADVANCE; steps += 1) {
         if (this.isIdle() || world.now >= until) break;
-        this.step(until);
+        if (this.step(until) === 'busy') break;
       }
     } catch (error) {
       this.outcome.breakDown(error);
@@ -255,8 +257,8 @@ export class TestRun {
     return this.convergence === null && this.state.frames.isDone;
   }
 
-  /** Carries out one statement, or waits for it. */
-  private step(until: number): void {
+  /** Carries out one statement, or waits for it. `busy`: it has spent some milliseconds on a search. */
+  private step(until: number): 'busy' | void {
     const { world, frames } = this.state;
     if (world.halted) return this.outcome.reportViolation();
     if (this.convergence !== null) return this.converge(this.convergence);
@@ -264,6 +266,7 @@ export class TestRun {
     const frame = frames.top;
     if (frame === undefined) return this.finishStatements();
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
+    if (place === 'busy') return place;
     if (place === null) return this.endFrame(frame);
     this.execute(place);
     this.checkAnswers();
@@ -274,13 +277,32 @@ export class TestRun {
     if (!this.finishesBlocks || !this.isInBlock) this.outcome.checkAnswers();
   }
 
-  private generate({ stream, place }: NonNullable<Frame['random']>): Place | null {
+  private generate({ stream, place }: NonNullable<Frame['random']>): Place | null | 'busy' {
     const statement = stream.next(this.state.world);
-    if (statement === null) return null;
-    // Reports name the line of the random run.
-    const { span } = place.statement;
-    const { file, variables } = place;
-    return { statement: { action: statement.action, span }, file, variables, isGenerated: true };
+    return statement === null || statement === 'busy' ? statement : generated(statement, place);
+  }
+
+  /** A copy that takes lines on behalf of the statement at `place`. */
+  private trial(place: Place): Trial {
+    const copy = this.copy();
+    const { world } = copy.state;
+    world.trace?.forget();
+    copy.recorded = [];
+    const trial = {
+      world,
+      hasFailed: false,
+      run: (line: string): void => {
+        try {
+          copy.execute(generated(parseStatement(line), place));
+          if (!copy.hasEnded) copy.watcher.check();
+        } catch (error) {
+          copy.outcome.breakDown(error);
+        }
+        trial.hasFailed = world.halted || copy.hasEnded;
+      },
+      copy: () => copy.trial(place),
+    };
+    return trial;
   }
 
   private endFrame(frame: Frame): void {
@@ -332,6 +354,8 @@ export class TestRun {
       state,
       outcome,
       watcher,
+      trial: () => this.trial(place),
+      parse: parseStatement,
       wait: (wait) => {
         this.waiting = { wait, place };
       },
@@ -417,6 +441,11 @@ export class TestRun {
   }
 }
 
+/** A statement that another one has generated. Reports name the line of that one. */
+function generated({ action }: Statement, { statement, file, variables }: Place): Place {
+  return { statement: { action, span: statement.span }, file, variables, isGenerated: true };
+}
+
 function seedOf(test: TestCase, options: RunOptions): string {
   return test.seed === null ? (options.seed ?? '1') : textOf(test.seed, test);
 }
@@ -446,5 +475,5 @@ function copyOf(state: RunState): RunState {
 
 /** Statements that only lead to others, which are recorded instead. */
 function isBlock({ kind }: Action): boolean {
-  return kind === 'repeat' || kind === 'call' || kind === 'runRandom';
+  return kind === 'repeat' || kind === 'call' || kind === 'runRandom' || kind === 'explore';
 }

@@ -49,6 +49,16 @@ export class Watcher {
     this.schedule = new Schedule(state);
   }
 
+  /** Whether anything is checked after every event. */
+  get hasConditions(): boolean {
+    return this.watches.length + this.invariants.length > 0;
+  }
+
+  /** Whether an event may start a statement. */
+  get hasRules(): boolean {
+    return this.appointments.length > 0 || this.watches.some(({ kind }) => kind.startsWith('when'));
+  }
+
   /** Copies everything to another run. */
   copyTo(copy: Watcher): void {
     copy.watches = this.watches.map(({ kind, condition, place, marks, isSpent = false }) => ({
@@ -130,8 +140,7 @@ export class Watcher {
 
   /** Checks everything. Called after every event and every statement. */
   check(): void {
-    if (this.watches.length + this.invariants.length === 0) return;
-    if (this.isInside || this.state.world.halted) return;
+    if (!this.hasConditions || this.isInside || this.state.world.halted) return;
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;
       const problem = problemOf(invariant, this.state);
@@ -184,8 +193,7 @@ export class Watcher {
   /** Gives the world only the hooks it needs, because hooks cost time. */
   private attach(): void {
     const { world } = this.state;
-    const isIdle = this.watches.length === 0 && this.invariants.length === 0;
-    world.afterEvent = isIdle ? null : () => this.check();
+    world.afterEvent = this.hasConditions ? () => this.check() : null;
     world.beforeEvent =
       this.appointments.length === 0
         ? null

@@ -62,6 +62,7 @@ export { restart } from './restart.ts';
 export { resume } from './resume.ts';
 export { retryReads } from './retry-reads.ts';
 export { runRandom } from './run-random.ts';
+export { explore } from './explore.ts';
 export { seed } from './seed.ts';
 export { set } from './set.ts';
 export { settle } from './settle.ts';

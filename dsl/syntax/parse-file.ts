@@ -65,15 +65,23 @@ export function parseFile(
 }
 
 const NO_NAMES: ReadonlySet<string> = new Set();
+/** Statements by their text. Random runs and searches repeat most of their lines. */
+const statements = new Map<string, Statement>();
+const STATEMENTS_MAX = 20_000;
 
 /**
  * The statement in a line that the program itself wrote. It is not checked against a test, which
  * makes this several times faster than `parseFile`. Errors: the line is not a statement.
  */
 export function parseStatement(text: string): Statement {
+  const known = statements.get(text);
+  if (known !== undefined) return known;
   for (const { tokens } of linesOf(text)) {
     const line = parseLine(tokens, NO_NAMES, DEFAULT_LIMITS, () => undefined);
-    if (line?.kind === 'statement') return line.statement;
+    if (line?.kind !== 'statement') continue;
+    // The most common lines come first, so later ones are not worth forgetting them.
+    if (statements.size < STATEMENTS_MAX) statements.set(text, line.statement);
+    return line.statement;
   }
   throw new Error(`this line is not a statement: ${text}`);
 }

@@ -19,10 +19,6 @@ const COVERED_TICKS_MAX = 20_000;
 /** It also ends after this many ticks without a new situation, because more will hardly follow. */
 const NOTHING_NEW_TICKS = 2_000;
 
-/** Statements by their text. Random runs repeat most of their lines, so all runs share them. */
-const statements = new Map<string, Statement>();
-const STATEMENTS_MAX = 20_000;
-
 /** Called with the kind of every fault and operation that a random run chooses. */
 export type FaultListener = (fault: RandomFault) => void;
 
@@ -206,21 +202,12 @@ function tickTo(value: number): Statement {
 /** A write differs from an earlier one only in its value, so it is not parsed again. */
 function statementOf(line: string): Statement {
   const write = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/.exec(line);
-  if (write === null) return parsed(line);
-  const { action, span } = parsed(`${write[1]}v${write[3]}`);
+  if (write === null) return parseStatement(line);
+  const { action, span } = parseStatement(`${write[1]}v${write[3]}`);
   const value = { kind: 'word', text: write[2], span } as const;
   if (action.kind === 'clientWrites') return { action: { ...action, value }, span };
   if (action.kind === 'clientSends') return { action: { ...action, command: value }, span };
-  return parsed(line);
-}
-
-function parsed(line: string): Statement {
-  const known = statements.get(line);
-  if (known !== undefined) return known;
-  const statement = parseStatement(line);
-  // The most common lines come first, so later ones are not worth forgetting them.
-  if (statements.size < STATEMENTS_MAX) statements.set(line, statement);
-  return statement;
+  return parseStatement(line);
 }
 
 /** Adds to the report how many situations `run random until covered` has covered. */

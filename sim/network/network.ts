@@ -370,6 +370,11 @@ export class Network {
     ];
   }
 
+  /** Whether packets arrive once and in the order in which they were sent, unless their link is cut. */
+  get isOrderly(): boolean {
+    return this.plainLatency >= 0 && this.rules.length + this.held.length + this.clogs.count === 0;
+  }
+
   /** Whether anything can stop a packet when it arrives. */
   get hasObstacles(): boolean {
     return this.cuts.size > 0 || this.rules.length > 0 || this.clogs.count > 0;

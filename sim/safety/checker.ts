@@ -83,7 +83,12 @@ export class SafetyChecker extends History implements Listener {
     checkRestart(this, server, node);
   }
 
-  installed(server: Server, node: Node, snapshot: Snapshot, before: Before): void {
+  installed(
+    server: Server,
+    node: Node,
+    snapshot: Snapshot,
+    before: Pick<Before, 'lastIndex'>,
+  ): void {
     if (!this.isChecked(server)) return;
     checkInstalled(this, server, node, snapshot.index + 1, before.lastIndex);
     server.chain = this.chainsUpTo(snapshot.index);

@@ -7,6 +7,7 @@ import {
   type Node,
   NOBODY,
   type NodeId,
+  type Snapshot,
   type Term,
 } from '../../core/index.ts';
 
@@ -34,6 +35,13 @@ export class Before {
     this.configuration = node.configuration;
     this.matchIndex =
       peer >= 0 && node.role.kind === 'leader' ? (node.role.matchIndex[peer] ?? -1) : -1;
+  }
+
+  /** After a snapshot has replaced the log, changes count from its end. */
+  skipTo({ index, term }: Snapshot): void {
+    this.lastIndex = index;
+    this.lastTerm = term;
+    this.commitIndex = index;
   }
 
   /**

@@ -95,9 +95,7 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
   const { before, hash } = world;
   restoreMachine(world, server, snapshot);
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
-  before.lastIndex = snapshot.index;
-  before.lastTerm = snapshot.term;
-  before.commitIndex = snapshot.index;
+  before.skipTo(snapshot);
   hash.add(snapshot.index);
   hash.add(snapshot.dataChecksum);
 }

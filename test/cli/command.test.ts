@@ -117,6 +117,7 @@ describe('help', () => {
     'fuzz',
     'replay',
     'shrink',
+    'explore',
     'diagram',
   ];
 
@@ -344,7 +345,7 @@ describe('watching and completing', () => {
     };
     expect(await proposals('')).toEqual([
       ...['run', 'view', 'play'],
-      ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'diagram'],
+      ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'explore', 'diagram'],
       ...['check-adapter', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);

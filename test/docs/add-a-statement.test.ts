@@ -21,7 +21,7 @@ function blockFor(file: string): string {
 }
 
 test('one new file and one line in the list add a statement', async () => {
-  for (const folder of ['core', 'client', 'linearizability', 'sim', 'dsl'])
+  for (const folder of ['core', 'client', 'linearizability', 'sim', 'explore', 'dsl'])
     cpSync(folder, join(copy, folder), { recursive: true });
   symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
   const line = blockFor('dsl/statements/index.ts');

@@ -267,6 +267,7 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
     causes('check all.leaseReads is on'),
     causes('check all.checkQuorum is off'),
   ],
+  ['explore 2 comands', holds('never 0.lastIndex > 3', 'never 0.lastIndex > 2')],
   ['run random 500 ticks with crashs, everything', waits(500), waits(500)],
   ['test “an isolated leader”', { scenario: `_; ${NEW}`, result: /an isolated leader/ }],
   ['seed ""', causes(`${NEW}; show links; > no link has been cut`)],

@@ -18,21 +18,29 @@ export function part(name: string, expression: string): string {
   return `(self.whitewaterParts??={})[${JSON.stringify(name)}]=${expression};`;
 }
 
-/** Leaves out CodeMirror's parser framework, 14 kB compressed. editor/editor.ts binds no command that needs it. */
-const withoutSyntaxTrees: Plugin = {
-  name: 'without-syntax-trees',
-  setup: (bundler) =>
-    bundler.onLoad({ filter: /@codemirror.language|@lezer/ }, () => ({
-      contents: '',
-      loader: 'empty',
-    })),
+/** Parts of libraries that the page never calls, but that the bundler cannot leave out by itself. */
+const UNUSED = [
+  // CodeMirror's parser framework. editor/editor.ts binds no command that needs it.
+  /@codemirror.language|@lezer/,
+  // All generators but Alea.
+  /seedrandom.(seedrandom|lib.(xor\w+|tychei))\.js$/,
+  // Chevrotain's checks of the grammar, which the tests make, and its syntax trees.
+  /chevrotain.lib.src.parse.(grammar.checks|cst.\w+)\.js$/,
+];
+
+const withoutUnused: Plugin = {
+  name: 'without-unused',
+  setup(bundler) {
+    for (const filter of UNUSED)
+      bundler.onLoad({ filter }, () => ({ contents: '', loader: 'empty' }));
+  },
 };
 
 /** The script of the page. `settings` becomes `BUILD` in host.ts. */
 export async function bundlePage(settings: object): Promise<Bundle> {
   const { text, inputs } = await bundle({
     entryPoints: ['web/main.tsx'],
-    plugins: [withoutSyntaxTrees],
+    plugins: [withoutUnused],
     define: { BUILD: JSON.stringify(settings) },
   });
   return { text: `${program('page', text)}whitewaterParts.page(self);`, inputs };

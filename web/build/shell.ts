@@ -20,9 +20,9 @@ export function viewerHtml(contents: Contents): string {
   return html(contents, '', `<script type="text/plain" id="whitewater-run">${RUN_SLOT}</script>\n`);
 }
 
-/** The playground, which may also load scripts from its own host. */
+/** The playground, which may also load scripts from its own host. Its licences are in a file there. */
 export function playgroundHtml(contents: Contents): string {
-  return html(contents, " 'self'", '');
+  return html({ ...contents, licences: '' }, " 'self'", '');
 }
 
 function html({ script, style, licences }: Contents, sources: string, run: string): string {

@@ -147,3 +147,25 @@ check('a link and an embedded page carry scenario, test, seed and moment', async
   await embedded.getByRole('button', { name: 'crash 0' }).click();
   await embedded.locator('.node', { hasText: 'down' }).waitFor();
 });
+
+check('what can happen next is a list, from which a search starts', async (page) => {
+  await visit(page, await linkTo(PASSING));
+  await button(page, 'What next?').click();
+  await choose(page, 'partition 0 | 1 2');
+  await assertForked(page, 'partition 0 | 1 2');
+  await button(page, 'What next?').click();
+  await page.getByLabel('Any statement').fill('explore 1 campaign, 1 crash');
+  await press(page, 'Enter');
+  await sees(page, 'body', 'Nothing breaks within this scope');
+  await button(page, 'What next?').click();
+  await sees(page, '.offer', 'heal');
+});
+
+check('a finding of a search becomes the scenario', async (page) => {
+  await visit(page, await linkTo(`${PASSING}never 1.state is leader\ntick 5\n`));
+  await button(page, 'What next?').click();
+  await choose(page, 'explore');
+  await sees(page, 'body', 'The shortest failure takes 1 line');
+  await sees(page, '.cm-line', 'campaign 1 by force');
+  await assertHash(page, await textOf(page));
+});

@@ -51,6 +51,13 @@ export interface Service {
   read(source: string | Blob): Promise<{ carried: Omit<CarriedRun, 'recorded'>; run: Run | null }>;
   offers(scenario: Scenario, point: Point, target: Target): Promise<readonly Offer[]>;
   fork(scenario: Scenario, point: Point, offers: readonly Offer[]): Promise<Fork>;
+  /** Runs an `explore` line from a point, for at most `seconds`. `text` is the scenario that it found. */
+  explore(
+    scenario: Scenario,
+    point: Point,
+    line: string,
+    seconds: number,
+  ): Promise<{ summary: string; text: string | null }>;
 }
 
 export interface Request {

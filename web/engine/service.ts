@@ -4,11 +4,13 @@
 import {
   findCause,
   parseFile,
+  recordingText,
   type RunOptions,
   type TestCase,
   type TestResult,
   TestRun,
 } from '../../dsl/index.ts';
+import type { Exploration } from '../../explore/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../sim/index.ts';
 import { printable, replayLine, replayOf } from '../../view/index.ts';
@@ -16,7 +18,13 @@ import { MUSEUM } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
 import { readTrace, type Scenario, unpackRun } from '../data/index.ts';
-import { type Fork, fork, offersAt, type Scenario as Source } from '../fork/index.ts';
+import {
+  continuedWith,
+  type Fork,
+  fork,
+  offersAt,
+  type Scenario as Source,
+} from '../fork/index.ts';
 import { explain } from '../model/explanation.ts';
 import { Recorder } from '../model/recorder.ts';
 import { LANES_MAX } from '../model/timeline.ts';
@@ -100,6 +108,22 @@ export const service: Service = {
     return forked.ok
       ? { ...forked, text: withNewEnding({ ...sourceOf(scenario), text: forked.text }) }
       : forked;
+  },
+
+  async explore(scenario, { event, tick }, line, seconds) {
+    const test = continuedWith(sourceOf(scenario), event, tick, line);
+    if (typeof test === 'string') return { summary: `This cannot run: ${test}.`, text: null };
+    let search = undefined as Exploration | undefined;
+    const run = new TestRun(test, { record: true, explore: { onStart: (one) => (search = one) } });
+    await repeat(() => run.advance(1), seconds);
+    const { failure, notes } = run.result();
+    if (search?.status === 'found')
+      return { summary: search.summary, text: recordingText(test, run.recording) };
+    const summary =
+      search === undefined && failure !== undefined
+        ? `${[failure.message, ...failure.why].join('; ')}.`
+        : notes.at(-1);
+    return { summary: summary ?? 'The search did not start.', text: null };
   },
 };
 

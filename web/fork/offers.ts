@@ -1,5 +1,6 @@
 // The statements that make sense for a node, some links or a message at a moment of a run.
 
+import { defaultScope, nextLines } from '../../explore/index.ts';
 import {
   endpointName,
   isClient,
@@ -17,7 +18,7 @@ export type Target =
   | { readonly kind: 'node'; readonly node: number }
   | { readonly kind: 'links'; readonly links: readonly Link[] }
   | { readonly kind: 'message'; readonly sent: number }
-  | { readonly kind: 'cluster' };
+  | { readonly kind: 'cluster' | 'next' };
 
 /** An item of a menu. */
 export interface Offer {
@@ -64,6 +65,11 @@ function rowsFor(target: Target, world: World, gap: Gap, client: number): readon
       return linkRows(world, target.links);
     case 'message':
       return messageRows(world, gap, target.sent);
+    case 'next':
+      return [
+        [true, `explore ${defaultScope(world)}`, 'Tries every short sequence of such lines.'],
+        ...nextLines(world).map((line): Row => [true, line, '']),
+      ];
     case 'cluster':
       return [
         [true, `client ${client} writes x = ${client}`, 'A client finds the leader and writes.'],

@@ -286,6 +286,25 @@ export function forkWith(...offers: Offer[]): void {
   });
 }
 
+/** Runs an `explore` line from this moment. Only a finding changes the scenario. */
+export function exploreWith(line: string): void {
+  const point = here();
+  void work(async (isWanted) => {
+    const { bug, scenario } = draft.value;
+    const { summary, text } = await engineFor(bug).call(
+      'explore',
+      scenario,
+      point,
+      line,
+      RUN_SECONDS,
+    );
+    if (!isWanted()) return;
+    notify(summary);
+    if (text !== null)
+      await change(withScenario({ text, test: 0 }), 'as `explore` found it', goToOutcome);
+  });
+}
+
 /** Shows the version before the last change, or the one after it, at the same moment. */
 export function showVersion(which: 'previous' | 'latest'): void {
   if (versions.value.length < 2) return;

@@ -124,7 +124,7 @@ function Help() {
       </dl>
       <details>
         <summary>Licences</summary>
-        <pre>{licences()}</pre>
+        {licences() === '' ? <a href="LICENSES.txt">LICENSES.txt</a> : <pre>{licences()}</pre>}
       </details>
     </>
   );

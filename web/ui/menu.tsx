@@ -6,7 +6,14 @@ import { grouped, type Link } from '../../sim/index.ts';
 import type { Offer, Target } from '../fork/index.ts';
 import { sentenceOf } from '../model/queries.ts';
 import { notifyError } from '../state/notices.ts';
-import { forkWith, isRecorded, isStale, offersFor, reproduce } from '../state/session.ts';
+import {
+  exploreWith,
+  forkWith,
+  isRecorded,
+  isStale,
+  offersFor,
+  reproduce,
+} from '../state/session.ts';
 import { nodes, pause, select, tick } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
 import { Modal, Prose } from './common.tsx';
@@ -46,6 +53,10 @@ export function openMessageMenu(row: number, anchor: DOMRect): void {
 
 export function openClusterMenu(anchor: DOMRect): void {
   open('The cluster', { kind: 'cluster' }, anchor);
+}
+
+export function openNextMenu(anchor: DOMRect): void {
+  open('What can happen next', { kind: 'next' }, anchor);
 }
 
 /** Cuts the links that a drag has crossed. If that is not possible, the menu says what is. */
@@ -111,7 +122,8 @@ function Choices({ target, anchor }: OpenMenu) {
 
   const choose = (offer: Offer): void => {
     close();
-    forkWith(offer);
+    if (/^explore\b/i.test(offer.statement)) exploreWith(offer.statement);
+    else forkWith(offer);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target: focused } = event;

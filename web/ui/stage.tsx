@@ -10,7 +10,7 @@ import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts'
 import { run, shown, timeline, versions } from '../state/versions.ts';
 import { Icon, IconButton, Prose, verdictText } from './common.tsx';
 import { Versions } from './controls.tsx';
-import { openClusterMenu } from './menu.tsx';
+import { openClusterMenu, openNextMenu } from './menu.tsx';
 import { Ring } from './ring/ring.tsx';
 import { Cell } from './symbols.tsx';
 
@@ -40,6 +40,15 @@ export function Stage() {
             onClick={({ currentTarget }) => openClusterMenu(currentTarget.getBoundingClientRect())}
           >
             Write, read…
+          </button>
+        )}
+        {!isRecorded.value && (
+          <button
+            class="outlined"
+            aria-haspopup="dialog"
+            onClick={({ currentTarget }) => openNextMenu(currentTarget.getBoundingClientRect())}
+          >
+            What next?
           </button>
         )}
       </div>

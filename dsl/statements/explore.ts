@@ -1,0 +1,141 @@
+import {
+  Exploration,
+  type Limit,
+  LIMITS,
+  type Refusal,
+  refusalOf,
+  type Scope,
+} from '../../explore/index.ts';
+import type { Capability } from '../../sim/index.ts';
+import { randomFrame } from '../run/frames.ts';
+import type { RandomStream } from '../run/random-port.ts';
+import type { Run } from '../run/run.ts';
+import { numberOf } from '../run/scope.ts';
+import type { Name } from '../syntax/ast.ts';
+import { count, list, valueOf, optional, sequence, statement } from '../syntax/index.ts';
+
+/** What people may ask for, but what needs time to pass. */
+const TIMED = /clock|disk|slow|tick|time|delay|pause|lease/i;
+
+const limitName = valueOf(
+  'LIMIT',
+  'name',
+  ({ text }) => text,
+  (one, by) => {
+    if (!TIMED.test(one.text)) return by.oneOf(one, Object.entries(LIMITS).flat(), 'limit');
+    const message =
+      '`explore` cannot handle clocks, delays or slow disks, because it lets no time pass';
+    by.accept('wrong-kind', one.span, message, 'leave this out; random runs cover such faults');
+  },
+);
+
+const limit = sequence([
+  { most: optional(count('the limit', 0, 100)) },
+  'slow?',
+  { what: limitName },
+]);
+
+const NEEDS: Partial<Record<Limit, Capability>> = {
+  terms: 'campaign',
+  campaigns: 'campaign',
+  changes: 'changes',
+  snapshots: 'snapshots',
+};
+const RULES: Refusal = {
+  message: '`explore` cannot handle a `when`, `whenever` or `at event` that is still waiting',
+  hint: 'move that line below `explore`',
+};
+
+export const explore = statement({
+  family: 'random runs',
+  syntax: ['explore', { limits: list(limit, ',') }],
+  help: 'Tries every sequence of lines within some limits. Carries out the shortest one that fails, if there is one.',
+  options: {
+    'N LIMIT':
+      'allows up to N terms, campaigns, commands, crashes, changes, snapshots, partitions, interruptions, races or lines',
+    LIMIT: '`partitions` without a number allows any number of them',
+  },
+  example: 'explore 1 campaign, 1 command, 1 crash',
+  isBetweenEvents: false,
+  needs: ({ limits }) => limits.flatMap(({ what }) => NEEDS[limitNamed(what)] ?? []),
+  check: ({ limits }, by) => {
+    for (const [at, { most, what }] of limits.entries()) {
+      const limit = limitNamed(what);
+      if (limits.slice(0, at).some((other) => limitNamed(other.what) === limit)) {
+        by.accept(
+          'duplicate',
+          what.span,
+          `this line limits ${limit} twice`,
+          'name each limit once',
+        );
+      } else if (most === null && limit !== 'partitions' && limit in LIMITS) {
+        by.accept(
+          'wrong-kind',
+          what.span,
+          `without a number of ${limit}, the search would never end`,
+          `put a number before it, such as 2`,
+        );
+      }
+    }
+  },
+  act: ({ limits }, run) => {
+    const { world, state, watcher } = run;
+    const { explore: options = {}, without } = state.options;
+    // Runs that ask which lines matter would repeat the whole search.
+    if (without !== undefined) return;
+    const scope: Scope = Object.fromEntries(
+      limits.map(({ most, what }) => [
+        limitNamed(what),
+        most === null ? Infinity : numberOf(most, run),
+      ]),
+    );
+    const refusal = watcher.hasRules ? RULES : refusalOf(world, scope, options.megabytes);
+    if (refusal !== undefined) {
+      options.onRefusal?.(refusal);
+      return run.fail({
+        message: refusal.message,
+        expected: '',
+        observed: '',
+        why: [refusal.hint],
+      });
+    }
+    const search = new Exploration(run.trial(), scope, {
+      ...options,
+      hasConditions: watcher.hasConditions,
+    });
+    options.onStart?.(search);
+    state.frames.push(randomFrame(streamOf(search, run, world.notes.push('') - 1), run.place));
+  },
+});
+
+function limitNamed({ text }: Name): Limit {
+  const word = text.toLowerCase();
+  return (Object.entries(LIMITS).find(([, singular]) => singular === word)?.[0] ?? word) as Limit;
+}
+
+/** Searches, keeps the test's note number `note` up to date, and then hands out the finding. */
+function streamOf(search: Exploration, run: Run, note: number, taken = 0): RandomStream {
+  return {
+    next: (world) => {
+      const hasEnded = search.advance();
+      // An adapter would otherwise keep the nodes of every state.
+      run.state.options.raft?.begin();
+      const { summary, finding, status } = search;
+      const rest =
+        status === 'found'
+          ? `It is \`${finding.join('`, `')}\`. \`whitewater explore FILE\` saves it as a scenario.`
+          : 'That covers sequences of lines, not every order of messages.';
+      world.notes[note] = `${summary} ${rest}`;
+      if (status === 'full')
+        run.fail({
+          message: 'the scope is too large',
+          expected: '',
+          observed: '',
+          why: [`add \`${search.depth} lines\` to it`],
+        });
+      if (!hasEnded) return 'busy';
+      return taken < finding.length ? run.parse(finding[taken++]) : null;
+    },
+    copy: () => streamOf(search, run, note, taken),
+  };
+}

@@ -1,0 +1,156 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { runCommandLine } from '../../cli/program.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
+import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
+import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
+
+const TWO_LEADERS = `${PLAIN}; never 0.state is leader and 1.state is leader; explore 2 terms, partitions`;
+
+describe('a search', () => {
+  it.each([
+    // Up, or one, two or three down. A restart leads back to a known state.
+    [`${PLAIN}; explore 3 crashes`, 4],
+    // Whole, 1 | 4, or 2 | 3.
+    ['cluster of 5; explore partitions', 3],
+    // Conditions can tell nodes apart.
+    [`${PLAIN}; never 0.term > 0; explore 3 crashes`, 8],
+    ['cluster of 5; never 0.term > 0; explore partitions', 16],
+    // Whole or split, and in each the node that is down: none, one alone, or one of a pair.
+    [`${PLAIN}; explore 1 crash, partitions`, 5],
+    // Every node has one link cut. Two that are down are neighbours in the ring, or not.
+    ['cluster of 4; cut 0 -> 1; cut 1 -> 2; cut 2 -> 3; cut 3 -> 0; explore 2 crashes', 4],
+  ])('counts the states of %s', (text, states) => {
+    expect(explored(text).search.states).toBe(states);
+  });
+
+  it.each([
+    `${PLAIN}; explore 1 term, partitions`,
+    `${PLAIN}; explore 2 terms, 1 command, 1 crash`,
+    `${PLAIN}; explore 1 term, 1 change, 1 snapshot, 1 race`,
+    'cluster of 3; tick until one leader; client foo; tick 9; crash 1; explore 1 campaign, 1 command',
+  ])('counts the same over the core and over whole worlds: %s', (text) => {
+    const [core, worlds] = bothWays(text);
+    expect(worlds.over).toBe('whole worlds');
+    expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
+  });
+
+  it('counts the same if it has to forget its calls', () => {
+    const text = `${PLAIN}; explore 2 terms, partitions`;
+    expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
+      explored(text).search.states,
+    );
+  });
+
+  it('leaves the test as it was if nothing breaks', () => {
+    const around = (line: string) =>
+      explored(`cluster of 3; tick 20; client foo; ${line}; tick 9`).result;
+    const { hash, notes } = around('explore 1 campaign, 1 crash');
+    expect(hash).toBe(around('# nothing').hash);
+    expect(notes.join()).toMatch(
+      /Nothing breaks within this scope: .* not every order of messages/,
+    );
+  });
+
+  it('finds the bug of Figure 8 in 9 lines, and not in 8', async () => {
+    const engine = await plantBug(loadBug('fixtures/bugs/commit-old-term-by-count'));
+    const text = `${PLAIN}, noOp off; explore 4 terms, 2 commands, partitions, 0 interruptions`;
+    const { search, result, plan } = explored(text, {}, engine);
+    expect([search.depth, result.failure?.property?.name]).toEqual([9, 'leader completeness']);
+    expect(explored(plan, {}, engine).result.hash).toBe(result.hash);
+    expect(explored(`${text}, 8 lines`, {}, engine).search.status).toBe('exhausted');
+  });
+
+  it('lets a partition strike while a line settles', () => {
+    const text = `${PLAIN}; never 0.commitIndex is 1 and 1.votedFor is 0 and 1.lastIndex is 0; explore 1 term, 1 partition`;
+    expect(explored(text).search.finding).toEqual([
+      'campaign 0',
+      'deliver next 2',
+      'partition 0 2 | 1',
+      'settle',
+    ]);
+    expect(explored(`${text}, 0 interruptions`).search.status).toBe('exhausted');
+  });
+
+  it.each([
+    ['cluster of 3; explore 1 term', /never ends/],
+    [`${PLAIN}; explore 9 terms, 9 commands, partitions`, /fit into 4,000 MB/],
+    ['cluster of 9; explore 1 crash', /more than 7 nodes/],
+    [`${PLAIN}; when one leader: crash 0; explore 1 term`, /still waiting/],
+  ])('refuses %s', (text, message) => {
+    const { search, result } = explored(text);
+    expect(search).toBeUndefined();
+    expect(result.failure?.message).toMatch(message);
+  });
+
+  it.each([
+    'disk 0 slow 3',
+    'set disk.latency to 2',
+    'clock 0 stops for 9',
+    'pause 0',
+    'disk 0 full',
+    'lose 5%',
+    'hold vote-request',
+    'set network.latency to 1..3',
+  ])('refuses to follow `%s`, and names a line that helps', (fault) => {
+    const { failure } = explored(`${PLAIN}; ${fault}; explore 1 term`).result;
+    const [, repair] = /write `(.*?)` before/.exec(failure?.why.join() ?? '') ?? [];
+    expect(explored(`${PLAIN}; ${fault}; ${repair}; explore 1 term`).search.status).toBe(
+      'exhausted',
+    );
+  });
+
+  it('works behind an adapter, which does not keep the nodes of every state', () => {
+    const raft = new Adapter(() => connectionTo(createAdapter));
+    expect(explored(TWO_LEADERS, { raft }).search).toMatchObject({ status: 'found', depth: 3 });
+    const { search, result } = explored(`${PLAIN}; explore 1 term, 1 command, 1 crash`, { raft });
+    expect([search.status, search.abandoned, result.verdict]).toEqual(['exhausted', 0, 'passed']);
+    expect(raft.nodes.size).toBeLessThan(10);
+  });
+
+  it('has a list that names every planted bug once', () => {
+    const listed = [...BUGS.found, ...BUGS.leftOut].flatMap(({ bugs }) => bugs);
+    expect(listed.sort()).toEqual(bugIds('fixtures/bugs').sort());
+  });
+});
+
+describe('the command', () => {
+  it('saves a finding that `run` repeats', async () => {
+    const folder = folderWith({ 'a.raft': TWO_LEADERS.replaceAll('; ', '\n') });
+    const { status, out } = await whitewater(folder, ['explore', 'a.raft', '--json']);
+    const found = JSON.parse(out) as { file: string; hash: string };
+    expect(status).toBe(1);
+    expect(found).toMatchObject({
+      depth: 3,
+      exhausted: false,
+      text: readFileSync(join(folder, found.file), 'utf8'),
+    });
+    expect((await whitewater(folder, ['run', found.file])).out).toContain(found.hash);
+  });
+
+  it('says what it has covered at its memory limit', async () => {
+    const { status, out } = await whitewater(folderWith({}), [
+      'explore',
+      '--memory',
+      '1',
+      '--scope',
+      '2 terms, 1 command, partitions',
+    ]);
+    expect([status, out]).toEqual([
+      2,
+      expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
+    ]);
+  });
+
+  it('says what it has covered when it is interrupted', async () => {
+    const host = hostIn(folderWith({}));
+    const ending = runCommandLine(['explore', '--scope', '3 terms, 2 commands, partitions'], host);
+    await until(() => host.out.text().includes('Searching'));
+    host.interrupt();
+    expect(await ending).toBe(130);
+    expect(host.out.text()).toMatch(/The search stopped after .* states. Nothing breaks in up to/);
+  });
+});
