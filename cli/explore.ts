@@ -92,7 +92,7 @@ function newCluster({ parseFile, withoutLacks, raft }: Modules, nodes = 3): Test
   return raft === undefined ? test : withoutLacks(test, raft.about);
 }
 
-/** The test with an `explore` line at its end, unless it has its own and no other scope was typed. */
+/** The test with the typed scope in its `explore` lines. Without such a line, it gets one at its end. */
 function withScope(test: TestCase, { modules, typed }: Job): TestCase {
   const plain = { ...test, convergence: false, expectedViolation: null };
   if (typed.scope === undefined && modules.explores(test)) return plain;
@@ -109,7 +109,16 @@ function withScope(test: TestCase, { modules, typed }: Job): TestCase {
     );
   }
   const others = test.statements.filter((statement) => statement.action.kind !== 'explore');
-  return { ...plain, statements: [...others, { action, span: test.clusterSpan }] };
+  if (modules.explores({ ...test, statements: others })) {
+    throw new UsageError(
+      '--scope cannot change an `explore` line inside a block',
+      'change that line instead',
+    );
+  }
+  const statements = modules.explores(test)
+    ? test.statements.map((one) => (one.action.kind === 'explore' ? { ...one, action } : one))
+    : [...others, { action, span: test.clusterSpan }];
+  return { ...plain, statements };
 }
 
 async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
@@ -191,7 +200,7 @@ function costOf({ states, bytes }: Exploration, milliseconds: number): string {
 function report(search: Exploration, since: number, job: Job, more: object = {}): void {
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
-  say(job, `${search.summary} (${costOf(search, milliseconds)})`);
+  say(job, `${search.summary} (${costOf(search, milliseconds)})`, ...search.caveats);
   if (job.typed.json !== true) return;
   const [seconds, exhausted] = [
     Math.round(milliseconds) / 1000,
@@ -207,6 +216,7 @@ function report(search: Exploration, since: number, job: Job, more: object = {})
     exhausted,
     found: status === 'found',
     abandoned,
+    caveats: search.caveats,
     bytes,
     megabytes,
     ...more,

@@ -40,13 +40,12 @@ export function needsOnlyCore({
   clients,
   nodes,
 }: World): boolean {
-  const isPlain = ({ condition, disk, options, core }: Server): boolean =>
+  const isPlain = ({ condition, disk, options }: Server): boolean =>
     (condition === 'up' || condition === 'down') &&
     disk.inspect().ok &&
     disk.syncedIndex === disk.lastIndex &&
     !disk.hasSeenDamage &&
-    options.memberAfterIndex === 0 &&
-    (core?.role.kind !== 'leader' || core.role.transfer === null);
+    options.memberAfterIndex === 0;
   return (
     raft === CORE &&
     setup.machine === undefined &&

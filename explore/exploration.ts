@@ -1,7 +1,7 @@
 // The search: breadth first, so the first failure has the fewest lines. After a line, everything
 // settles, unless the next line strikes between two rounds of messages.
 
-import { grouped } from '../sim/index.ts';
+import { CORE, grouped } from '../sim/index.ts';
 import { type Cluster, type Trial, WorldCluster } from './cluster.ts';
 import { CoreCluster, needsOnlyCore } from './core-cluster.ts';
 import { Fingerprint } from './fingerprint.ts';
@@ -59,6 +59,10 @@ export class Exploration {
   /** By move: its place in `NAMES`; -1 if it is free. */
   private readonly costs: readonly number[];
   private readonly limits: readonly number[];
+  /** The limits that the scope names, and that lines count towards. */
+  private readonly counted: readonly Limit[];
+  /** Whether nodes have state that the fingerprint cannot see. */
+  private readonly isOpaque: boolean;
   private readonly linesMax: number;
   private readonly visited = new Visited();
   private readonly fingerprint: Fingerprint;
@@ -81,6 +85,11 @@ export class Exploration {
     this.moves = movesOf(world, scope);
     this.costs = this.moves.map(({ costs }) => (costs === null ? -1 : NAMES.indexOf(costs)));
     this.limits = NAMES.map((name) => limitOf(scope, name));
+    this.counted = NAMES.filter(
+      (name) =>
+        name !== 'terms' && name !== 'lines' && Number.isFinite(scope[name]) && scope[name] !== 0,
+    );
+    this.isOpaque = world.raft !== CORE;
     this.linesMax = limitOf(scope, 'lines');
     this.fingerprint = new Fingerprint(size, !hasConditions);
     this.over = !worlds && !hasConditions && needsOnlyCore(world) ? 'the core' : 'whole worlds';
@@ -95,12 +104,12 @@ export class Exploration {
 
   /** The distinct states so far. */
   get states(): number {
-    return this.visited.count;
+    return this.visited.distinct;
   }
 
   /** The share of them that were expanded, from 0 to 1. */
   get progress(): number {
-    return this.expanded / this.states;
+    return this.expanded / this.visited.count;
   }
 
   /** The memory for states and calls, of which the second is an estimate. */
@@ -127,6 +136,21 @@ export class Exploration {
     return `The search ${why} after ${states}. Nothing breaks in up to ${lines}${gaps}; longer scenarios are not covered.`;
   }
 
+  /** Why an end without a finding says less than it seems to, in sentences. */
+  get caveats(): readonly string[] {
+    const { all } = this.path[0].used;
+    const unused = this.counted.filter((name) =>
+      all.every(({ counts }) => counts[NAMES.indexOf(name)] === 0),
+    );
+    const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
+    return [
+      ...(this.status === 'exhausted' && unused.length > 0 ? [idle] : []),
+      ...(this.status !== 'found' && this.isOpaque
+        ? ['States that the adapter reports alike count as one.']
+        : []),
+    ];
+  }
+
   /** Works for some milliseconds. Returns whether the search has ended. */
   advance(): boolean {
     for (
@@ -134,12 +158,13 @@ export class Exploration {
       left > 0 && this.status === 'running';
       left--
     ) {
-      if (this.expanded === this.layerEnd && this.expanded < this.states) {
-        this.layerEnd = this.states;
+      if (this.expanded === this.layerEnd && this.expanded < this.visited.count) {
+        this.layerEnd = this.visited.count;
         this.depth += 1;
       }
-      if (this.expanded === this.states || this.depth === this.linesMax) this.status = 'exhausted';
-      else if (this.states >= capacityOf(this.megabytes)) this.status = 'full';
+      if (this.expanded === this.visited.count || this.depth === this.linesMax)
+        this.status = 'exhausted';
+      else if (this.visited.count >= capacityOf(this.megabytes)) this.status = 'full';
       else {
         this.expand(this.stationOf(this.expanded, this.depth));
         this.expanded += 1;
@@ -181,8 +206,14 @@ export class Exploration {
     const { cluster, used } = station;
     const { nodes, cuts } = cluster;
     const isSettled = cluster.queue.length === 0;
+    // Of two partitions in a row with nothing in flight, the second alone does the same.
+    const isJustSplit =
+      this.depth > 0 &&
+      costs[this.visited.choiceOf(station.state) >> 10] === PARTITIONS &&
+      this.path[this.depth - 1].cluster.queue.length === 0;
     for (let move = 0; move < moves.length && this.status === 'running'; move++) {
       const cost = costs[move];
+      if (isJustSplit && cost === PARTITIONS) continue;
       if (!this.allows(used, cost) || !(isSettled || this.allows(used, midwayCost(cost)))) continue;
       if (!moves[move].applies(nodes[moves[move].node], cost < 0 ? 0 : used.counts[cost])) continue;
       const next = cluster.copy();

@@ -22,7 +22,7 @@ const FIELDS = {
   byNode: 'ballots nextIndex matchIndex peers contacted answeredRound',
   /** Follows from the rest, or only tells requests apart, and may depend on the numbers of nodes. */
   derived: 'id checksum baseChecksum lastChecksum prevLogChecksum request',
-  /** Has no effect while no time passes, or cannot be read. */
+  /** Matters only for timers that a search leaves alone or refuses, or cannot be read. */
   ignored: 'ticks progress progressTick unheardTicks electionTimeout lastBatch remote body',
 };
 
@@ -96,6 +96,9 @@ export class Label {
       for (const id of ids) if (id >= 0 && !isClient(id)) this.walk(1, path, id);
     } else if (kind === 'byNode' && Array.isArray(data)) {
       data.forEach((item, id) => this.walk(item, path, id));
+    } else if (name === 'transfer' && data !== null) {
+      // Heartbeats bring its deadline closer.
+      this.walk([data, (data as { ticks: number }).ticks], path, node);
     } else if (name === 'catchUp' && data !== null) {
       // Its counters would grow with every heartbeat.
       const { target, ticks, isCaughtUp } = data as CatchUp;

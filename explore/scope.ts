@@ -111,6 +111,11 @@ function obstaclesIn({
       some(({ clock, lastTick }) => clock.ratePercent !== 100 || clock.stoppedUntil > lastTick),
       `skewed or stopped clocks, ${timeless}`,
     ],
+    [
+      some(({ options }) => options.maxLeaderTicks > 0),
+      `leaders that take turns, ${timeless}`,
+      'leave out `maxLeaderTicks`',
+    ],
     [chaos !== null, `chaos, ${timeless}`],
     [some(({ pausedSince }) => pausedSince >= 0), 'paused nodes'],
     [

@@ -33,6 +33,8 @@ export const STATE_BYTES = 72;
 /** Fingerprints in a hash table with open addressing, and a tree of the moves between them. */
 export class Visited {
   count = 0;
+  /** The same without the states that were added again, with more of the scope left. */
+  distinct = 0;
   private slots = 1024;
   /** By slot: both halves of a fingerprint, and the id of a usage plus one, or 0 if it is free. */
   private table = new Int32Array(3 * this.slots);
@@ -59,14 +61,13 @@ export class Visited {
     choice: number,
   ): void {
     const { table } = this;
+    let isNew = true;
     for (let at = this.firstOf(high); table[at + 2] !== 0; at = this.after(at)) {
-      if (
-        table[at] === low &&
-        table[at + 1] === high &&
-        usage.all[table[at + 2] - 1].isAtMost(usage)
-      )
-        return;
+      if (table[at] !== low || table[at + 1] !== high) continue;
+      if (usage.all[table[at + 2] - 1].isAtMost(usage)) return;
+      isNew = false;
     }
+    if (isNew) this.distinct += 1;
     this.insert(low, high, usage.id + 1);
     this.ways[2 * this.count] = parent;
     this.ways[2 * this.count + 1] = choice;

@@ -5,6 +5,7 @@ import type { Place } from '../run/frames.ts';
 import type { TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scope } from '../run/scope.ts';
+import { explores } from '../run/shows.ts';
 import { TestRun } from '../run/test-run.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { reachable } from '../syntax/each-statement.ts';
@@ -36,7 +37,8 @@ export function* strictResult(
   if (result.verdict !== 'passed' || test.plan || options.plan === true) return result;
   const known = result.doubts ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
-  const found = yield* new Reruns(test, siblings, options).doubts(known);
+  // What a line does to a search would show only in another whole search.
+  const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).doubts(known);
   const doubts = [...known, ...found].sort((one, other) => one.span.line - other.span.line);
   const [first, ...others] = doubts;
   if (first === undefined) return result;

@@ -80,9 +80,7 @@ export const explore = statement({
   },
   act: ({ limits }, run) => {
     const { world, state, watcher } = run;
-    const { explore: options = {}, without } = state.options;
-    // Runs that ask which lines matter would repeat the whole search.
-    if (without !== undefined) return;
+    const { explore: options = {} } = state.options;
     const scope: Scope = Object.fromEntries(
       limits.map(({ most, what }) => [
         limitNamed(what),
@@ -125,7 +123,11 @@ function streamOf(search: Exploration, run: Run, note: number, taken = 0): Rando
         status === 'found'
           ? `It is \`${finding.join('`, `')}\`. \`whitewater explore FILE\` saves it as a scenario.`
           : 'That covers sequences of lines, not every order of messages.';
-      world.notes[note] = `${summary} ${rest}`;
+      const sentences = [summary, ...search.caveats, rest];
+      world.notes[note] = sentences.join(' ');
+      // The prompt shows no notes.
+      if (hasEnded && taken === 0 && run.state.options.open === true)
+        run.outcome.show(sentences, [], run.place);
       if (status === 'full')
         run.fail({
           message: 'the scope is too large',

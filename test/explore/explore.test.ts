@@ -78,6 +78,7 @@ describe('a search', () => {
   it.each([
     ['cluster of 3; explore 1 term', /never ends/],
     [`${PLAIN}; explore 9 terms, 9 commands, partitions`, /fit into 4,000 MB/],
+    [`${PLAIN}, maxLeaderTicks 30; explore 1 term`, /take turns/],
     ['cluster of 9; explore 1 crash', /more than 7 nodes/],
     [`${PLAIN}; when one leader: crash 0; explore 1 term`, /still waiting/],
   ])('refuses %s', (text, message) => {
@@ -111,6 +112,19 @@ describe('a search', () => {
     expect(raft.nodes.size).toBeLessThan(10);
   });
 
+  it('lets heartbeats end a transfer', () => {
+    const before = `${PLAIN}; campaign 0; tick 8; isolate 2; transfer leadership to 2`;
+    expect(explored(`${before}; never 0.commitIndex > 1; explore 1 command`).search.status).toBe(
+      'found',
+    );
+  });
+
+  it('says which limits it could not use', () => {
+    expect(explored(`${PLAIN}; explore 1 crash, 2 commands`).search.caveats.join()).toMatch(
+      /^No commands could happen/,
+    );
+  });
+
   it('has a list that names every planted bug once', () => {
     const listed = [...BUGS.found, ...BUGS.leftOut].flatMap(({ bugs }) => bugs);
     expect(listed.sort()).toEqual(bugIds('fixtures/bugs').sort());
@@ -129,6 +143,18 @@ describe('the command', () => {
       text: readFileSync(join(folder, found.file), 'utf8'),
     });
     expect((await whitewater(folder, ['run', found.file])).out).toContain(found.hash);
+  });
+
+  it('puts --scope in the place of the file’s own', async () => {
+    const folder = folderWith({ 'a.raft': `${PLAIN}\nnever 0.term > 0\nexplore 1 crash\ncrash 0` });
+    expect(
+      (await whitewater(folder, ['explore', 'a.raft', '--scope', '1 term, 1 line'])).status,
+    ).toBe(1);
+  });
+
+  it('counts as a check in strict runs', async () => {
+    const folder = folderWith({ 'a.raft': `${PLAIN}\nisolate 0\nexplore 1 term\nheal` });
+    expect((await whitewater(folder, ['run', '--strict', 'a.raft'])).status).toBe(0);
   });
 
   it('says what it has covered at its memory limit', async () => {
