@@ -59,6 +59,7 @@ export async function makeRuns(
       if (made === null || failure.signal.aborted) return;
       waiting.set(from, made);
       for (let batch = waiting.get(next); batch && next < limit; batch = waiting.get(next)) {
+        waiting.delete(next);
         next += batch.totals.runs;
         ticks += batch.totals.ticks;
         if (bail && batch.totals.failed > 0) limit = next;
