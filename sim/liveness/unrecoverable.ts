@@ -55,7 +55,10 @@ function couldLead(server: Server, live: readonly Server[]): boolean {
   const isOpen = newest.index > core.commitIndex;
   const candidacies = isOpen ? configurations.slice(-2) : [newest];
   const mayCampaign = candidacies.some(({ configuration }) => mayVote(configuration, server.id));
-  if (!leads && !mayCampaign) return false;
+  // To a node that was wiped, its number in earlier members means the server that it replaced.
+  const { memberAfterIndex } = server.options;
+  const isNewcomer = memberAfterIndex > 0 && newest.index <= memberAfterIndex;
+  if (!leads && (!mayCampaign || isNewcomer)) return false;
   return hasMajority(newest.configuration, (id) => wouldSupport(id, server, live));
 }
 
@@ -206,5 +209,14 @@ function damageReason(world: World, live: readonly Server[]): string | undefined
       continue;
     return `entry ${appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} refuses it`;
   }
-  return undefined;
+  // Where leaders with the same damage take turns, the newest may not have sent its entry yet.
+  const { damagedIndex } = leader;
+  const stuck = live.find(
+    ({ core, eventCounts }) =>
+      eventCounts.has('checksum-mismatch') && core?.log.lastIndex === damagedIndex - 1,
+  );
+  return (
+    stuck &&
+    `entry ${damagedIndex} of ${leader.name}, the leader, is damaged, and ${stuck.name} needs it`
+  );
 }
