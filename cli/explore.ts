@@ -170,7 +170,7 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
   if (search?.status === 'full') {
     throw new UsageError(
       'the scope is too large',
-      `add \`${search.depth} lines\` to it, or type --memory ${2 * search.megabytes}`,
+      `add \`${search.depth} lines\` to it, or raise --memory if you can`,
     );
   }
   refuseFailure(run.result(), typed);
