@@ -5,12 +5,4 @@
 export type { Trial } from './cluster.ts';
 export { Exploration, type ExploreOptions } from './exploration.ts';
 export { nextLines } from './moves.ts';
-export {
-  defaultScope,
-  type Limit,
-  LIMITS,
-  MEGABYTES,
-  type Refusal,
-  refusalOf,
-  type Scope,
-} from './scope.ts';
+export { defaultScope, type Limit, LIMITS, type Refusal, refusalOf, type Scope } from './scope.ts';
