@@ -168,7 +168,7 @@ export class Fingerprint {
       for (let other = 0; other < size; other++)
         edges[id * size + other] = label.about[other] ^ ((cuts[id] >> other) & 1);
     }
-    // Who led a term matters as long as a node can still be in it.
+    // The leader of a term matters until every node has moved past that term.
     history.leaders.forEach((id, term) => {
       if (term >= oldest) edges[id * size + id] ^= foldNumber(2, term + 2);
     });

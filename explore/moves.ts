@@ -128,7 +128,7 @@ const CHANGES = [
   ['promote', 'learners', ({ configuration }, id) => configuration.learners.includes(id)],
 ] as const satisfies [MemberChange['kind'], Capability, (leader: Node, id: NodeId) => boolean][];
 
-/** What a node is asked while it takes itself for the leader. Each command has a new client. */
+/** What a node is asked while it believes it is the leader. Each command has a new client. */
 function requests(
   { clients, raft }: World,
   scope: Scope,

@@ -36,7 +36,7 @@ export function deliver(world: World, packet: Packet, cause: number): Endpoint {
   return packet.to;
 }
 
-/** Whether a running node takes any packet, whoever sent it. */
+/** Whether a running node accepts packets from every sender. */
 function isOrdinary(world: World, { pausedSince, options }: Server): boolean {
   return pausedSince < 0 && world.generation === 0 && options.memberAfterIndex === 0;
 }
