@@ -4,7 +4,8 @@ import type { Implementation, Raft, RaftFactory } from '../sim/index.ts';
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
-import { type Call, PROTOCOL } from './messages.ts';
+import { implementationOf } from './hello.ts';
+import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
 import type { Asked } from './remote-node.ts';
 
 /**
@@ -13,6 +14,7 @@ import type { Asked } from './remote-node.ts';
  */
 export class Adapter implements RaftFactory {
   readonly about: Implementation;
+  readonly hello: HelloAnswer;
   private readonly open: () => Connection;
   private connection: Connection | null;
   /** The nodes that it has, by number, each with all that it was asked. */
@@ -25,7 +27,8 @@ export class Adapter implements RaftFactory {
   constructor(open: () => Connection) {
     this.open = open;
     this.connection = open();
-    this.about = this.attempt(implementationOf);
+    this.hello = this.attempt(greet);
+    this.about = this.attempt(() => implementationOf(this.hello));
   }
 
   begin(): Raft {
@@ -89,7 +92,7 @@ export class Adapter implements RaftFactory {
     try {
       if (this.connection === null) {
         this.connection = this.open();
-        implementationOf(this.connection);
+        greet(this.connection);
       }
       return make(this.connection);
     } catch (error) {
@@ -120,43 +123,6 @@ export function connectionTo(create: () => (call: Call) => unknown): Connection 
   };
 }
 
-/** Events that neither the status of a node nor its messages show. */
-const UNREPORTED = new Set([
-  'attach-refused',
-  'attached',
-  'checksum-mismatch',
-  'configuration-rolled-back',
-  'leader-forgotten',
-  'learner-caught-up',
-  'snapshot-refused',
-  'source-lost',
-  'transfer-aborted',
-]);
-
-function implementationOf(connection: Connection): Implementation {
-  const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
-  const { name, version, can, options, contract = {} } = hello;
-  const { configuration = 'apply', applies, removedLeader } = contract;
-  return {
-    name,
-    version,
-    can: new Set([
-      ...can,
-      ...(options.includes('preVote') ? ['pre-vote' as const] : []),
-      ...(options.includes('checkQuorum') ? ['check-quorum' as const] : []),
-      ...(configuration === 'append' ? ['members-on-append' as const] : []),
-    ]),
-    unreported: UNREPORTED,
-    options: new Set(['electionTimeoutTicksMin', 'heartbeatTicks', ...options]),
-    fixed: {
-      noOp: true,
-      leaseReads: false,
-      ...(options.includes('preVote') ? {} : { preVote: false }),
-      ...(options.includes('checkQuorum') ? {} : { checkQuorum: false }),
-    },
-    membersCountOn: configuration,
-    appliesDuringWrite: applies === 'during-write',
-    removedLeaderStepsDown: removedLeader !== 'keeps-leading',
-    isAlwaysCurrent: false,
-  };
+function greet(connection: Connection): HelloAnswer {
+  return connection.call({ call: 'hello', protocol: PROTOCOL });
 }

@@ -47,7 +47,7 @@ function problemOf(call: string, check: TypeCheck<TSchema>, answer: unknown): st
   }
   const value = JSON.stringify(error.value);
   if (call === 'hello' && field === 'protocol') {
-    return `the adapter speaks version ${value} of the protocol, but Whitewater knows only ${PROTOCOL}: update Whitewater`;
+    return `the adapter speaks version ${value} of the protocol, but Whitewater knows only versions up to ${PROTOCOL}: update Whitewater`;
   }
   const place = field === '' ? where : `\`${field}\` in ${where}`;
   const { anyOf = [] } = error.schema as { readonly anyOf?: readonly { readonly const: string }[] };

@@ -3,8 +3,8 @@
 
 import { type Static, type TObject, type TProperties, Type } from '@sinclair/typebox';
 
-/** The version of the protocol that this simulator speaks. */
-export const PROTOCOL = 1;
+/** The newest version of the protocol that this simulator speaks. */
+export const PROTOCOL = 2;
 
 /** An object without other fields than these, so that a misspelled one is noticed. */
 function object<P extends TProperties>(properties: P, description?: string): TObject<P> {
@@ -19,6 +19,17 @@ const text = (description: string) => Type.String({ description });
 const nodeId = (description: string) => Type.Integer({ minimum: 0, description });
 const nodeOrNone = (description: string) => Type.Integer({ minimum: -1, description });
 const ids = (description: string) => Type.Array(Type.Integer({ minimum: 0 }), { description });
+
+const flag = (description: string) => Type.Optional(Type.Boolean({ description }));
+const choice = <const Value extends string>(values: readonly Value[], description: string) =>
+  Type.Optional(
+    Type.Unsafe<Value>(
+      Type.Union(
+        values.map((value: string) => Type.Literal(value)),
+        { description },
+      ),
+    ),
+  );
 
 export const MembersSchema = object(
   {
@@ -49,7 +60,7 @@ export const EntrySchema = object(
     ),
     members: Type.Optional(MembersSchema),
   },
-  'A log entry. `members` belongs only in `committed`: those in force once the entry is applied.',
+  'A log entry. A `configuration` entry has the `members` that it leads to: always in `committed`, and also in `write` if they count once appended.',
 );
 
 export const SnapshotSchema = object(
@@ -58,6 +69,9 @@ export const SnapshotSchema = object(
     term: natural('The term of that entry.'),
     members: MembersSchema,
     data: text('The state of the state machine, exactly as Whitewater gave it.'),
+    extra: Type.Optional(
+      text('Anything else that the library stores with it. It comes back in `start`.'),
+    ),
   },
   'A snapshot, which replaces the start of the log.',
 );
@@ -69,7 +83,7 @@ export const StatusSchema = object(
     role: Type.Union(ROLES.map((role) => Type.Literal(role))),
     term: natural('The current term.'),
     vote: nodeOrNone('The node it voted for in this term, or -1.'),
-    leader: nodeOrNone('The leader it knows in this term, or -1.'),
+    leader: nodeOrNone('The leader that it names, or -1. It may be that of an earlier term.'),
     commit: natural('The highest index that it knows to be committed.'),
   },
   'What a node is and knows. Report it in the answer to `start`, and whenever it has changed.',
@@ -87,6 +101,7 @@ export const MESSAGE_KINDS = [
   'timeout-now',
   'read-request',
   'read-response',
+  'other',
 ] as const;
 
 export const MessageSchema = object(
@@ -111,6 +126,10 @@ export const MessageSchema = object(
     forced: Type.Optional(
       Type.Boolean({ description: 'vote-request: whether a leadership transfer caused it.' }),
     ),
+    logEnd: flag(
+      'append-response: `index` and `logTerm` only say where the log ends. That acknowledges entries if the leader’s log has this one.',
+    ),
+    name: Type.Optional(text('other: what the library calls it.')),
     body: Type.Unknown({
       description:
         'The message itself, in any form. Whitewater gives it to the receiver unchanged.',
@@ -121,6 +140,7 @@ export const MessageSchema = object(
 
 const output = {
   status: Type.Optional(StatusSchema),
+  statusAfterWrite: Type.Optional(StatusSchema),
   write: Type.Optional(
     object(
       {
@@ -130,6 +150,25 @@ const output = {
           }),
         ),
         snapshot: Type.Optional(SnapshotSchema),
+        keepsLog: flag('The log stays as it is, although a `snapshot` was received.'),
+        taken: Type.Optional(SnapshotSchema),
+        truncate: Type.Optional(
+          Type.Integer({ minimum: 1, description: 'Removes the entries from this index on.' }),
+        ),
+        compact: Type.Optional(
+          natural('Removes the entries up to this index. A snapshot must cover them.'),
+        ),
+        term: Type.Optional(
+          natural('The term on the disk after this write. Default: that of the latest status.'),
+        ),
+        vote: Type.Optional(
+          nodeOrNone(
+            'The vote in that term on the disk after this write, or -1. Default: that of the latest status.',
+          ),
+        ),
+        state: Type.Optional(
+          text('Anything else to store. It replaces the last one, and comes back in `start`.'),
+        ),
       },
       'Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes become durable in order. A new commit index alone needs no write: it is stored with the next one.',
     ),
@@ -152,6 +191,43 @@ const output = {
       }),
       { description: 'Reads that are confirmed.' },
     ),
+  ),
+  failed: Type.Optional(
+    Type.Array(
+      object({
+        call: Type.Union([Type.Literal('propose'), Type.Literal('read'), Type.Literal('change')]),
+        request: text('The `data` of the call `propose`, or the `request` of the other two.'),
+        why: text('The library’s reason.'),
+      }),
+      {
+        description:
+          'Earlier calls that the library refuses only now. They never take effect. Leave out those whose outcome is unknown.',
+      },
+    ),
+  ),
+  progress: Type.Optional(
+    Type.Array(
+      object({
+        id: nodeId('The peer.'),
+        match: natural('Its matchIndex.'),
+        next: natural('Its nextIndex.'),
+      }),
+      {
+        description:
+          'How far a leader has replicated to each of its peers. Report all whenever one changes.',
+      },
+    ),
+  ),
+  wantsSnapshot: flag(
+    'The library asks for the state of the state machine. The call `snapshot` follows.',
+  ),
+  log: Type.Optional(
+    Type.Array(Type.String(), {
+      description: 'Lines that the library logged. They appear beside the events.',
+    }),
+  ),
+  view: Type.Optional(
+    text('The node’s state in the library’s own words, if it has changed. No check reads it.'),
   ),
   refused: Type.Optional(
     text(
@@ -190,6 +266,8 @@ export const CAPABILITIES = {
   snapshots: 'the calls `snapshot` and `compact`',
   'concurrent-writes':
     'going on during a write: a leader commits without its own disk, and a follower answers heartbeats',
+  progress: '`progress` in answers',
+  'lost-messages': 'the call `lost`',
 } as const;
 
 /** Something that an implementation may be able to do. */
@@ -206,7 +284,9 @@ export const ADJUSTABLE = [
 
 export const HelloAnswerSchema = object(
   {
-    protocol: Type.Literal(PROTOCOL),
+    protocol: Type.Union([Type.Literal(1), Type.Literal(PROTOCOL)], {
+      description: 'The version that the adapter was written for.',
+    }),
     name: text('The name of the implementation, such as `etcd raft`.'),
     version: text('Its exact version.'),
     can: Type.Array(
@@ -218,6 +298,17 @@ export const HelloAnswerSchema = object(
     options: Type.Array(Type.Union(ADJUSTABLE.map((option) => Type.Literal(option))), {
       description: 'The settings in `options` that it follows, besides the two that all follow.',
     }),
+    fixed: Type.Optional(
+      object(
+        {
+          preVote: flag('Default: off.'),
+          checkQuorum: flag('Default: off.'),
+          noOp: flag('Whether a new leader appends an empty entry. Default: on.'),
+          jointConsensus: flag('Whether even a change of one voter is joint. Default: off.'),
+        },
+        'Settings that are not in `options`, because they are always like this.',
+      ),
+    ),
     contract: Type.Optional(
       object(
         {
@@ -233,10 +324,51 @@ export const HelloAnswerSchema = object(
                 'Whether entries may be handed out in `committed` while this node is still writing them. Default `after-write`.',
             }),
           ),
-          removedLeader: Type.Optional(
-            Type.Union([Type.Literal('steps-down'), Type.Literal('keeps-leading')], {
+          removedLeader: choice(
+            ['steps-down', 'steps-down-later', 'keeps-leading'],
+            'What a leader does once its own removal is committed. If it keeps leading, Whitewater stops it, as its host would. Default `steps-down`.',
+          ),
+          removedNodes: choice(
+            ['not-told', 'told'],
+            'Whether a leader goes on replicating to a removed node until that knows of its removal. Default `not-told`.',
+          ),
+          ids: choice(
+            ['reusable', 'never-reused'],
+            'Whether a removed node can be added again. Default `reusable`.',
+          ),
+          commitQuorum: choice(
+            ['majority', 'half'],
+            'With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`.',
+          ),
+          joiners: choice(
+            ['first-members', 'empty'],
+            'Whether a node that joins starts with the first members, or with none. Default `first-members`, or `empty` with a `firstEntry`.',
+          ),
+          firstEntry: choice(
+            ['none', 'members'],
+            'With `members`, each of the first nodes writes a `configuration` entry with index 1 in its first answer to `start`. Default `none`.',
+          ),
+          snapshots: choice(
+            ['host', 'library'],
+            'With `library`, the calls `snapshot` and `compact` are offers, and only `write.taken` and `write.compact` change the disk. Default `host`.',
+          ),
+          terms: choice(
+            ['plain', 'mapped'],
+            'With `mapped`, a term of the library can have several leaders, and each gets a term of its own here. Default `plain`.',
+          ),
+          rpcTimeout: Type.Optional(
+            Type.Integer({
+              minimum: 1,
+              maximum: 100,
               description:
-                'What a leader does that has applied its own removal. If it keeps leading, Whitewater stops it, as its host would. Default `steps-down`.',
+                'Only if a node waits for a response before it sends that peer the next request: the longest wait, including any back-off, in shortest election timeouts.',
+            }),
+          ),
+          heartbeatsPerTimeout: Type.Optional(
+            Type.Integer({
+              minimum: 2,
+              description:
+                'Only if the library ignores `heartbeatTicks`: the fewest heartbeats in a shortest election timeout.',
             }),
           ),
         },
@@ -292,6 +424,13 @@ export const CALLS = {
       commit: natural('The commit index that was stored with the last write.'),
       snapshot: Type.Optional(SnapshotSchema),
       entries: Type.Array(EntrySchema),
+      state: Type.Optional(text('The last `write.state` that became durable.')),
+      joins: flag(
+        'It is not one of the nodes that the cluster began with, so it must not bootstrap.',
+      ),
+      verbose: flag(
+        'The run is traced, so `log` and `view` will be shown. It must change nothing else.',
+      ),
     },
     'Starts a node with what its disk holds. `members` are those at the end of the snapshot or, without one, those that the cluster started with, to which this node need not belong.',
   ),
@@ -323,7 +462,11 @@ export const CALLS = {
   ),
   change: call(
     'change',
-    { node, members: MembersSchema },
+    {
+      node,
+      members: MembersSchema,
+      request: Type.Optional(text('Names the change, for `failed`.')),
+    },
     'Changes the members to these. `outgoing` is never given.',
   ),
   transfer: call('transfer', { node, to: nodeId('The next leader.') }, 'Hands leadership over.'),
@@ -351,6 +494,11 @@ export const CALLS = {
       arrived: Type.Boolean({ description: 'Whether the snapshot-request reached it.' }),
     },
     'What became of a snapshot that this node sent. A host learns that from the connection it used.',
+  ),
+  lost: call(
+    'lost',
+    { node, body: Type.Unknown({ description: 'The `body` of a message from this node.' }) },
+    'The network lost a message that this node sent, as a broken connection would show.',
   ),
 };
 

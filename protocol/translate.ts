@@ -211,6 +211,8 @@ export function messageFrom(from: NodeId, log: Log, message: AdapterMessage): Ca
       };
     case 'timeout-now':
       return { kind, from, to, id: 0, term, body };
+    case 'other':
+      throw new AdapterFailure('unclear', 'messages of the kind `other` cannot be sent yet');
     case 'read-request':
       return { kind, from, to, id: 0, request: NO_REQUEST, body };
     case 'read-response':

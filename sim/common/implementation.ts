@@ -2,6 +2,7 @@
 // need more are skipped, and checks expect no more than this.
 
 import type { Options } from '../../core/index.ts';
+import type { Design } from './design.ts';
 
 /**
  * What an implementation may be able to do, as it reads in "cannot …". The core that ships can do
@@ -33,6 +34,12 @@ export const CAPABILITIES = {
   'stalled-disks': 'step down when its disk stalls',
   'step-down': 'step down when told to',
   'transfer-to-candidates': 'transfer leadership to a node that is asking for pre-votes',
+  'no-op': 'begin each term with an empty entry',
+  'plain-terms': 'count its terms one by one',
+  'given-logs': 'start with an empty or a made-up log',
+  'reused-ids': 'add a node again that was removed',
+  'telling-removed': 'tell a node that it was removed',
+  'exact-snapshots': 'take snapshots and compact its log exactly as told',
 } as const;
 
 /** Something that an implementation may be able to do. */
@@ -58,6 +65,8 @@ export interface Implementation {
   readonly removedLeaderStepsDown: boolean;
   /** Whether a node shows its newest state while it writes, and not only after that. */
   readonly isAlwaysCurrent: boolean;
+  /** Its other choices. Without them, those of the paper. */
+  readonly design?: Design;
 }
 
 /** `etcd raft 3.7.0`. */

@@ -1,0 +1,41 @@
+// The choices of an implementation where Raft allows several safe designs. A choice selects another
+// rule for the checks, and never turns one off. What can be seen from messages and writes is not here.
+
+import type { Implementation } from './implementation.ts';
+
+export interface Design {
+  /** What a leader does once its own removal is committed. */
+  readonly removedLeader: 'steps-down' | 'steps-down-later' | 'keeps-leading';
+  /** `half`: with an even number of voters, half of them commit. Elections need a majority. */
+  readonly commitQuorum: 'majority' | 'half';
+  /** What a node knows when it starts to join: no members, or those that the cluster began with. */
+  readonly joiners: 'empty' | 'first-members';
+  /** `members`: each of the first members begins its log with an entry that names them. */
+  readonly firstEntry: 'none' | 'members';
+  /** Which side decides when a snapshot is taken, and how much of the log is removed. */
+  readonly snapshots: 'host' | 'library';
+  /**
+   * How long a node waits for a response before it sends that peer the next request, in shortest
+   * election timeouts. 0 if it does not wait.
+   */
+  readonly rpcTimeout: number;
+  /** Heartbeats in a shortest election timeout. 0 if `heartbeatTicks` decides. */
+  readonly heartbeatsPerTimeout: number;
+}
+
+/** The design of the paper. */
+const PAPER: Design = {
+  removedLeader: 'steps-down',
+  commitQuorum: 'majority',
+  joiners: 'empty',
+  firstEntry: 'none',
+  snapshots: 'host',
+  rpcTimeout: 0,
+  heartbeatsPerTimeout: 0,
+};
+
+const KEEPS_LEADING: Design = { ...PAPER, removedLeader: 'keeps-leading' };
+
+export function designOf({ design, removedLeaderStepsDown }: Implementation): Design {
+  return design ?? (removedLeaderStepsDown ? PAPER : KEEPS_LEADING);
+}
