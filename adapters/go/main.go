@@ -13,10 +13,11 @@ import (
 func main() {
 	// LIBRARY: its name and version, what it can do, and which settings it follows.
 	protocol.Run(protocol.About{
-		Name:    "my raft",
-		Version: "0.1.0",
-		Can:     []string{"campaign"},
-		Options: []string{"electionTimeoutTicksMax"},
+		Protocol: 2,
+		Name:     "my raft",
+		Version:  "0.1.0",
+		Can:      []string{"campaign"},
+		Options:  []string{"electionTimeoutTicksMax"},
 	}, start)
 }
 

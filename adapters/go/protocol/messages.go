@@ -2,21 +2,32 @@ package protocol
 
 // These are the messages of docs/protocol.md, which has the rules as well.
 
-// About is the answer to the first call.
+// About is the answer to the first call. Protocol is the version that the adapter is written for,
+// and 1 if it is left out.
 type About struct {
-	Protocol int       `json:"protocol"`
-	Name     string    `json:"name"`
-	Version  string    `json:"version"`
-	Can      []string  `json:"can"`
-	Options  []string  `json:"options"`
-	Contract *Contract `json:"contract,omitempty"`
+	Protocol int             `json:"protocol"`
+	Name     string          `json:"name"`
+	Version  string          `json:"version"`
+	Can      []string        `json:"can"`
+	Options  []string        `json:"options"`
+	Contract *Contract       `json:"contract,omitempty"`
+	Fixed    map[string]bool `json:"fixed,omitempty"`
 }
 
 // Contract has the choices that Raft leaves open.
 type Contract struct {
-	Configuration string `json:"configuration,omitempty"`
-	Applies       string `json:"applies,omitempty"`
-	RemovedLeader string `json:"removedLeader,omitempty"`
+	Configuration        string `json:"configuration,omitempty"`
+	Applies              string `json:"applies,omitempty"`
+	RemovedLeader        string `json:"removedLeader,omitempty"`
+	RemovedNodes         string `json:"removedNodes,omitempty"`
+	IDs                  string `json:"ids,omitempty"`
+	CommitQuorum         string `json:"commitQuorum,omitempty"`
+	Joiners              string `json:"joiners,omitempty"`
+	FirstEntry           string `json:"firstEntry,omitempty"`
+	Snapshots            string `json:"snapshots,omitempty"`
+	Terms                string `json:"terms,omitempty"`
+	RPCTimeout           int    `json:"rpcTimeout,omitempty"`
+	HeartbeatsPerTimeout int    `json:"heartbeatsPerTimeout,omitempty"`
 }
 
 // Call is one call from the simulator. Each has only some of these fields.
@@ -42,6 +53,9 @@ type Call struct {
 	Ticks    int       `json:"ticks"`
 	Index    uint64    `json:"index"`
 	Arrived  bool      `json:"arrived"`
+	State    string    `json:"state"`
+	Joins    bool      `json:"joins"`
+	Verbose  bool      `json:"verbose"`
 }
 
 // Options are the settings of the test. Times are in ticks.
@@ -62,7 +76,8 @@ type Members struct {
 	Learners []int `json:"learners,omitempty"`
 }
 
-// Entry is an entry of the log. Members is only for configurations that are committed.
+// Entry is an entry of the log. A configuration has Members once they count: when it is written or
+// when it is committed, as the contract says.
 type Entry struct {
 	Index   uint64   `json:"index"`
 	Term    uint64   `json:"term"`
@@ -77,6 +92,7 @@ type Snapshot struct {
 	Term    uint64  `json:"term"`
 	Members Members `json:"members"`
 	Data    string  `json:"data"`
+	Extra   string  `json:"extra,omitempty"`
 }
 
 // Status is what a node is and knows. Vote and Leader are -1 for nobody.
@@ -88,10 +104,18 @@ type Status struct {
 	Commit uint64 `json:"commit"`
 }
 
-// Write is what must be stored, besides the term and the vote in the newest status.
+// Write is what must be stored. Without Term and Vote, those of the newest status are stored. The
+// parts happen in the order Snapshot, Taken, Truncate, Entries, Compact.
 type Write struct {
 	Entries  []Entry   `json:"entries,omitempty"`
 	Snapshot *Snapshot `json:"snapshot,omitempty"`
+	KeepsLog bool      `json:"keepsLog,omitempty"`
+	Taken    *Snapshot `json:"taken,omitempty"`
+	Truncate uint64    `json:"truncate,omitempty"`
+	Compact  uint64    `json:"compact,omitempty"`
+	Term     *uint64   `json:"term,omitempty"`
+	Vote     *int      `json:"vote,omitempty"`
+	State    string    `json:"state,omitempty"`
 }
 
 // Message goes to another node, which gets Body. The other fields are for checks and diagrams.
@@ -106,6 +130,8 @@ type Message struct {
 	Refused bool   `json:"refused,omitempty"`
 	Forced  bool   `json:"forced,omitempty"`
 	Body    []byte `json:"body"`
+	LogEnd  bool   `json:"logEnd,omitempty"`
+	Name    string `json:"name,omitempty"`
 }
 
 // Read is a read that is confirmed.
@@ -114,15 +140,35 @@ type Read struct {
 	Index   uint64 `json:"index"`
 }
 
+// Failed is an earlier call that the library refuses only now. It never takes effect.
+type Failed struct {
+	Call    string `json:"call"`
+	Request string `json:"request"`
+	Why     string `json:"why"`
+}
+
+// Progress is how far a leader has replicated to one peer.
+type Progress struct {
+	ID    int    `json:"id"`
+	Match uint64 `json:"match"`
+	Next  uint64 `json:"next"`
+}
+
 // Output is what a node wants done.
 type Output struct {
-	Node               int       `json:"node,omitempty"`
-	Status             *Status   `json:"status,omitempty"`
-	Write              *Write    `json:"write,omitempty"`
-	Messages           []Message `json:"messages,omitempty"`
-	MessagesAfterWrite []Message `json:"messagesAfterWrite,omitempty"`
-	Committed          []Entry   `json:"committed,omitempty"`
-	Reads              []Read    `json:"reads,omitempty"`
-	Refused            string    `json:"refused,omitempty"`
-	Panic              string    `json:"panic,omitempty"`
+	Node               int        `json:"node,omitempty"`
+	Status             *Status    `json:"status,omitempty"`
+	Write              *Write     `json:"write,omitempty"`
+	Messages           []Message  `json:"messages,omitempty"`
+	MessagesAfterWrite []Message  `json:"messagesAfterWrite,omitempty"`
+	Committed          []Entry    `json:"committed,omitempty"`
+	Reads              []Read     `json:"reads,omitempty"`
+	Refused            string     `json:"refused,omitempty"`
+	Panic              string     `json:"panic,omitempty"`
+	StatusAfterWrite   *Status    `json:"statusAfterWrite,omitempty"`
+	Failed             []Failed   `json:"failed,omitempty"`
+	Progress           []Progress `json:"progress,omitempty"`
+	WantsSnapshot      bool       `json:"wantsSnapshot,omitempty"`
+	Log                []string   `json:"log,omitempty"`
+	View               string     `json:"view,omitempty"`
 }

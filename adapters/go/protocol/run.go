@@ -11,6 +11,7 @@ import (
 	"log"
 	"os"
 	"runtime/debug"
+	"slices"
 )
 
 // Node is one node of the cluster, running on your library.
@@ -22,17 +23,29 @@ type Node interface {
 	Take(out *Output)
 }
 
+// Releaser is a node that holds more than memory. Release is called when the node is stopped.
+type Releaser interface {
+	Release()
+}
+
 func (o *Output) isEmpty() bool {
-	return o.Status == nil && o.Write == nil && o.Refused == "" && o.Panic == "" &&
-		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0
+	return o.Status == nil && o.StatusAfterWrite == nil && o.Write == nil && !o.WantsSnapshot &&
+		o.Refused == "" && o.Panic == "" && o.View == "" &&
+		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
+		len(o.Failed)+len(o.Progress)+len(o.Log) == 0
 }
 
 // Run answers calls until standard input ends. Start makes a node from what its disk holds.
 func Run(about About, start func(call *Call) (Node, error)) {
-	about.Protocol = 1
 	debug.SetGCPercent(1000) // there is little to collect, but often
-	in := bufio.NewReaderSize(os.Stdin, 1<<16)
-	out := bufio.NewWriterSize(os.Stdout, 1<<16)
+	Serve(os.Stdin, os.Stdout, about, start)
+}
+
+// Serve is Run with any input and output.
+func Serve(input io.Reader, output io.Writer, about About, start func(call *Call) (Node, error)) {
+	about.Protocol = max(about.Protocol, 1)
+	in := bufio.NewReaderSize(input, 1<<16)
+	out := bufio.NewWriterSize(output, 1<<16)
 	answers := json.NewEncoder(out)
 	answers.SetEscapeHTML(false)
 	nodes := map[int]*running{}
@@ -56,6 +69,7 @@ func Run(about About, start func(call *Call) (Node, error)) {
 			nodes[call.Node] = &running{start: start}
 			answer = nodes[call.Node].answer(call)
 		case "stop":
+			nodes[call.Node].release()
 			delete(nodes, call.Node)
 			answer = struct{}{}
 		case "tick":
@@ -94,9 +108,21 @@ func tick(nodes map[int]*running, call *Call) (answer ticked) {
 
 type running struct {
 	Node
-	start  func(call *Call) (Node, error)
-	status Status // as last reported
-	out    Output
+	start func(call *Call) (Node, error)
+	out   Output
+	// What was last reported.
+	status   Status
+	progress []Progress
+	view     string
+}
+
+func (n *running) release() {
+	if n == nil {
+		return
+	}
+	if node, ok := n.Node.(Releaser); ok {
+		node.Release()
+	}
 }
 
 // answer makes a call and collects what follows from it. A panic is an answer, too.
@@ -122,10 +148,29 @@ func (n *running) answer(call *Call) (out *Output) {
 		return out
 	}
 	n.Take(out)
+	n.dropUnchanged(out)
+	return out
+}
+
+// dropUnchanged lets a node report its status, progress and view after every call.
+func (n *running) dropUnchanged(out *Output) {
 	if out.Status != nil && *out.Status == n.status {
 		out.Status = nil
 	} else if out.Status != nil {
 		n.status = *out.Status
+		n.progress = n.progress[:0] // a new leader may begin with the numbers of its last term
 	}
-	return out
+	if out.StatusAfterWrite != nil {
+		n.status = Status{} // which of the two counts now depends on the disk
+	}
+	if slices.Equal(out.Progress, n.progress) {
+		out.Progress = nil
+	} else if out.Progress != nil {
+		n.progress = append(n.progress[:0], out.Progress...)
+	}
+	if out.View == n.view {
+		out.View = ""
+	} else if out.View != "" {
+		n.view = out.View
+	}
 }
