@@ -1,6 +1,6 @@
 // Which folder may import what. Arrows: core <- client <- sim <- explore <- dsl <- fuzz, sim <- view, api on all of these;
-// cli, web and integrations stand on top and are imported by nobody. Another folder is reached through its
-// index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
+// system adds files and processes; cli, web and integrations stand on top and are imported by nobody. A pure folder is
+// reached through its index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
 
 /** Folder -> the folders it may import besides itself. Those on top may import all of these. */
 const arrows = {
@@ -48,7 +48,7 @@ const packages = {
 };
 
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
-const LOADS_TOOLS = '^cli/clone\\.ts$';
+const LOADS_TOOLS = '^system/clone\\.ts$';
 
 /** The parts of web/ that run in Node, in a clone. */
 const WEB_TOOLS = '^web/(build|check)/';
@@ -58,7 +58,7 @@ const WEB_DATA = '^web/data/index\\.ts$';
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];
 const anyOf = (names) => `(${names.join('|')})`;
-const product = [...pure, ...top];
+const product = [...pure, 'system', ...top];
 
 const arrowRules = pure.map((folder) => ({
   name: `arrow-${folder}`,
@@ -66,7 +66,7 @@ const arrowRules = pure.map((folder) => ({
   comment: `${folder}/ may import ${arrows[folder].join(', ') || 'no other folder'}.`,
   from: { path: `^${folder}/` },
   to: {
-    path: `^(${[...product, 'test', 'bench', 'bin'].join('|')})/|^index\\.ts$`,
+    path: `^(${[...product, 'test', 'bin'].join('|')})/|^index\\.ts$`,
     pathNot: `^${anyOf([folder, ...arrows[folder]])}/`,
   },
 }));
@@ -114,19 +114,14 @@ module.exports = {
       name: 'top-is-imported-by-nobody',
       severity: 'error',
       comment:
-        'Nothing imports cli, web, integrations or adapters, except that tools builds on cli, and ' +
-        'integrations read files, start adapters and write pages as cli does.',
+        'Nothing imports cli, web, integrations or adapters, except that tools builds on cli.',
       from: {
         path: `^(${product.join('|')})/|^index\\.ts$`,
         pathNot: ['^tools/', LOADS_TOOLS, WEB_TOOLS],
       },
       to: {
         path: `^${anyOf(top)}/`,
-        pathNot: [
-          '^($1|cli/(files|adapter|page))/',
-          '^cli/(engine-loader|version)\\.ts$',
-          WEB_DATA,
-        ],
+        pathNot: ['^$1/', WEB_DATA],
       },
     },
     {
@@ -135,6 +130,13 @@ module.exports = {
       comment: 'The page runs in a browser.',
       from: { path: '^web/', pathNot: WEB_TOOLS },
       to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'page-without-system',
+      severity: 'error',
+      comment: 'The page and the package entry run in a browser.',
+      from: { path: '^web/|^index\\.ts$', pathNot: WEB_TOOLS },
+      to: { path: '^system/' },
     },
     {
       name: 'without-the-libraries-of-the-page',
@@ -148,10 +150,10 @@ module.exports = {
       name: 'through-the-door',
       severity: 'error',
       comment: "Another folder is imported through its index.ts, which is the folder's door.",
-      from: { path: `^${anyOf([...product, 'bench'])}/`, pathNot: LOADS_TOOLS },
+      from: { path: `^${anyOf(product)}/`, pathNot: LOADS_TOOLS },
       to: {
         path: `^${anyOf(product)}/`,
-        pathNot: ['^$1/', '^cli/', '^(tools/)?[^/]+/index\\.ts$', WEB_DATA],
+        pathNot: ['^$1/', '^(cli|system)/', '^(tools/)?[^/]+/index\\.ts$', WEB_DATA],
       },
     },
     {
@@ -164,9 +166,9 @@ module.exports = {
     {
       name: 'product-without-tests',
       severity: 'error',
-      comment: 'Neither tests nor measurements are part of the product.',
+      comment: 'Tests are no part of the product.',
       from: { path: `^(${product.join('|')})/|^index\\.ts$` },
-      to: { path: '^(test|bench)/' },
+      to: { path: '^test/' },
     },
     {
       name: 'product-without-tools',
@@ -212,7 +214,7 @@ module.exports = {
         '^dist/',
         '^coverage/',
         '^\\.whitewater/',
-        '^bench/peers/',
+        '^tools/bench/peers/',
         '^adapters/coaty/',
         '^fixtures/vitest-project/',
         '^test/mermaid/',

@@ -12,7 +12,7 @@ const PURE = '{core,client,linearizability,sim,dsl,fuzz,explore,view,api}/**/*.t
 
 const CLOCK = 'Time is the tick: it comes in through the arguments.';
 const CHANCE = 'Draws come from the seed: use the streams of sim/.';
-const HOST = 'Nothing of the host: files, processes and timers belong to cli/ and integrations/.';
+const HOST = 'Nothing of the host: files, processes and timers belong to system/ and above.';
 const ASYNC = 'A run is synchronous: the order of promises is not ours.';
 const LOCALE = 'Depends on the locale of the machine.';
 const FLOAT = 'Engines may round this differently: use an integer table.';
@@ -92,8 +92,8 @@ export default defineConfig(
     'dist/',
     'coverage/',
     '.whitewater/',
-    'bench/peers/node_modules/',
-    'bench/peers/stubs/',
+    'tools/bench/peers/node_modules/',
+    'tools/bench/peers/stubs/',
   ]),
   {
     linterOptions: { reportUnusedDisableDirectives: 'error' },

@@ -6,13 +6,13 @@ import {
   rehearse,
   transcript,
 } from '../protocol/index.ts';
+import { HINTS, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
+import { AdapterProcess } from '../system/adapter/process.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
+import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
 import { grouped, printable, quoted, type Style, wrapped } from '../view/index.ts';
-import { HINTS, openAdapter, TIMEOUT_SECONDS, wordsOf } from './adapter/command.ts';
-import { checkPlantedFault, PLANTED_FAULT } from './adapter/planted-fault.ts';
-import { AdapterProcess } from './adapter/process.ts';
-import { EXIT, type ExitStatus, UsageError } from './exit.ts';
-import { breathe, type Host, sentenceWidth, writeJson } from './host.ts';
 import { paintFor } from './paint.ts';
+import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
 
 /** Options as they were typed. */
 export interface TypedCheckOptions {

@@ -1,10 +1,10 @@
 // `whitewater check`: parses and validates, runs nothing.
 
+import { loadEngine } from '../system/engine-loader.ts';
+import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
+import { filesOrInput } from '../system/files/collect.ts';
+import { breathe, type Host, lineWidth, writeJson } from '../system/host.ts';
 import { counted, hanging } from '../view/index.ts';
-import { loadEngine } from './engine-loader.ts';
-import { EXIT, type ExitStatus, noTests } from './exit.ts';
-import { filesOrInput } from './files/collect.ts';
-import { breathe, type Host, lineWidth, writeJson } from './host.ts';
 import { reporterOn } from './report/create.ts';
 import { hasErrors, loadFile } from './run/load.ts';
 

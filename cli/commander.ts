@@ -1,8 +1,8 @@
 // The library that reads command lines, set up to write to a host and to explain mistakes as all our commands do.
 
 import { Command, CommanderError, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { EXIT, type ExitStatus, UsageError } from './exit.ts';
-import type { Host } from './host.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
 import { explain } from './mistakes.ts';
 
 /** A program without commands. */

@@ -5,8 +5,8 @@ import { dirname, resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
 import type Tab from '@bomb.sh/tab';
 import { RANDOM_PROFILES } from '../dsl/index.ts';
-import { EXIT, type ExitStatus, UsageError } from './exit.ts';
-import type { Host } from './host.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
 

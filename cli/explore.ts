@@ -3,6 +3,15 @@
 import { resolve } from 'node:path';
 import type { TestCase, TestResult, TestRun } from '../dsl/index.ts';
 import { defaultScope, type Exploration, LIMITS, type Refusal } from '../explore/index.ts';
+import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
+import { executeTest, explainTest } from '../system/execute.ts';
+import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
+import { makeFolder } from '../system/files/make-folder.ts';
+import { replaceFile } from '../system/files/replace.ts';
+import { targetPath } from '../system/files/target.ts';
+import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
+import { createProgress, type Progress } from '../system/progress.ts';
+import { inSlices } from '../system/time-slices.ts';
 import {
   counted,
   grouped,
@@ -14,19 +23,10 @@ import {
   testedIn,
 } from '../view/index.ts';
 import { typedLine } from './command-line.ts';
-import { engineOf, loadModules, type Modules } from './engine-loader.ts';
-import { EXIT, type ExitStatus, systemReason, UsageError } from './exit.ts';
-import { makeFolder } from './files/make-folder.ts';
-import { targetPath } from './files/target.ts';
-import { breathe, type Host, sentenceWidth, writeJson } from './host.ts';
 import { paintFor } from './paint.ts';
-import { createProgress, type Progress } from './progress.ts';
 import { renderFailure, reportLook } from './report/failure.ts';
 import { scenarioLines } from './report/shrunk.ts';
-import { executeTest, explainTest } from './run/execute.ts';
-import { replaceFile } from './run/golden.ts';
 import { chosenTests } from './run/load.ts';
-import { inSlices } from './time-slices.ts';
 
 /** Options as they come from the command line. */
 export interface TypedExploreOptions extends Tested {

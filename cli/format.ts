@@ -1,13 +1,13 @@
 // `whitewater fmt`: lays files out, in place.
 
+import { type Engine, loadEngine } from '../system/engine-loader.ts';
+import { EXIT, type ExitStatus } from '../system/exit.ts';
+import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
+import { readText } from '../system/files/read.ts';
+import { replaceFile } from '../system/files/replace.ts';
+import { breathe, type Host } from '../system/host.ts';
 import { counted } from '../view/index.ts';
-import { type Engine, loadEngine } from './engine-loader.ts';
-import { EXIT, type ExitStatus } from './exit.ts';
-import { filesOrInput, type FoundFile } from './files/collect.ts';
-import { readText } from './files/read.ts';
-import { breathe, type Host } from './host.ts';
 import { reporterOn } from './report/create.ts';
-import { replaceFile } from './run/golden.ts';
 
 /** Formats files in place, or lists those that are not formatted. Standard input goes to standard output. */
 export async function formatCommand(

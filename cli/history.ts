@@ -10,11 +10,11 @@ import {
   windowLines,
   windowSentence,
 } from '../linearizability/index.ts';
+import { EXIT, type ExitStatus } from '../system/exit.ts';
+import { collectFiles, type FoundFile } from '../system/files/collect.ts';
+import { readText } from '../system/files/read.ts';
+import { breathe, type Host, writeJson } from '../system/host.ts';
 import { counted, grouped, type Style, printable } from '../view/index.ts';
-import { EXIT, type ExitStatus } from './exit.ts';
-import { collectFiles, type FoundFile } from './files/collect.ts';
-import { readText } from './files/read.ts';
-import { breathe, type Host, writeJson } from './host.ts';
 import { paintFor } from './paint.ts';
 
 /** Options as they were typed. */

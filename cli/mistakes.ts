@@ -1,8 +1,8 @@
 // What users read when something is wrong: one sentence and what to do. Stacks are only for debugging.
 
 import type { TestCase, TestResult } from '../dsl/index.ts';
-import { EXIT, type ExitStatus, UsageError } from './exit.ts';
-import type { Host } from './host.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
 
 /** How to report a mistake of ours. */
 const REPORT =

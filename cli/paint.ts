@@ -1,8 +1,8 @@
 // Colours, from chalk. Only reports that are shown load it.
 
 import { Chalk, type ChalkInstance } from 'chalk';
+import type { Output } from '../system/host.ts';
 import { PLAIN, type Style } from '../view/index.ts';
-import type { Output } from './host.ts';
 
 /** The marks that an output takes. */
 export function paintFor(output: Output): Style {

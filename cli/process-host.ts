@@ -2,9 +2,9 @@
 
 import { once } from 'node:events';
 import type { WriteStream } from 'node:tty';
-import { EXIT, systemReason } from './exit.ts';
-import { decoded, type FileText } from './files/read.ts';
-import type { ColourLevel, Host, Output } from './host.ts';
+import { EXIT, systemReason } from '../system/exit.ts';
+import { decoded, type FileText } from '../system/files/read.ts';
+import type { ColourLevel, Host, Output } from '../system/host.ts';
 
 /** Options that count before the command line is parsed. */
 interface ProcessHostOptions {

@@ -1,7 +1,10 @@
 // The words of the command line: commands, options and help. Each command is loaded when it is used.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { bugOption } from './clone.ts';
+import { bugOption } from '../system/clone.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
+import { packageVersion } from '../system/version.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -12,10 +15,7 @@ import {
   wholeNumber,
 } from './commander.ts';
 import { DIAGRAM_FORMATS } from './diagram/options.ts';
-import { EXIT, type ExitStatus, UsageError } from './exit.ts';
-import type { Host } from './host.ts';
 import { CAMPAIGN_REPORTERS, REPORTERS, type SeedRange, TRACE_FORMS } from './run/options.ts';
-import { packageVersion } from './version.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
 const RUNS_MAX = 1_000_000_000;

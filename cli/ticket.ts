@@ -2,10 +2,10 @@
 
 import type { RunSpec } from '../fuzz/index.ts';
 import { nameOf } from '../sim/index.ts';
-import type { Modules } from './engine-loader.ts';
-import { UsageError } from './exit.ts';
-import type { Host } from './host.ts';
-import { packageVersion } from './version.ts';
+import type { Modules } from '../system/engine-loader.ts';
+import { UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
+import { packageVersion } from '../system/version.ts';
 
 /** Whether a text looks like a ticket, sound or damaged, and not like the name of a file. */
 export function looksLikeTicket(text: string): boolean {

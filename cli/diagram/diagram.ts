@@ -3,6 +3,10 @@
 
 import type { TestResult } from '../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../sim/index.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import type { Host, Output } from '../../system/host.ts';
 import {
   type Diagram,
   DiagramCollector,
@@ -23,12 +27,8 @@ import {
   textLegend,
   quoted,
 } from '../../view/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import type { Host, Output } from '../host.ts';
-import { paintFor } from '../paint.ts';
 import { typedLine } from '../command-line.ts';
-import { targetPath } from '../files/target.ts';
-import { replaceFile } from '../run/golden.ts';
+import { paintFor } from '../paint.ts';
 import { type DiagramFormat, type DiagramOptions, formatOf } from './options.ts';
 import { findSubject, type Subject } from './subject.ts';
 

@@ -1,8 +1,8 @@
 // What `diagram` can be asked for.
 
 import { extname } from 'node:path';
+import { UsageError } from '../../system/exit.ts';
 import type { Tested } from '../../view/index.ts';
-import { UsageError } from '../exit.ts';
 
 /** Formats of a diagram. */
 export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;

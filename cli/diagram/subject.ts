@@ -2,10 +2,10 @@
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import { type Engine, engineOf, loadModules, type Modules } from '../engine-loader.ts';
-import { UsageError } from '../exit.ts';
-import type { Host } from '../host.ts';
-import { executeTest } from '../run/execute.ts';
+import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { executeTest } from '../../system/execute.ts';
+import { UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
 import { chosenTests, listOf } from '../run/load.ts';
 import { looksLikeTicket, specOfTicket } from '../ticket.ts';
 import type { DiagramOptions } from './options.ts';

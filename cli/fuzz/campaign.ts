@@ -6,10 +6,10 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Overrides, RunSpec } from '../../fuzz/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { makeFolder } from '../files/make-folder.ts';
+import { systemReason, UsageError } from '../../system/exit.ts';
+import { makeFolder } from '../../system/files/make-folder.ts';
+import { replaceFile } from '../../system/files/replace.ts';
 import type { Difference } from '../report/reporter.ts';
-import { replaceFile } from '../run/golden.ts';
 import { type FailedRun, NOTHING, type Totals } from './totals.ts';
 
 /** What decides the runs of a campaign and what is known of them; how many there are does not. */

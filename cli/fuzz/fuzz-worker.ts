@@ -1,7 +1,7 @@
 // A thread of a campaign: does its tasks on an engine that it loads once.
 
-import { loadModules, type Modules } from '../engine-loader.ts';
-import { type Pulse, serve } from '../workers/index.ts';
+import { loadModules, type Modules } from '../../system/engine-loader.ts';
+import { type Pulse, serve } from '../../system/workers/index.ts';
 import { type Asked, doTask } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;

@@ -1,7 +1,7 @@
 // A campaign for the summary of a job: at most 15 lines of Markdown about its first bug.
 
+import type { Host } from '../../system/host.ts';
 import { counted } from '../../view/index.ts';
-import type { Host } from '../host.ts';
 import { alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
 import type { BugReport, CampaignReporter } from './report.ts';
 

@@ -9,8 +9,8 @@ import {
   type NumberOverride,
   type Overrides,
 } from '../../fuzz/index.ts';
+import { UsageError } from '../../system/exit.ts';
 import type { Tested } from '../../view/index.ts';
-import { UsageError } from '../exit.ts';
 import type { CampaignReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 

@@ -1,21 +1,21 @@
 // `whitewater replay`: the run of a ticket once more, with its trace, and written down if that is wanted.
 
 import { resolve } from 'node:path';
+import { type Engine, engineOf, loadModules } from '../../system/engine-loader.ts';
+import { executeTest, explainTest } from '../../system/execute.ts';
+import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { asScenario } from '../../system/page/carry.ts';
+import { pageKeeper } from '../../system/page/keep.ts';
+import { createProgress } from '../../system/progress.ts';
 import { grouped, quoted, type Tested, testedIn, testedOptions } from '../../view/index.ts';
-import { type Engine, engineOf, loadModules } from '../engine-loader.ts';
-import { EXIT, type ExitStatus } from '../exit.ts';
-import { targetPath } from '../files/target.ts';
-import { type Host, writeJson } from '../host.ts';
-import { asScenario } from '../page/carry.ts';
-import { pageKeeper } from '../page/keep.ts';
-import { createProgress } from '../progress.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { executeTest, explainTest } from '../run/execute.ts';
-import { replaceFile } from '../run/golden.ts';
 import type { TraceOptions } from '../run/options.ts';
-import { Tracing } from '../run/tracing.ts';
 import { Tally } from '../run/tally.ts';
+import { Tracing } from '../run/tracing.ts';
 import { specOfTicket } from '../ticket.ts';
 import { statementsIn } from './tasks.ts';
 

@@ -3,6 +3,10 @@
 
 import { basename } from 'node:path';
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { ExitStatus } from '../../system/exit.ts';
+import { type Host, lineWidth, sentenceWidth, writeJson } from '../../system/host.ts';
+import { speedText } from '../../system/progress.ts';
 import {
   type Column,
   counted,
@@ -17,11 +21,7 @@ import {
   type Tested,
   quoted,
 } from '../../view/index.ts';
-import type { Engine } from '../engine-loader.ts';
-import type { ExitStatus } from '../exit.ts';
-import { type Host, lineWidth, sentenceWidth, writeJson } from '../host.ts';
 import { paintFor } from '../paint.ts';
-import { speedText } from '../progress.ts';
 import { reporterOn } from '../report/create.ts';
 import type { Campaign, DifferentRun } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';

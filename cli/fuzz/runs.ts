@@ -1,7 +1,7 @@
 // Makes the runs of a campaign on several threads. Batches of runs come back in any order, but are counted in the order
 // of their numbers. So the progress is always that of runs 0 to N, and an interruption loses only what was under way.
 
-import type { Answered } from '../workers/index.ts';
+import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
 import { describeDifference } from '../run/determinism.ts';
 import { type Campaign, type DifferentRun, specOf } from './campaign.ts';

@@ -2,10 +2,10 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../dsl/index.ts';
+import { engineOf, type Modules } from '../../system/engine-loader.ts';
+import { noTests } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
 import { replayOf, type Tested } from '../../view/index.ts';
-import { engineOf, type Modules } from '../engine-loader.ts';
-import { noTests } from '../exit.ts';
-import type { Host } from '../host.ts';
 import { internalMistake, withoutAnswer } from '../mistakes.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { loadFile } from '../run/load.ts';

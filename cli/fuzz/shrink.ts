@@ -3,19 +3,19 @@
 import { resolve } from 'node:path';
 import type { TestCase } from '../../dsl/index.ts';
 import { BUDGET_RUNS, type Shrinker } from '../../fuzz/index.ts';
+import { engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { theFile } from '../../system/files/collect.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { breathe, type Host, writeJson } from '../../system/host.ts';
+import { createProgress } from '../../system/progress.ts';
 import { counted, grouped, quoted, type Tested, testedIn } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
-import { engineOf, loadModules, type Modules } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import { theFile } from '../files/collect.ts';
-import { targetPath } from '../files/target.ts';
-import { breathe, type Host, writeJson } from '../host.ts';
-import { replaceFile } from '../run/golden.ts';
+import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { statementsIn } from './tasks.ts';
-import { createProgress } from '../progress.ts';
-import { scenarioLines } from '../report/shrunk.ts';
 
 /** Options as they come from the command line. */
 export interface TypedShrinkOptions extends Tested {

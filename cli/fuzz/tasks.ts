@@ -2,9 +2,9 @@
 
 import type { TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import { engineOf, type Modules, type RunningTest } from '../engine-loader.ts';
-import type { Pulse } from '../workers/index.ts';
-import { executeTest, explainTest } from '../run/execute.ts';
+import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
+import { executeTest, explainTest } from '../../system/execute.ts';
+import type { Pulse } from '../../system/workers/index.ts';
 import { type Campaign, specOf } from './campaign.ts';
 import { brokenBy, signatureOf } from './signature.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';

@@ -1,14 +1,14 @@
 // The threads of a campaign. Tests bring their own workers, which need no threads.
 
-import { loadModules, type Modules } from '../engine-loader.ts';
-import type { Tested } from '../../view/index.ts';
+import { loadModules, type Modules } from '../../system/engine-loader.ts';
 import {
   type Answered,
   PATIENCE_MS,
   type Pulse,
   WorkerPool,
   workerFile,
-} from '../workers/index.ts';
+} from '../../system/workers/index.ts';
+import type { Tested } from '../../view/index.ts';
 import { TASKS } from './tasks.ts';
 
 type Tasks = typeof TASKS;

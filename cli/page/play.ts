@@ -5,17 +5,17 @@ import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
+import { loadEngine } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { openBrowser } from '../../system/page/browser.ts';
+import { builtPage } from '../../system/page/built.ts';
+import { LOOPBACK, serve } from '../../system/page/server.ts';
+import { packageVersion } from '../../system/version.ts';
 import { quoted } from '../../view/index.ts';
 import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
-import { loadEngine } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import { type Host, writeJson } from '../host.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
-import { packageVersion } from '../version.ts';
-import { openBrowser } from './browser.ts';
-import { builtPage } from './built.ts';
-import { LOOPBACK, serve } from './server.ts';
 
 /** RAFT on a phone's keypad. A browser keeps the page's settings per port, so it should stay the same. */
 const PORT = 7238;

@@ -5,6 +5,15 @@ import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../dsl/index.ts';
+import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { executeTest, explainTest } from '../../system/execute.ts';
+import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
+import { readText } from '../../system/files/read.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { openBrowser } from '../../system/page/browser.ts';
+import { asScenario, carriedRun, type Finished } from '../../system/page/carry.ts';
+import { pageName, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
+import { createProgress } from '../../system/progress.ts';
 import {
   counted,
   printable,
@@ -14,19 +23,10 @@ import {
   testedOptions,
 } from '../../view/index.ts';
 import { type CarriedRun, readTrace } from '../../web/data/index.ts';
-import { type Engine, engineOf, loadModules, type Modules } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, systemReason, UsageError } from '../exit.ts';
-import { readText } from '../files/read.ts';
-import { type Host, writeJson } from '../host.ts';
-import { createProgress } from '../progress.ts';
-import { executeTest, explainTest } from '../run/execute.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { finishReruns } from '../run/strict.ts';
 import { looksLikeTicket, specOfTicket } from '../ticket.ts';
-import { openBrowser } from './browser.ts';
-import { asScenario, carriedRun, type Finished } from './carry.ts';
-import { pageName, PAGES_FOLDER, writeViewer } from './write.ts';
 
 /** Options as they come from the command line. */
 export interface ViewOptions extends Tested {

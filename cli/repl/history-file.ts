@@ -4,10 +4,10 @@
 import { appendFileSync, closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
+import { systemReason } from '../../system/exit.ts';
+import { makeFolder } from '../../system/files/make-folder.ts';
+import { replaceFile } from '../../system/files/replace.ts';
 import { counted } from '../../view/index.ts';
-import { systemReason } from '../exit.ts';
-import { makeFolder } from '../files/make-folder.ts';
-import { replaceFile } from '../run/golden.ts';
 
 /** Lines that are kept. */
 const LINES_MAX = 1_000;

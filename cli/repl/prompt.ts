@@ -10,6 +10,10 @@ import {
   type Session,
   type SessionEvent,
 } from '../../dsl/index.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { readText } from '../../system/files/read.ts';
+import { breathe, type Host, lineWidth, sentenceWidth } from '../../system/host.ts';
+import { inSlices } from '../../system/time-slices.ts';
 import {
   counted,
   fitDiagnostic,
@@ -19,14 +23,10 @@ import {
   type Tested,
   wrapped,
 } from '../../view/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import { readText } from '../files/read.ts';
-import { breathe, type Host, lineWidth, sentenceWidth } from '../host.ts';
 import { explain } from '../mistakes.ts';
 import { helpLines } from './help.ts';
 import { atPrompt, failedLines, inBlock, verdictLines } from './messages.ts';
 import { saveScenario } from './save.ts';
-import { inSlices } from '../time-slices.ts';
 import { PROMPT_WORDS, type PromptWord, promptWord } from './words-of-prompt.ts';
 
 /** On narrower terminals, the prompt is shorter. */

@@ -1,13 +1,13 @@
 // `whitewater repl` and `run --repl-on-failure`: connects a session, the prompt, and a terminal or a pipe.
 
 import { resolve } from 'node:path';
-import { loadEngine, loadModules } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import { type FoundFile, theFile } from '../files/collect.ts';
-import { portFor } from '../files/port.ts';
-import type { Tested } from '../../view/index.ts';
-import type { Host } from '../host.ts';
 import { nameOf } from '../../sim/index.ts';
+import { loadEngine, loadModules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type FoundFile, theFile } from '../../system/files/collect.ts';
+import { portFor } from '../../system/files/port.ts';
+import type { Host } from '../../system/host.ts';
+import type { Tested } from '../../view/index.ts';
 import { paintFor } from '../paint.ts';
 import { loadFile, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';

@@ -1,11 +1,11 @@
 // `save`: writes what was typed and not undone to a file. Running it comes to the same hash.
 
-import { testedOptions, quoted } from '../../view/index.ts';
 import { parseFile } from '../../dsl/index.ts';
-import { portFor, shownPath } from '../files/port.ts';
-import { targetPath } from '../files/target.ts';
-import { UsageError } from '../exit.ts';
-import { replaceFile } from '../run/golden.ts';
+import { UsageError } from '../../system/exit.ts';
+import { portFor, shownPath } from '../../system/files/port.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { testedOptions, quoted } from '../../view/index.ts';
 import type { PromptTools } from './prompt.ts';
 
 /** Writes a scenario. Returns what to print. Errors: throws a `UsageError` if the file cannot be written. */

@@ -2,8 +2,8 @@
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
+import { breathe, type Host, lineWidth } from '../../system/host.ts';
 import { hanging } from '../../view/index.ts';
-import { breathe, type Host, lineWidth } from '../host.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Prompt } from './prompt.ts';
 

@@ -2,9 +2,9 @@
 
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Engine } from '../engine-loader.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import type { Host, Output } from '../host.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { systemReason, UsageError } from '../../system/exit.ts';
+import type { Host, Output } from '../../system/host.ts';
 import { paintFor } from '../paint.ts';
 import type { ReporterName, RunOptions, TraceForm } from '../run/options.ts';
 import { createJsonReporter } from './json.ts';

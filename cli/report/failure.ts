@@ -1,5 +1,6 @@
 // Why a test did not pass, for people: the cause, what explains it, and the commands to type next.
 
+import { type Output, sentenceWidth } from '../../system/host.ts';
 import {
   counted,
   type FailureLook,
@@ -12,7 +13,6 @@ import {
   type Replay,
   type Style,
 } from '../../view/index.ts';
-import { type Output, sentenceWidth } from '../host.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** How a report is drawn. */

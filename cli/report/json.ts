@@ -9,6 +9,7 @@ import {
   type RequestPath,
   type StateRow,
 } from '../../sim/index.ts';
+import { type Output, writeJson } from '../../system/host.ts';
 import {
   eventObject,
   stepsOf,
@@ -16,7 +17,6 @@ import {
   type TraceStart,
   replayLine,
 } from '../../view/index.ts';
-import { type Output, writeJson } from '../host.ts';
 import type { Diagnosed, Reporter, TestOutcome } from './reporter.ts';
 
 /**

@@ -3,8 +3,8 @@
 
 import type { TestResult } from '../../dsl/index.ts';
 import { nameOf, pathLines } from '../../sim/index.ts';
+import type { Output } from '../../system/host.ts';
 import { PLAIN, printable } from '../../view/index.ts';
-import type { Output } from '../host.ts';
 import { renderFailure } from './failure.ts';
 import {
   type Diagnosed,

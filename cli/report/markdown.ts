@@ -2,8 +2,8 @@
 // first test that failed, so that someone who does not know the test can follow it.
 
 import { nameOf, type Step } from '../../sim/index.ts';
+import type { Output } from '../../system/host.ts';
 import { counted, stepsOf, grouped, printable, replayLine, shortened } from '../../view/index.ts';
-import type { Output } from '../host.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 
 /** The length at which a line becomes hard to read. */

@@ -3,8 +3,8 @@
 
 import type { ParsedFile, TestResult, Verdict } from '../../dsl/index.ts';
 import type { Implementation, RequestPath, TraceEvent } from '../../sim/index.ts';
+import type { ExitStatus } from '../../system/exit.ts';
 import type { Replay, TraceStart } from '../../view/index.ts';
-import type { ExitStatus } from '../exit.ts';
 import type { SeedRange } from '../run/options.ts';
 
 /** What a run is, known before it starts. */

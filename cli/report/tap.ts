@@ -1,8 +1,8 @@
 // TAP version 14: test points as they come, the plan at the end. Source: testanything.org.
 
-import { replayLine } from '../../view/index.ts';
 import { nameOf, pathLines } from '../../sim/index.ts';
-import type { Output } from '../host.ts';
+import type { Output } from '../../system/host.ts';
+import { replayLine } from '../../view/index.ts';
 import {
   type Diagnosed,
   isFailure,

@@ -10,6 +10,9 @@ import {
   type RequestPath,
   type TraceEvent,
 } from '../../sim/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { EXIT } from '../../system/exit.ts';
+import { lineWidth, type Output, sentenceWidth } from '../../system/host.ts';
 import {
   fitDiagnostic,
   hanging,
@@ -21,15 +24,12 @@ import {
   EventStream,
   TraceDiagram,
 } from '../../view/index.ts';
-import type { Engine } from '../engine-loader.ts';
-import { EXIT } from '../exit.ts';
-import { lineWidth, type Output, sentenceWidth } from '../host.ts';
 import type { TraceForm } from '../run/options.ts';
 import { renderFailure, reportLook } from './failure.ts';
 import type { Diagnosed, Reporter, RunHeader, RunSummary, TestOutcome } from './reporter.ts';
+import { sweepLines } from './shrunk.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
-import { sweepLines } from './shrunk.ts';
 
 /** Places that are listed for each reason to skip tests. */
 const PLACES = 3;

@@ -1,12 +1,12 @@
 // `whitewater run`: finds the files, opens the outputs, and runs the tests, once or whenever a file changes.
 
-import { engineOf, loadModules } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import { collectFiles, filesOrInput } from '../files/collect.ts';
-import type { Host } from '../host.ts';
+import { engineOf, loadModules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
+import type { Host } from '../../system/host.ts';
+import { pageKeeper } from '../../system/page/keep.ts';
+import { createProgress } from '../../system/progress.ts';
 import { explain } from '../mistakes.ts';
-import { pageKeeper } from '../page/keep.ts';
-import { createProgress } from '../progress.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import type { RunOptions } from './options.ts';
 import { type RunEnd, runFiles, type RunTools } from './run.ts';

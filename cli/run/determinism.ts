@@ -2,9 +2,9 @@
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../sim/index.ts';
-import type { Engine, RunSettings } from '../engine-loader.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import { executeTest } from '../../system/execute.ts';
 import type { Difference } from '../report/reporter.ts';
-import { executeTest } from './execute.ts';
 import type { ComparedRun, SecondRun } from './second-run.ts';
 
 /** What a comparison needs. */

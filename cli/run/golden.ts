@@ -1,9 +1,7 @@
 // `--update`: the lines under `show` are rewritten to what it printed.
 
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { GoldenUpdate } from '../../dsl/index.ts';
-import { refuseOddFile } from '../files/target.ts';
-import { systemReason, UsageError } from '../exit.ts';
+import { UsageError } from '../../system/exit.ts';
 
 /**
  * A text with its golden lines replaced. Line endings are kept. Throws a `UsageError` when two runs want
@@ -32,22 +30,4 @@ function fromTheBottom(file: string, updates: readonly GoldenUpdate[]): GoldenUp
     places.set(update.from, update);
   }
   return [...places.values()].sort((a, b) => b.from - a.from);
-}
-
-/**
- * Replaces a file's contents in one step, so that an interruption leaves the old or the new ones. Errors: a `UsageError`
- * when it cannot be written, or something else than an ordinary file is there.
- */
-export function replaceFile(path: string, text: string, shown: string): void {
-  refuseOddFile(path, shown);
-  const draft = `${path}.${process.pid}.tmp`;
-  try {
-    // What a killed process of the same number left.
-    rmSync(draft, { force: true });
-    writeFileSync(draft, text, { flag: 'wx' });
-    renameSync(draft, path);
-  } catch (error) {
-    rmSync(draft, { force: true });
-    throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
-  }
 }

@@ -1,13 +1,13 @@
 // Files to tests: read, parse, pick.
 
 import type { ParsedFile, TestCase } from '../../dsl/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { noTests, UsageError } from '../../system/exit.ts';
+import { filesOrInput, type FoundFile, theFile } from '../../system/files/collect.ts';
+import { portFor } from '../../system/files/port.ts';
+import { type FileText, readText } from '../../system/files/read.ts';
+import type { Host } from '../../system/host.ts';
 import { quoted } from '../../view/index.ts';
-import type { Engine } from '../engine-loader.ts';
-import { noTests, UsageError } from '../exit.ts';
-import { filesOrInput, type FoundFile, theFile } from '../files/collect.ts';
-import { portFor } from '../files/port.ts';
-import { type FileText, readText } from '../files/read.ts';
-import type { Host } from '../host.ts';
 import { reporterOn } from '../report/create.ts';
 
 /** A file that was read and parsed; it may still have errors. */

@@ -2,11 +2,15 @@
 
 import { resolve } from 'node:path';
 import type { GoldenUpdate, TestCase, TestResult } from '../../dsl/index.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import { executeTest, explainTest, type RunListener } from '../../system/execute.ts';
+import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
+import type { FoundFile } from '../../system/files/collect.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import type { Host, Output } from '../../system/host.ts';
+import type { KeepPage } from '../../system/page/keep.ts';
+import type { Progress } from '../../system/progress.ts';
 import { counted, grouped, printable, replayOf } from '../../view/index.ts';
-import type { Engine, RunSettings } from '../engine-loader.ts';
-import { EXIT, type ExitStatus, noTests, UsageError } from '../exit.ts';
-import type { FoundFile } from '../files/collect.ts';
-import type { Host, Output } from '../host.ts';
 import { internalMistake } from '../mistakes.ts';
 import {
   isFailure,
@@ -15,17 +19,14 @@ import {
   type TestOutcome,
 } from '../report/reporter.ts';
 import { checkDeterminism } from './determinism.ts';
-import { executeTest, explainTest, type RunListener } from './execute.ts';
-import { applyGolden, replaceFile } from './golden.ts';
+import { applyGolden } from './golden.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
-import type { KeepPage } from '../page/keep.ts';
-import type { Progress } from '../progress.ts';
 import type { SecondRun } from './second-run.ts';
 import { finishReruns } from './strict.ts';
+import { sweep } from './sweep.ts';
 import { Tally } from './tally.ts';
 import { Tracing } from './tracing.ts';
-import { sweep } from './sweep.ts';
 
 /** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
 const UPDATE_ROUNDS_MAX = 100;

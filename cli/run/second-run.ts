@@ -1,7 +1,7 @@
 // The second run of `--check-determinism`: in a new thread, which has nothing in memory that the first one left.
 
 import type { TestResult } from '../../dsl/index.ts';
-import type { RunSettings } from '../engine-loader.ts';
+import type { RunSettings } from '../../system/engine-loader.ts';
 import type { TestOrder } from '../fuzz/tasks.ts';
 
 /** What runs are compared by. */

@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { nearest } from '../../dsl/index.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../../system/exit.ts';
 
 /** The seed that was typed, or a new one for `random`. Throws a `UsageError`. */
 export function drawnSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {

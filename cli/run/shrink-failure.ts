@@ -3,16 +3,16 @@
 import { createHash } from 'node:crypto';
 import { parse, resolve } from 'node:path';
 import type { TestCase } from '../../dsl/index.ts';
+import type { Modules } from '../../system/engine-loader.ts';
+import { systemReason, UsageError } from '../../system/exit.ts';
+import { makeFolder } from '../../system/files/make-folder.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import type { Host } from '../../system/host.ts';
 import { quoted, type Tested, testedIn } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
-import type { Modules } from '../engine-loader.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { makeFolder } from '../files/make-folder.ts';
 import { shrinkTest } from '../fuzz/shrink.ts';
 import { statementsIn } from '../fuzz/tasks.ts';
-import type { Host } from '../host.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
-import { replaceFile } from './golden.ts';
 
 /** Hidden, so that a search for tests does not find these files and shrink them again. */
 const FOLDER = 'whitewater-out/.seeds';

@@ -1,8 +1,8 @@
 // `run --strict`, in small pieces, so that signals are heard and progress is seen.
 
 import type { TestResult } from '../../dsl/index.ts';
-import { breathe } from '../host.ts';
-import { inSlices } from '../time-slices.ts';
+import { breathe } from '../../system/host.ts';
+import { inSlices } from '../../system/time-slices.ts';
 
 /** Makes the reruns of a strict run. Returns undefined if the signal stopped them. */
 export async function finishReruns(

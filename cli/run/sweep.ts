@@ -1,8 +1,8 @@
 // `run --seeds`: one test with one seed after the other, until one fails.
 
 import type { TestResult } from '../../dsl/index.ts';
+import { breathe } from '../../system/host.ts';
 import { counted, grouped } from '../../view/index.ts';
-import { breathe } from '../host.ts';
 import { isFailure, type TestOutcome } from '../report/reporter.ts';
 import type { SeedRange } from './options.ts';
 

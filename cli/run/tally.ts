@@ -1,8 +1,8 @@
 // Counts the results of a run, and derives the exit status.
 
 import type { Verdict } from '../../dsl/index.ts';
-import { EXIT, type ExitStatus } from '../exit.ts';
-import type { Host } from '../host.ts';
+import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
 import type { RunSummary, TestOutcome } from '../report/reporter.ts';
 
 /** Counts while a run goes on. */

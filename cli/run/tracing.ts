@@ -2,6 +2,11 @@
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../sim/index.ts';
+import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import type { RunListener } from '../../system/execute.ts';
+import { UsageError } from '../../system/exit.ts';
+import { type Host, type Output, writeJson } from '../../system/host.ts';
+import { packageVersion } from '../../system/version.ts';
 import {
   eventObject,
   type Replay,
@@ -10,12 +15,7 @@ import {
   traceHeader,
   type TraceStart,
 } from '../../view/index.ts';
-import type { Engine, RunningTest } from '../engine-loader.ts';
-import { UsageError } from '../exit.ts';
-import { type Host, type Output, writeJson } from '../host.ts';
 import type { Reporter } from '../report/reporter.ts';
-import { packageVersion } from '../version.ts';
-import type { RunListener } from './execute.ts';
 import type { TraceOptions } from './options.ts';
 
 /** The events of one test. */

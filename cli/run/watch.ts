@@ -5,10 +5,10 @@ import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type FSWatcher, watch } from 'chokidar';
-import { EXIT, type ExitStatus, UsageError } from '../exit.ts';
-import type { Host } from '../host.ts';
-import { pickedLine } from '../files/collect.ts';
-import { shownPath } from '../files/port.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { pickedLine } from '../../system/files/collect.ts';
+import { shownPath } from '../../system/files/port.ts';
+import type { Host } from '../../system/host.ts';
 import { explain } from '../mistakes.ts';
 
 /** Milliseconds of quiet after a change before the next run: editors write in several steps. */

@@ -1,9 +1,9 @@
 // Pages for runs that a program made.
 
 import { type Cluster, recordOf, type ScenarioResult } from '../../api/index.ts';
-import { writeViewer } from '../../cli/page/write.ts';
-import { packageVersion } from '../../cli/version.ts';
 import type { TestResult } from '../../dsl/index.ts';
+import { writeViewer } from '../../system/page/write.ts';
+import { packageVersion } from '../../system/version.ts';
 import { EventWindow, recordedOf, scenarioOf } from '../../web/data/index.ts';
 
 /** What the header of a page says. */

@@ -1,7 +1,7 @@
 // Options of the plugin. They are checked when vitest starts, before any test runs.
 
-import { PAGES_FOLDER } from '../../cli/page/write.ts';
 import { limitProblems, type Limits } from '../../dsl/index.ts';
+import { PAGES_FOLDER } from '../../system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions {

@@ -1,9 +1,6 @@
 // Runs the tests of a scenario file in a worker of vitest, in the same way as the command.
 
 import type { TaskMeta } from 'vitest';
-import { loadEngine } from '../../cli/engine-loader.ts';
-import type { Finished } from '../../cli/page/carry.ts';
-import { pageKeeper } from '../../cli/page/keep.ts';
 import {
   type Limits,
   parseFile,
@@ -13,6 +10,9 @@ import {
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
+import type { Finished } from '../../system/page/carry.ts';
+import { pageKeeper } from '../../system/page/keep.ts';
 import { type Replay, replayOf, visible } from '../../view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Measurement } from '../../bench/measurement.ts';
-import { renderReport, spreadOf, summarize } from '../../bench/report.ts';
+import type { Measurement } from '../../tools/bench/measurement.ts';
+import { renderReport, spreadOf, summarize } from '../../tools/bench/report.ts';
 
 const measured = (committed: number, seconds: number): Measurement => ({
   ticks: 1000,

@@ -1,13 +1,13 @@
 // `--adapter` on the command line, with a small program in which nothing ever happens.
 
 import { expect, test } from 'vitest';
-import { wordsOf } from '../../cli/adapter/command.ts';
 import { createCluster } from '../../api/index.ts';
-import { runFile, startAdapter } from '../../integrations/node/index.ts';
-import { executeTest } from '../../cli/run/execute.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { ticketOf } from '../../fuzz/index.ts';
+import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
+import { wordsOf } from '../../system/adapter/command.ts';
+import { executeTest } from '../../system/execute.ts';
 import { engineWith, failureOf, folderWith, whitewater } from './surroundings.ts';
 
 const ADAPTER = `

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../cli/program.ts';
-import { packageVersion } from '../../cli/version.ts';
 import { ticketOf } from '../../fuzz/index.ts';
-import type { Output } from '../../cli/host.ts';
+import type { Output } from '../../system/host.ts';
+import { packageVersion } from '../../system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 
 const ELECTION =

@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { checkCommand } from '../../cli/check.ts';
-import { loadEngine } from '../../cli/engine-loader.ts';
-import { collectFiles } from '../../cli/files/collect.ts';
-import type { Output } from '../../cli/host.ts';
 import { openReporter } from '../../cli/report/create.ts';
 import type { RunOptions } from '../../cli/run/options.ts';
 import { runFiles } from '../../cli/run/run.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
+import { collectFiles } from '../../system/files/collect.ts';
+import type { Output } from '../../system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
 const engine = await loadEngine();

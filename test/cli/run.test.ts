@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { collectFiles } from '../../cli/files/collect.ts';
 import { openReporter } from '../../cli/report/create.ts';
 import type { RunOptions } from '../../cli/run/options.ts';
 import { runFiles } from '../../cli/run/run.ts';
 import type { SecondRun } from '../../cli/run/second-run.ts';
-import type { ExitStatus } from '../../cli/exit.ts';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import type { ExitStatus } from '../../system/exit.ts';
+import { collectFiles } from '../../system/files/collect.ts';
 import {
   type CapturedHost,
   engineWith,
@@ -15,7 +16,6 @@ import {
   hostIn,
   type Story,
 } from './surroundings.ts';
-import { parseFile, runTest } from '../../dsl/index.ts';
 import { readXml } from './xml.ts';
 
 const NO_FILES = { read: (): undefined => undefined };

@@ -13,9 +13,9 @@ import type {
   VoteRefusal,
 } from '../../core/index.ts';
 import type { RandomProfile } from '../../dsl/index.ts';
-import type { PacketKind, World } from '../../sim/index.ts';
 import type { Limits } from '../../dsl/index.ts';
-import type { EXIT } from '../../cli/exit.ts';
+import type { PacketKind, World } from '../../sim/index.ts';
+import type { EXIT } from '../../system/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
 

@@ -3,7 +3,6 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
-import { EXIT } from '../../cli/exit.ts';
 import { runCommandLine } from '../../cli/program.ts';
 import { PROMPT_WORDS } from '../../cli/repl/words-of-prompt.ts';
 import {
@@ -21,6 +20,7 @@ import {
 } from '../../dsl/index.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
+import { EXIT } from '../../system/exit.ts';
 import { STORIES } from '../../web/content/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import * as glossary from './glossary.ts';

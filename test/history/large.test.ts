@@ -2,18 +2,18 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  ETCD_LIKE,
-  generateHistory,
-  type HistoryShape,
-  jsonLines,
-  WORKLOADS,
-} from '../../bench/history-generator.ts';
-import {
   checkHistory,
   type HistoryOperation,
   readHistory,
   windowSentence,
 } from '../../linearizability/index.ts';
+import {
+  ETCD_LIKE,
+  generateHistory,
+  type HistoryShape,
+  jsonLines,
+  WORKLOADS,
+} from '../../tools/bench/history-generator.ts';
 import { hasOrder } from './twin.ts';
 
 function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOperation[] {

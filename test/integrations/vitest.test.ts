@@ -5,11 +5,11 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { type ParsedFile, parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { portFor, shownPath } from '../../cli/files/port.ts';
 import { testModule, type TestModule, unreadableModule } from '../../integrations/vitest/module.ts';
 import { checkOptions } from '../../integrations/vitest/options.ts';
 import { raftFile, type FileSetup } from '../../integrations/vitest/runtime.ts';
 import { UseGraph } from '../../integrations/vitest/use-graph.ts';
+import { portFor, shownPath } from '../../system/files/port.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 const FOLDER = '/project';

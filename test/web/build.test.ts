@@ -3,7 +3,7 @@ import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { isCurrent, stampOf } from '../../cli/page/stamp.ts';
+import { isCurrent, stampOf } from '../../system/page/stamp.ts';
 import { licencesOf } from '../../tools/build/index.ts';
 import { viewerHtml } from '../../web/build/shell.ts';
 import { folderWith } from '../cli/surroundings.ts';

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { check } from 'prettier';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { Pulse } from '../../system/workers/index.ts';
 import type { Bug, BugEdit } from '../../tools/planting/index.ts';
-import { Pulse } from '../../cli/workers/index.ts';
 import type { Workers } from '../../tools/zoo/workers.ts';
 import answer from '../../tools/zoo/zoo-worker.ts';
 import { runZoo } from '../../tools/zoo/zoo.ts';
-import { type CapturedHost, hostIn } from '../cli/surroundings.ts';
 import { BUGS } from '../bugs/planted.ts';
+import { type CapturedHost, hostIn } from '../cli/surroundings.ts';
 
 /** Bugs that are quick to find and to shrink. */
 const SAMPLE = ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'];

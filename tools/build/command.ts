@@ -31,7 +31,7 @@ export function buildCommand(outdir: string): void {
   buildSync({
     ...COMMON,
     entryPoints: {
-      guard: 'cli/adapter/guard.js',
+      guard: 'system/adapter/guard.js',
       vitest: 'integrations/vitest/index.ts',
       'vitest-runtime': 'integrations/vitest/runtime.ts',
     },

@@ -4,8 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
-import { WorkerPool, workerFile } from '../../cli/workers/index.ts';
 import { grouped } from '../../sim/index.ts';
+import { WorkerPool, workerFile } from '../../system/workers/index.ts';
 import type { OddRun } from './sweep.ts';
 
 /** Runs that a thread makes at a time. */

@@ -1,8 +1,8 @@
 // What the zoo prints: a table that grows, or one JSON object per line.
 
-import { printable, renderTable, wrapped } from '../../view/index.ts';
-import { type Host, lineWidth, sentenceWidth, writeJson } from '../../cli/host.ts';
 import { paintFor } from '../../cli/paint.ts';
+import { type Host, lineWidth, sentenceWidth, writeJson } from '../../system/host.ts';
+import { printable, renderTable, wrapped } from '../../view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
 import { type Row, totalsOf } from './rows.ts';
 import { columnsFor, remarkLines, totalSentences } from './table.ts';

@@ -1,8 +1,8 @@
 // The threads of the zoo, and what they are asked to do. Orders and answers are plain data.
 
-import { type Answered, WorkerPool, workerFile } from '../../cli/workers/index.ts';
 import type { Find, RunFailure } from '../../fuzz/index.ts';
 import type { PropertyId } from '../../sim/index.ts';
+import { type Answered, WorkerPool, workerFile } from '../../system/workers/index.ts';
 import type { Bug } from '../planting/index.ts';
 
 export interface HuntOrder {

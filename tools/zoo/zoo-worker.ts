@@ -1,6 +1,7 @@
 // The thread of the zoo: plants a bug, hunts it, shrinks what was caught.
 
 import { Hunt, Shrinker } from '../../fuzz/index.ts';
+import { type Pulse, serve } from '../../system/workers/index.ts';
 import {
   type Bug,
   BugError,
@@ -8,7 +9,6 @@ import {
   plantBug,
   type PlantedEngine,
 } from '../planting/index.ts';
-import { type Pulse, serve } from '../../cli/workers/index.ts';
 import type { Answer, Hunted, HuntOrder, Order, ShrinkOrder } from './workers.ts';
 
 /** Ticks between two looks at the clock. */

@@ -5,11 +5,11 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { globSync } from 'tinyglobby';
-import { stampOf } from '../../cli/page/stamp.ts';
+import { stampOf } from '../../system/page/stamp.ts';
+import { licencesOf } from '../../tools/build/index.ts';
 import { MUSEUM } from '../content/index.ts';
 import { bundleExhibit, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
 import { installLibraries } from './libraries.ts';
-import { licencesOf } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from './shell.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

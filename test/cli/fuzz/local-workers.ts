@@ -1,7 +1,6 @@
 // A campaign without threads: tasks run here one turn later, and sometimes out of order. This way,
 // a bug is compiled only once. Everything else is as in a real campaign.
 
-import { loadModules, type Modules } from '../../../cli/engine-loader.ts';
 import { fuzzCommand } from '../../../cli/fuzz/fuzz.ts';
 import {
   type AnswerOf,
@@ -12,7 +11,8 @@ import {
   type TaskName,
   type Workers,
 } from '../../../cli/fuzz/workers.ts';
-import { type Answered, Pulse } from '../../../cli/workers/index.ts';
+import { loadModules, type Modules } from '../../../system/engine-loader.ts';
+import { type Answered, Pulse } from '../../../system/workers/index.ts';
 import type { Tested } from '../../../view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 

@@ -4,8 +4,8 @@ import { lstatSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../../cli/program.ts';
-import { packageVersion } from '../../../cli/version.ts';
 import { ticketOf } from '../../../fuzz/index.ts';
+import { packageVersion } from '../../../system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from '../surroundings.ts';
 
 const TICKET = ticketOf(packageVersion(), { seed: '1.7', profile: 'clients', overrides: {} });

@@ -16,7 +16,7 @@ const {
   measure,
   NODES,
   readArguments,
-} = require('../../.whitewater/bench/measurement.cjs');
+} = require('../../../.whitewater/bench/measurement.cjs');
 
 // The library's only use of chance, replaced so that every run is the same.
 let state = 1;

@@ -6,7 +6,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { replaceFile } from '../run/golden.ts';
+import { replaceFile } from '../files/replace.ts';
 import { builtPage } from './built.ts';
 
 /** Where pages go unless the user chooses a place. */

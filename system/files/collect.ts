@@ -4,8 +4,8 @@ import { type Dirent, lstatSync, readdir, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../view/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
-import { shownPath } from './port.ts';
 import type { Host } from '../host.ts';
+import { shownPath } from './port.ts';
 import { FILE_BYTES_MAX, readText } from './read.ts';
 
 /** A file to work on. */

@@ -3,9 +3,9 @@
 
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { AdapterProcess } from '../cli/adapter/process.ts';
-import { RandomRun } from '../fuzz/index.ts';
-import { Adapter } from '../protocol/index.ts';
+import { RandomRun } from '../../fuzz/index.ts';
+import { Adapter } from '../../protocol/index.ts';
+import { AdapterProcess } from '../../system/adapter/process.ts';
 import { cpuSeconds, NODES } from './measurement.ts';
 import { progress, UsageError } from './processes.ts';
 

@@ -11,8 +11,8 @@ import {
   scenarioOf,
 } from '../../web/data/index.ts';
 import type { Engine } from '../engine-loader.ts';
+import { executeTest, explainTest } from '../execute.ts';
 import { UsageError } from '../exit.ts';
-import { executeTest, explainTest } from '../run/execute.ts';
 import { packageVersion } from '../version.ts';
 
 /** Above this many events, reading a run is noticeably faster than computing it. */

@@ -1,12 +1,12 @@
 // One test, run on this thread in small pieces, so that signals are heard and progress is seen.
 
-import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../../dsl/index.ts';
-import type { TraceEvent } from '../../sim/index.ts';
-import { grouped, printable } from '../../view/index.ts';
-import type { Engine, RunningTest, RunSettings } from '../engine-loader.ts';
-import { breathe } from '../host.ts';
-import type { Progress } from '../progress.ts';
-import { inSlices } from '../time-slices.ts';
+import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../dsl/index.ts';
+import type { TraceEvent } from '../sim/index.ts';
+import { grouped, printable } from '../view/index.ts';
+import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
+import { breathe } from './host.ts';
+import type { Progress } from './progress.ts';
+import { inSlices } from './time-slices.ts';
 
 /** Hears how a run goes, between the pieces in which it is made. */
 export interface RunListener {

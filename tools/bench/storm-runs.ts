@@ -3,9 +3,9 @@
 // linearizability. Reports the processor time of each stage.
 // Usage: node storm-runs.js <runs> <warm-up runs>
 
-import { parseFile, TestRun } from '../dsl/index.ts';
-import { createRandomPort, RandomRun, type RunSpec, specText } from '../fuzz/index.ts';
-import type { World } from '../sim/index.ts';
+import { parseFile, TestRun } from '../../dsl/index.ts';
+import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/index.ts';
+import type { World } from '../../sim/index.ts';
 import { cpuSeconds, liveBytes, NODES, readArguments } from './measurement.ts';
 
 /** Ticks of each run, before the final checks. */

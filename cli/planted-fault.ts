@@ -1,8 +1,8 @@
 // The checks can only be as good as what an adapter reports. So `check-adapter` ends with a fault that
 // they must notice: nodes that lose their log in a restart, although their disks have it.
 
-import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
-import { createRandomPort } from '../../fuzz/index.ts';
+import { parseFile, type TestResult, TestRun } from '../dsl/index.ts';
+import { createRandomPort } from '../fuzz/index.ts';
 import {
   Adapter,
   type AnswerTo,
@@ -10,7 +10,7 @@ import {
   type Connection,
   type ConversationResult,
   type Exchange,
-} from '../../protocol/index.ts';
+} from '../protocol/index.ts';
 
 /** Messages from before the crash are lost, because they would show a node what it has lost. */
 const SCENARIO = `

@@ -6,7 +6,7 @@ import { basename, join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 
 /** The folder of the project. */
-export const root = resolve(import.meta.dirname, '..');
+export const root = resolve(import.meta.dirname, '../..');
 /** The folder of the compiled benchmarks. */
 export const built = join(root, '.whitewater/bench');
 
@@ -27,7 +27,7 @@ export function wholeNumber(name: string, text: string): number {
 export function compile(name: string, revision?: string): string {
   const sources = revision === undefined ? root : checkOut(revision);
   const outfile = join(revision === undefined ? built : sources, `${name}.cjs`);
-  const entryPoints = [join(sources, 'bench', `${name}.ts`)];
+  const entryPoints = [join(sources, 'tools/bench', `${name}.ts`)];
   buildSync({
     entryPoints,
     outfile,
@@ -47,7 +47,7 @@ function checkOut(revision: string): string {
   const archive = join(folder, 'sources.tar');
   outputOf('git', ['archive', '--output', archive, '--end-of-options', revision]);
   outputOf('tar', ['-xf', archive, '-C', folder]);
-  cpSync(join(root, 'bench'), join(folder, 'bench'), {
+  cpSync(join(root, 'tools/bench'), join(folder, 'tools/bench'), {
     recursive: true,
     filter: (path) => basename(path) !== 'peers',
   });

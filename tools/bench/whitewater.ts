@@ -2,8 +2,8 @@
 // after every event. `general` turns its fast path off.
 // Usage: node whitewater.js <ticks> <warm-up ticks> [general]
 
-import { propose } from '../core/index.ts';
-import { callNode, World } from '../sim/index.ts';
+import { propose } from '../../core/index.ts';
+import { callNode, World } from '../../sim/index.ts';
 import { ELECTION_TICKS, measure, NODES, readArguments, type Contender } from './measurement.ts';
 
 class WorldContender implements Contender {

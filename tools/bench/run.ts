@@ -20,7 +20,7 @@ import {
 } from './processes.ts';
 import { renderReport, summarize } from './report.ts';
 
-const peers = join(root, 'bench/peers');
+const peers = join(root, 'tools/bench/peers');
 
 interface ContenderProcess {
   readonly name: string;
@@ -76,7 +76,7 @@ function script(name: string, file: string, ...variants: string[]): ContenderPro
 /** It is in a separate package, because only this command needs its many files. */
 function coaty(): ContenderProcess {
   if (!existsSync(join(peers, 'node_modules/@coaty/consensus.raft'))) {
-    progress('bench: installing the peers, once: npm ci --prefix bench/peers');
+    progress('bench: installing the peers, once: npm ci --prefix tools/bench/peers');
     const words = ['ci', '--prefix', peers, '--ignore-scripts', '--no-audit', '--no-fund'];
     execFileSync('npm', words, { stdio: ['ignore', 2, 2], shell: process.platform === 'win32' });
   }
