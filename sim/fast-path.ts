@@ -26,14 +26,14 @@ import type { World } from './world.ts';
 /** The listeners that this file knows of, by event. Any other one turns the fast path off. */
 const AUDIENCE: readonly (readonly [keyof Events, readonly (keyof Listeners)[]])[] = [
   ['timerDue', ['disruption', 'leases']],
-  ['delivered', []],
+  ['delivered', ['evidence']],
   ['heardLeader', ['disruption']],
-  ['answered', ['disruption', 'leadership', 'requests', 'commits']],
+  ['answered', ['evidence', 'disruption', 'leadership', 'requests', 'commits']],
   ['called', []],
   ['advanced', ['disruption', 'leases']],
   ['changed', ['checker', 'leadership', 'catchUps']],
   ['synced', ['checker']],
-  ['sent', ['checker', 'requests']],
+  ['sent', ['evidence', 'checker', 'requests']],
   ['tickEnded', ['disruption', 'leadership', 'promotions', 'snapshots', 'requests', 'commits']],
 ];
 
@@ -85,6 +85,7 @@ export function takeResponse(
   server.answeredAt[from] = now;
   before.capture(core, from);
   CORE.step(core, response, out);
+  listeners.evidence.answered(server, core, from, term, response);
   listeners.disruption.answered(server, core, from, term);
   listeners.leadership.answered(server, core, from, term);
   listeners.requests?.answered(server, core, from, term, response);
@@ -147,7 +148,7 @@ function confirmWrite(world: World, server: Server, core: Node): void {
   if (!isUnchanged) afterCall(world, server, core, -1);
 }
 
-/** The twin of `send`. The watch over requests has no use for these two kinds. */
+/** The twin of `send`. The other listeners have no use for these two kinds. */
 function sendAll(world: World, server: Server, { items, count }: Output['messages']): void {
   for (let offset = 0; offset < count; offset++) {
     const message = items[offset];

@@ -137,5 +137,6 @@ export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
 export { IS_PLANTED } from './common/planted.ts';
+export { insideOf, type NodeView } from './common/node-view.ts';
 export { type Design, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';

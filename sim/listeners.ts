@@ -2,6 +2,7 @@
 
 import { ClientHistory } from './clients/client-history.ts';
 import { CoverageWatch } from './coverage/watch.ts';
+import { Evidence } from './evidence.ts';
 import type { Listener } from './listener.ts';
 import { CommitWatch } from './liveness/commit-watch.ts';
 import { LeadershipWatch } from './liveness/leadership-watch.ts';
@@ -21,6 +22,7 @@ export function createListeners(world: World, { coverage, trace, off = [] }: Wor
   const isOurs = world.raft.about.isAlwaysCurrent;
   return {
     coverage: coverage === true ? new CoverageWatch(world) : null,
+    evidence: new Evidence(world),
     disruption: new DisruptionWatch(world),
     leases: new LeaseWatch(world),
     history: new ClientHistory(world),

@@ -187,6 +187,11 @@ export class World implements WorldView {
     return this.listeners.checker;
   }
 
+  /** What messages have shown about the nodes. */
+  get evidence(): Listeners['evidence'] {
+    return this.listeners.evidence;
+  }
+
   get history(): Listeners['history'] {
     return this.listeners.history;
   }

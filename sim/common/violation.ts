@@ -6,6 +6,10 @@ import type { PropertyId } from './properties.ts';
 /** A property that broke, in words. */
 export interface Violation {
   readonly property: PropertyId;
+  /** Which rule of the property broke, such as `vote-not-durable`. Unlike the words, it never changes. */
+  readonly rule?: string;
+  /** Circumstances that tell causes apart, sorted: stable codes without nodes, indexes or ticks. */
+  readonly facts?: readonly string[];
   readonly tick: number;
   readonly node: NodeId;
   /** What clashes, naming both sides. */
@@ -19,7 +23,7 @@ export interface Violation {
 }
 
 /** A violation in words. */
-export type Words = Pick<Violation, 'message' | 'expected' | 'observed'>;
+export type Words = Pick<Violation, 'rule' | 'facts' | 'message' | 'expected' | 'observed'>;
 
 /** Takes note of a violation. */
 export type ReportViolation = (violation: Omit<Violation, 'tick'>) => void;

@@ -1,0 +1,117 @@
+// What messages show about nodes: the ballots of campaigns, and what peers have acknowledged. That is
+// known for every implementation, and better evidence than what a node says about itself.
+
+import type { Ballot, LogIndex, NodeId, Term } from '../core/index.ts';
+import type { Endpoint } from './common/endpoint.ts';
+import type { NodeView } from './common/node-view.ts';
+import type { Packet } from './common/packet.ts';
+import type { Listener, PeerResponse, WorldView } from './listener.ts';
+import type { Server } from './server/server.ts';
+
+/** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
+export interface Campaign {
+  /** The term that it asked for. */
+  readonly term: Term;
+  readonly pre: boolean;
+  /** By voter: the tick of the last request to it. Asking again for a pre-vote clears its ballots. */
+  readonly askedAt: (number | undefined)[];
+  /** By voter: what it sent, and what has reached the candidate. Neither has the candidate's own. */
+  readonly sent: (Ballot | undefined)[];
+  readonly received: (Ballot | undefined)[];
+}
+
+/** By peer: the highest index whose acknowledgement has reached the leader of `term`. */
+interface Acknowledgements {
+  readonly term: Term;
+  readonly indexes: (LogIndex | undefined)[];
+}
+
+type Answer = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
+
+export class Evidence implements Listener {
+  private readonly world: WorldView;
+  /** By candidate. */
+  private campaigns: (Campaign | undefined)[] = [];
+  /** By leader. */
+  private acknowledgements: (Acknowledgements | undefined)[] = [];
+
+  constructor(world: WorldView) {
+    this.world = world;
+  }
+
+  /** The last campaign for which a node has sent a request since it started. It may be over. */
+  campaignOf(id: NodeId): Campaign | undefined {
+    return this.campaigns[id];
+  }
+
+  /** The highest index that `peer` has acknowledged to a node in that node's term; 0 for none. */
+  acknowledged({ id, currentTerm }: NodeView, peer: NodeId): LogIndex {
+    const known = this.acknowledgements[id];
+    return known?.term === currentTerm ? (known.indexes[peer] ?? 0) : 0;
+  }
+
+  sent(packet: Packet): void {
+    const { kind } = packet;
+    if (kind === 'vote-response' || kind === 'pre-vote-response') this.noteBallot(packet, 'sent');
+    if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
+    const { from, to, term } = packet;
+    const pre = kind === 'pre-vote-request';
+    let campaign = this.campaigns[from];
+    if (campaign?.term !== term || campaign.pre !== pre) {
+      campaign = this.campaigns[from] = { term, pre, askedAt: [], sent: [], received: [] };
+    }
+    campaign.askedAt[to] = this.world.now;
+    if (pre) campaign.sent[to] = campaign.received[to] = undefined;
+  }
+
+  delivered(packet: Packet): void {
+    if (packet.kind === 'vote-response' || packet.kind === 'pre-vote-response') {
+      this.noteBallot(packet, 'received');
+    }
+  }
+
+  private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {
+    const campaign = this.campaigns[to];
+    if (campaign?.askedAt[from] === undefined) return;
+    if (campaign.pre !== (kind === 'pre-vote-response')) return;
+    // The answer to a pre-vote may carry the term of the voter.
+    if (!campaign.pre && (granted ? term !== campaign.term : term < campaign.term)) return;
+    const ballots = campaign[stage];
+    if (ballots[from] !== 'granted') ballots[from] = granted ? 'granted' : 'refused';
+  }
+
+  answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
+    if (term !== node.currentTerm) return;
+    let known = this.acknowledgements[id];
+    if (known?.term !== term) known = this.acknowledgements[id] = { term, indexes: [] };
+    if (response.matchIndex > (known.indexes[by] ?? 0)) known.indexes[by] = response.matchIndex;
+  }
+
+  crashing({ id }: Server): void {
+    this.campaigns[id] = undefined;
+    this.acknowledgements[id] = undefined;
+  }
+
+  /** A node that comes back as a new member has acknowledged nothing. */
+  faulted(endpoint: Endpoint, code: string): void {
+    if (code !== 'renew') return;
+    for (const known of this.acknowledgements) if (known !== undefined) known.indexes[endpoint] = 0;
+  }
+
+  copy(world: WorldView): Evidence {
+    const copy = new Evidence(world);
+    copy.campaigns = this.campaigns.map(
+      (one) =>
+        one && {
+          ...one,
+          askedAt: one.askedAt.slice(),
+          sent: one.sent.slice(),
+          received: one.received.slice(),
+        },
+    );
+    copy.acknowledgements = this.acknowledgements.map(
+      (one) => one && { term: one.term, indexes: one.indexes.slice() },
+    );
+    return copy;
+  }
+}
