@@ -1,7 +1,14 @@
 // What a check reports when a property does not hold.
 
-import type { NodeId, RequestId } from '../../core/index.ts';
+import type { LogIndex, NodeId, RequestId, Term } from '../../core/index.ts';
 import type { PropertyId } from './properties.ts';
+
+/** What a message names, as data. Reports choose their steps by it, and the page marks it. */
+export interface Subjects {
+  readonly nodes?: readonly NodeId[] | undefined;
+  readonly index?: LogIndex | undefined;
+  readonly term?: Term | undefined;
+}
 
 /** A property that broke, in words. */
 export interface Violation {
@@ -16,6 +23,8 @@ export interface Violation {
   readonly message: string;
   readonly expected: string;
   readonly observed: string;
+  /** The other nodes, the entry and the term that the message names. */
+  readonly about?: Subjects;
   /** Reasons in words, where the two sides do not explain it. */
   readonly why?: readonly string[];
   /** The request that a client was answered wrongly, where one is to blame. */
@@ -23,7 +32,7 @@ export interface Violation {
 }
 
 /** A violation in words. */
-export type Words = Pick<Violation, 'rule' | 'facts' | 'message' | 'expected' | 'observed'>;
+export type Words = Pick<Violation, 'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'>;
 
 /** Takes note of a violation. */
 export type ReportViolation = (violation: Omit<Violation, 'tick'>) => void;
