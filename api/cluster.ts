@@ -38,12 +38,14 @@ const GIVEN = 'statements';
  * with the options, and a `TypeError` for unknown options and values of the wrong type.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
-  const { line, seed, adapter, trace, invariants, stateMachine, collect } = clusterSetup(options);
+  const { line, seed, edition, adapter, trace, invariants, stateMachine, collect } =
+    clusterSetup(options);
   const session = new Session({
     name: GIVEN,
     limits: NO_LIMITS,
     random: createRandomPort(),
     seed,
+    edition,
     trace,
     invariants: invariants.map(asInvariant),
     stateMachine,

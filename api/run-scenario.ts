@@ -16,7 +16,7 @@ import {
   TestRun,
   withCause,
 } from '../dsl/index.ts';
-import type { MachineDefinition } from '../sim/index.ts';
+import { type EditionName, editionProblems, type MachineDefinition } from '../sim/index.ts';
 import { grouped, indented } from '../view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
@@ -30,6 +30,8 @@ export interface ScenarioOptions {
   readonly name?: string;
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string | number;
+  /** The edition of tests without an `edition` line. Default '0.5'. */
+  readonly edition?: EditionName;
   /** The files that `use` can read: texts by path, or an object that reads them. */
   readonly files?: ReadonlyMap<string, string> | Readonly<Record<string, string>> | FilePort;
   /** Keeps all events, for `trace` in the results. Failures always have theirs. Default false. */
@@ -50,6 +52,7 @@ export interface ScenarioOptions {
 const DEFAULTS = {
   name: 'scenario.raft',
   seed: '1',
+  edition: undefined,
   files: {},
   trace: false,
   plan: false,
@@ -81,7 +84,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   const options = withDefaults(given, DEFAULTS, 'the options of a scenario', "{ seed: '7' }");
   const { name, files, invariants, limits } = options;
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
-  const problems = limitProblems(limits);
+  const problems = [...limitProblems(limits), ...editionProblems(options.edition)];
   if (problems.length > 0) throw new RangeError(problems.join('; '));
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
   const parsed = parseFile(name, text, portOf(files), limits);
@@ -89,6 +92,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   const results = parsed.tests.map((test) => {
     const run = {
       seed: String(options.seed),
+      edition: options.edition,
       trace: options.trace,
       plan: options.plan,
       random: createRandomPort(),

@@ -2,7 +2,7 @@
 
 import type { Options } from '../core/index.ts';
 import { OPTION_NAMES } from '../dsl/index.ts';
-import { type MachineDefinition, setupProblems } from '../sim/index.ts';
+import { type EditionName, type MachineDefinition, setupProblems } from '../sim/index.ts';
 import type { AdapterOption } from './adapter.ts';
 import { described, mustBeObject, withDefaults } from './arguments.ts';
 import type { ClusterInvariant } from './views.ts';
@@ -18,6 +18,8 @@ export interface ClusterOptions {
   readonly learners?: number;
   /** What all random draws follow from. Default '1'. */
   readonly seed?: string | number;
+  /** Fixes what the seed draws and what statements mean. Default '0.5'. */
+  readonly edition?: EditionName;
   /** Another Raft implementation for the nodes. */
   readonly adapter?: AdapterOption;
   /** Settings of the Raft implementation, such as `{ preVote: false }`. */
@@ -42,6 +44,7 @@ const DEFAULTS = {
   nodes: 3,
   learners: 0,
   seed: '1',
+  edition: undefined,
   adapter: undefined,
   raft: {},
   logs: [],
@@ -72,6 +75,7 @@ export function clusterSetup(given: ClusterOptions) {
     nodes,
     learners,
     seed: String(seed),
+    edition: options.edition,
     options: raft,
     logs,
     ...(sessions === undefined ? {} : { sessionsMax: sessions }),

@@ -1,6 +1,7 @@
 // The library that reads command lines, set up to write to a host and to explain mistakes as all our commands do.
 
 import { Command, CommanderError, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { EDITION_NAMES, editionProblems, isEdition } from '../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { explain } from './mistakes.ts';
@@ -93,4 +94,11 @@ export function adapterOption() {
 export function adapterTimeoutOption() {
   const help = 'time for each answer of the adapter (default: 30)';
   return new Option('--adapter-timeout <seconds>', help).argParser(decimal);
+}
+
+export function editionOption(help = 'the edition of files that name none (default: 0.5)') {
+  return new Option('--edition <name>', help).choices(EDITION_NAMES).argParser((typed) => {
+    if (isEdition(typed)) return typed;
+    throw new UsageError(editionProblems(typed)[0], `type --edition ${EDITION_NAMES.join(' or ')}`);
+  });
 }

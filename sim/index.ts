@@ -140,3 +140,13 @@ export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
 export { type Design, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
+export {
+  DEFAULT_EDITION,
+  EDITION_NAMES,
+  type EditionName,
+  editionOfVersion,
+  editionProblems,
+  isEdition,
+  isNewer,
+  NEWEST_EDITION,
+} from './common/edition.ts';

@@ -1,6 +1,7 @@
 // What a world can begin with, and every rule that a setup breaks, a sentence each.
 
 import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts';
+import { type EditionName, editionProblems } from './common/edition.ts';
 import { NODES_MAX } from './common/endpoint.ts';
 import { type LogShape, logsProblem } from './server/initial-logs.ts';
 import type { Range } from './common/latency.ts';
@@ -41,6 +42,8 @@ export interface WorldSetup {
   readonly sessionsMax?: number;
   /** Every draw of the run follows from it. */
   readonly seed: string;
+  /** Default '0.5'. */
+  readonly edition?: EditionName | undefined;
   readonly options?: Partial<Options>;
   /** The implementation of Raft that all nodes run; the core that ships without it. */
   readonly raft?: Raft;
@@ -73,7 +76,7 @@ export interface WorldSetup {
 export function setupProblems(setup: WorldSetup): readonly string[] {
   const { nodes, learners = 0, seed, options = {}, logs = [], off = [], sessionsMax = 1 } = setup;
   const { eventsPerTick = 1 } = setup;
-  const problems: string[] = [];
+  const problems = [...editionProblems(setup.edition)];
   const whole = (name: string, value: number, least: number, most: number): void => {
     if (Number.isSafeInteger(value) && value >= least && value <= most) return;
     const range = most === Infinity ? `from ${least} on` : `from ${least} to ${most}`;

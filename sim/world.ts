@@ -14,6 +14,7 @@ import {
   Output,
 } from '../core/index.ts';
 import type { Rejoining } from './clients/operators.ts';
+import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
@@ -58,6 +59,7 @@ const EVENTS_PER_TICK = 1_000_000;
 export class World implements WorldView {
   /** What the world began with. */
   readonly setup: WorldSetup;
+  readonly edition: Edition;
   readonly isLenient: boolean;
   /** Runs the nodes. */
   readonly raft: Raft;
@@ -133,6 +135,7 @@ export class World implements WorldView {
     const count = voters + learners;
     const ids = Array.from({ length: count }, (_, id) => id);
     this.setup = setup;
+    this.edition = EDITIONS[setup.edition ?? DEFAULT_EDITION];
     this.isLenient = setup.lenient === true;
     this.raft = setup.raft ?? CORE;
     this.eventsPerTick = Math.max(setup.eventsPerTick ?? EVENTS_PER_TICK, 4 * count * count);

@@ -166,7 +166,7 @@ function failedRun(modules: Modules, campaign: Campaign, index: number, run: Ran
   return { index, ticket, verdict, property, message, signature, ticks, hash, statements, plan };
 }
 
-/** Lines of a scenario that are neither comment nor blank, nor mark it as a plan. */
+/** Lines of a scenario that are neither comment nor blank, nor mark it as a plan or name its edition. */
 export function statementsIn(text: string): number {
-  return text.split('\n').filter((line) => !/^\s*(#|$|plan$)/.test(line)).length;
+  return text.split('\n').filter((line) => !/^\s*(#|$|plan$|edition \d+\.)/.test(line)).length;
 }

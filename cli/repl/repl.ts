@@ -1,6 +1,7 @@
 // `whitewater repl` and `run --repl-on-failure`: connects a session, the prompt, and a terminal or a pipe.
 
 import { resolve } from 'node:path';
+import { DEFAULT_EDITION } from '../../sim/index.ts';
 import { nameOf } from '../../sim/index.ts';
 import { loadEngine, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
@@ -56,6 +57,7 @@ export async function openPrompt(
   const session = new modules.Session({
     name: file.shown,
     seed,
+    edition: typed.edition ?? DEFAULT_EDITION,
     random: modules.createRandomPort(),
     files: portFor(file, host.folder),
     isInteractive: true,

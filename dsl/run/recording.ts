@@ -1,6 +1,7 @@
 // A recording of a run: its statements in the order in which they were carried out, including generated ones, without variables
 // and blocks. Run as a plan, it comes to the same hash.
 
+import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
 import type { ClusterAction, Operand, Statement } from '../syntax/ast.ts';
 import { quoted, resolved } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
@@ -10,6 +11,8 @@ import type { TestCase, Variables } from '../syntax/test-case.ts';
 export interface Recording {
   /** The seed of its random draws. */
   readonly seed: string;
+  /** Default: that of its test. */
+  readonly edition?: EditionName;
   readonly statements: readonly Statement[];
 }
 
@@ -49,6 +52,7 @@ export function recordingText(
   const isExpected = expectedViolation !== null && !withoutExpectation;
   const lines = [
     ...comments.map((comment) => `# ${comment}`.trimEnd()),
+    `edition ${recording.edition ?? test.edition ?? DEFAULT_EDITION}`,
     'plan',
     `seed ${seedText(recording.seed)}`,
     ...printStatements([{ action: cluster, span: clusterSpan }]),

@@ -1,7 +1,7 @@
 // How a test is run.
 
 import type { Exploration, ExploreOptions, Refusal } from '../../explore/index.ts';
-import type { MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
+import type { EditionName, MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';
 import type { RandomPort } from './random-port.ts';
@@ -17,6 +17,8 @@ export interface Invariant {
 export interface RunOptions {
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string;
+  /** The edition of tests without an `edition` line. Default '0.5'. */
+  readonly edition?: EditionName | undefined;
   /** Keep the trace, so that a failure has the events before it. */
   readonly trace?: boolean;
   /** Record which situations occur, for `TestResult.coverage`. */

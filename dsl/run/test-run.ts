@@ -148,7 +148,7 @@ export class TestRun {
 
   /** The statements carried out so far, if the run records them. */
   get recording(): Recording {
-    return { seed: this.seed, statements: this.recorded };
+    return { seed: this.seed, edition: this.state.world.edition.name, statements: this.recorded };
   }
 
   /** The result of the test. Its verdict is final only after it has ended. */
@@ -456,6 +456,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
   const world = new World({
     ...clusterSetup(test),
     seed,
+    edition: test.edition ?? options.edition,
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),

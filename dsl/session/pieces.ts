@@ -117,10 +117,11 @@ function withStatement(
   return [...(isCovered ? statements.slice(0, -1) : statements), statement];
 }
 
-/** What a new test needs: its own header lines, and the last `define` or `use` of each name. */
+/** What a new test needs: its own header lines, the last `edition`, and the last `define` or `use` of each name. */
 function forNextTest(statements: readonly Statement[]): readonly Statement[] {
   const end = statements.findLastIndex((each) => !isHeader(each) || each.action.kind === 'cluster');
   const names = statements.map(({ action }) => {
+    if (action.kind === 'edition') return 'the edition';
     if (action.kind === 'define') return action.name.text.toLowerCase();
     return action.kind === 'use' ? `use ${action.path.text}` : undefined;
   });

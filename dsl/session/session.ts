@@ -28,7 +28,7 @@ import { SessionWatches, type WatchChange } from './watches.ts';
 /** What a session begins with; also how its tests are run. */
 export interface SessionSettings extends Pick<
   RunOptions,
-  'seed' | 'random' | 'raft' | 'invariants' | 'stateMachine' | 'trace'
+  'seed' | 'edition' | 'random' | 'raft' | 'invariants' | 'stateMachine' | 'trace'
 > {
   /** The path that errors and failures name. */
   readonly name: string;
@@ -334,6 +334,9 @@ export class Session {
           : (entry.standIn?.text ?? entry.text);
       return entry.begins > 0 ? [...this.headerLines(entry, at, last), text] : [text];
     });
+    const { edition } = this.settings;
+    const first = entries.find(({ begins }) => begins > 0)?.test;
+    if (edition !== undefined && first?.edition === undefined) lines.unshift(`edition ${edition}`);
     return `${lines.join('\n')}\n`;
   }
 
@@ -511,7 +514,7 @@ function countsForUndo({ statements }: Piece): boolean {
 
 /** Whether a statement describes the next `cluster of` and means nothing without it. */
 function isWaiting({ action }: Statement): boolean {
-  return ['test', 'seed', 'for', 'plan'].includes(action.kind);
+  return ['edition', 'test', 'seed', 'for', 'plan'].includes(action.kind);
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */

@@ -33,6 +33,7 @@ export { diskFails, diskFull, diskLoses, diskSlow, diskWorks } from './disk.ts';
 export { drop } from './drop.ts';
 export { dropIt } from './drop-it.ts';
 export { duplicate } from './duplicate.ts';
+export { edition } from './edition.ts';
 export { eventually } from './eventually.ts';
 export { allowError, expectError } from './expect-error.ts';
 export { expectViolation } from './expect-violation.ts';

@@ -86,3 +86,11 @@ export const firstWords: readonly string[] = [...byFirstWord.keys()];
 export function commandsAt(word: string): readonly CommandHelp[] {
   return byFirstWord.get(word) ?? [];
 }
+
+/** First words that came after 0.5.0. Older files may define them, and a definition then counts instead. */
+const LATER_WORDS = ['edition', 'elect'];
+
+/** Whether a word, in lower case, cannot be the name of a definition. */
+export function isReserved(word: string): boolean {
+  return byFirstWord.has(word) && !LATER_WORDS.includes(word);
+}

@@ -4,7 +4,7 @@
 import type { IToken } from 'chevrotain';
 import type { Action } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
-import { commandsAt, kinds } from '../statements/kinds.ts';
+import { isReserved, kinds } from '../statements/kinds.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { AUTHORED } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
@@ -65,7 +65,7 @@ function namesOf(text: string): ReadonlySet<string> {
     const [first = '', second = ''] = tokens.slice(0, 2).map(({ image }) => image.toLowerCase());
     if (first === 'use') uses = true;
     else if (first === 'define') names.add(second);
-    else if (commandsAt(first).length === 0) unknown.add(first);
+    else if (!isReserved(first)) unknown.add(first);
   }
   return uses ? new Set([...names, ...unknown]) : names;
 }

@@ -97,6 +97,14 @@ export class ValueGrammar extends EmbeddedActionsParser {
     numberOperand(this.CONSUME(t.Numeral)),
   );
 
+  /** Numbers with dots between them: `0.6`. */
+  readonly version = this.RULE('version', (): Name => {
+    const first = this.LA(1);
+    const numbers: string[] = [];
+    this.AT_LEAST_ONE_SEP({ SEP: t.Dot, DEF: () => numbers.push(this.CONSUME(t.Numeral).image) });
+    return { text: numbers.join('.'), span: t.spanBetween(first, this.LA(0)) };
+  });
+
   readonly variable = this.RULE('variable', (): VariableOperand =>
     variableOperand(this.CONSUME(t.Variable)),
   );

@@ -77,7 +77,9 @@ function readLine(
   if (!isSound(tokens, limits, accept)) return undefined;
   const word = first.image.toLowerCase();
   if (word === 'end') return readEnd(tokens, accept);
-  const candidates = candidatesFor(names.has(word) ? '' : word);
+  // No value of a call has a dot, so a file that defines `edition` can still name its own.
+  const isCall = names.has(word) && !(word === 'edition' && tokens[2]?.tokenType === t.Dot);
+  const candidates = candidatesFor(isCall ? '' : word);
   if (candidates.length === 0) {
     refuseBeginning(tokens, names, accept);
     return undefined;

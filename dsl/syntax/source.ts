@@ -3,7 +3,7 @@
 import type { Action, Definition, Statement } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
 import type { Accept, DiagnosticSink, Span } from './diagnostics.ts';
-import { grouped } from '../../sim/index.ts';
+import { editionProblems, grouped, NEWEST_EDITION } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import { type ParsedLine, parseLine } from './parser.ts';
 import { linesOf, NOWHERE, type SourceLine, spanOf } from './tokens.ts';
@@ -118,6 +118,7 @@ export class SourceLoader {
       const result = early.has(line.line)
         ? early.get(line.line)
         : parseLine(line.tokens, names, this.limits, accept);
+      if (!isKnownEdition(result, accept)) return { lines: [], imports };
       if (result !== undefined) parsed.push(result);
       else keepBlock(line, parsed);
     }
@@ -168,6 +169,16 @@ export class SourceLoader {
     }
     return exportsOf(this.load(path, text));
   }
+}
+
+/** Refuses an unknown edition. The lines below it are not read, because they may be in a later language. */
+function isKnownEdition(line: ParsedLine | undefined, accept: Accept): boolean {
+  if (line?.kind !== 'statement' || line.statement.action.kind !== 'edition') return true;
+  const { text, span } = line.statement.action.name;
+  const problems = editionProblems(text);
+  const hint = `the newest that this version knows is \`edition ${NEWEST_EDITION}\``;
+  for (const problem of problems) accept('edition', span, problem, hint);
+  return problems.length === 0;
 }
 
 /** Whether a text can hold a line that must be read before the others. */

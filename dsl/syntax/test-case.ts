@@ -4,7 +4,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
 import type { Accept, Span } from './diagnostics.ts';
-import { grouped } from '../../sim/index.ts';
+import { type EditionName, grouped } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import type { Source } from './source.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
@@ -25,6 +25,8 @@ export interface TestTemplate {
   readonly line: number;
   /** The value of its `seed` line; null when it has none. */
   readonly seed: Operand | null;
+  /** The last `edition` line above it, if there is one. */
+  readonly edition?: EditionName | undefined;
   readonly loops: readonly Loop[];
   readonly cluster: ClusterAction;
   readonly clusterSpan: Span;
@@ -91,6 +93,7 @@ export class TestGrouper {
   readonly source: Source;
   readonly accept: Accept;
   header = new Header();
+  edition: EditionName | undefined;
   private open: OpenTest | null = null;
   /** Whether no header line has come since the last statement. */
   private isSettled = true;
@@ -135,6 +138,7 @@ export class TestGrouper {
       name,
       line: lines.get('test')?.line ?? span.line,
       seed,
+      edition: this.edition,
       loops,
       cluster,
       clusterSpan: span,
@@ -172,6 +176,8 @@ export class TestGrouper {
       const message = `\`${word}\` belongs above a \`cluster of\`, but ${problem}`;
       this.accept('lost-header', span, message, 'move it above the `cluster of` line of its test');
     };
+    // A file that only has definitions may name its edition, too.
+    if (this.open === null) lines.delete('edition');
     for (const [word, span] of lines) lost(word, span);
     for (const { span } of loops) lost('for', span);
     if (this.open !== null) {

@@ -3,7 +3,7 @@
 
 import { CAPABILITIES, findProperty, PROPERTIES, grouped } from '../../sim/index.ts';
 import type { Action, Definition, Operand, Statement } from './ast.ts';
-import { commandsAt, kinds } from '../statements/kinds.ts';
+import { isReserved, kinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { type Candidates, OperandChecker } from './operand-checker.ts';
 import { checkStatement } from './check-statement.ts';
@@ -294,7 +294,7 @@ function roomOf(statements: readonly Statement[], size: number, check: OperandCh
 /** What is wrong with a definition in every test, even if none calls it. */
 export function checkDefinition(definition: Definition, accept: Accept, limits: Limits): void {
   const { name, parameters, body } = definition;
-  if (commandsAt(name.text.toLowerCase()).length > 0) {
+  if (isReserved(name.text.toLowerCase())) {
     const message = `\`${name.text}\` is a command of the language`;
     accept('reserved', name.span, message, 'choose another name');
   }

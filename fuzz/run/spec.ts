@@ -3,6 +3,7 @@
 // happens.
 
 import { RANDOM_PROFILES, type RandomProfile, seedText } from '../../dsl/index.ts';
+import type { EditionName } from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
@@ -30,6 +31,8 @@ export interface RunSpec {
   readonly seed: string;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
+  /** Default '0.5'. */
+  readonly edition?: EditionName | undefined;
 }
 
 export function isProfile(word: string): word is RandomProfile {
@@ -64,7 +67,7 @@ const STEADY_TICKS: Weights = [
 ];
 
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
-export function specText({ seed, profile, overrides }: RunSpec): string {
+export function specText({ seed, profile, overrides, edition }: RunSpec): string {
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const size = overrides.nodes ?? dice('nodes').weighted(SIZES);
@@ -78,6 +81,7 @@ export function specText({ seed, profile, overrides }: RunSpec): string {
     ...timing.options,
   ];
   const lines = [
+    ...(edition === undefined ? [] : [`edition ${edition}`]),
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,

@@ -3,6 +3,7 @@
 // stop at any time, and then has the smallest test so far.
 
 import type { TestCase } from '../../dsl/index.ts';
+import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
 import { Language } from '../language.ts';
 import { type Draft, isSmaller } from './draft.ts';
 import { flatten } from './flatten.ts';
@@ -25,7 +26,7 @@ import { type Pass, Search } from './search.ts';
 export interface Shrunk {
   /** The text of a file that fails in the same way. */
   readonly text: string;
-  /** How many of its lines are neither comments nor blank. */
+  /** How many of its lines are neither comments nor blank, without its edition. */
   readonly statements: number;
 }
 
@@ -48,6 +49,7 @@ const MUTATIONS_MAX = 20_000;
  */
 export class Shrinker {
   private readonly original: string;
+  private readonly edition: EditionName;
   private readonly options: ShrinkOptions;
   private readonly reproducer: Reproducer;
   private readonly search: Search | null;
@@ -65,6 +67,7 @@ export class Shrinker {
     if (test === undefined) {
       throw new RangeError(diagnostics[0]?.message ?? 'there is no such test in the text');
     }
+    this.edition = test.edition ?? DEFAULT_EDITION;
     const language = new Language(engine);
     this.reproducer = new Reproducer(engine, test, options);
     const draft = flatten(test, language);
@@ -106,7 +109,10 @@ export class Shrinker {
     if (this.search === null) return { text: this.original, statements: 0 };
     const { best } = this.search;
     const rendering = this.renderingOf(this.search);
-    return { text: render(best, rendering), statements: statementsIn(best, rendering) };
+    return {
+      text: render(best, rendering, this.edition),
+      statements: statementsIn(best, rendering),
+    };
   }
 
   /** How the best draft fails. The run it takes is not counted, so that looking changes nothing. */

@@ -1,12 +1,15 @@
 // Options of the plugin. They are checked when vitest starts, before any test runs.
 
 import { limitProblems, type Limits } from '../../dsl/index.ts';
+import { type EditionName, editionProblems } from '../../sim/index.ts';
 import { PAGES_FOLDER } from '../../system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions {
   /** The seed of tests without a `seed` line: a number or any word. Default 1. */
   readonly seed?: number | string;
+  /** The edition of tests without an `edition` line. Default '0.5'. */
+  readonly edition?: EditionName;
   /** Globs of the test files, relative to the project's root. Default: all `.raft` files. */
   readonly include?: readonly string[];
   /** How large a file can be, and how long a test can run. */
@@ -18,6 +21,7 @@ export interface WhitewaterOptions {
 /** The options with their defaults. */
 export interface CheckedOptions {
   readonly seed: string;
+  readonly edition?: EditionName | undefined;
   readonly include: readonly string[];
   readonly limits: Partial<Limits>;
   readonly html: string | undefined;
@@ -27,6 +31,7 @@ export interface CheckedOptions {
 export function checkOptions(options: WhitewaterOptions): CheckedOptions {
   const {
     seed = 1,
+    edition,
     include = ['**/*.raft'],
     limits = {},
     html = PAGES_FOLDER,
@@ -34,17 +39,18 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
   } = options;
   const mistakes = [
     ...seedMistakes(seed),
+    ...editionProblems(edition),
     ...includeMistakes(include),
     ...limitProblems(limits),
     ...(html === false || (typeof html === 'string' && html !== '')
       ? []
       : ['html must be a folder, such as "pages", or false']),
     ...Object.keys(others).map(
-      (name) => `there is no option ${name}; use seed, include, limits, html`,
+      (name) => `there is no option ${name}; use seed, include, limits, html, edition`,
     ),
   ];
   if (mistakes.length === 0)
-    return { seed: String(seed), include, limits, html: html || undefined };
+    return { seed: String(seed), edition, include, limits, html: html || undefined };
   throw new Error(`whitewater() in the configuration of vitest: ${mistakes.join('; ')}`);
 }
 

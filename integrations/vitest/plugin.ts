@@ -59,7 +59,7 @@ function runtimePath(): string {
 
 function moduleOf(
   path: string,
-  { seed, limits, html }: CheckedOptions,
+  { seed, edition, limits, html }: CheckedOptions,
 ): { readonly module: TestModule; readonly asked: ReadonlySet<string> } {
   const folder = process.cwd();
   const shown = shownPath(path, folder);
@@ -69,7 +69,7 @@ function moduleOf(
   const parsed = parseFile(shown, read.text, port, limits);
   const { asked, refusals } = port;
   return {
-    module: testModule({ path, parsed, refusals, setup: { folder, seed, limits, html } }),
+    module: testModule({ path, parsed, refusals, setup: { folder, seed, edition, limits, html } }),
     asked,
   };
 }

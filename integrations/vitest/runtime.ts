@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import type { EditionName } from '../../sim/index.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import type { Finished } from '../../system/page/carry.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
@@ -28,6 +29,7 @@ export interface FileSetup {
   /** Absolute path of the folder of the run. */
   readonly folder: string;
   readonly seed: string;
+  readonly edition?: EditionName | undefined;
   readonly limits: Partial<Limits>;
   /** The folder for the pages of failures, if they are kept. */
   readonly html?: string | undefined;
@@ -99,9 +101,15 @@ export function mistake({ file, span, message, hint, refusals }: Mistake, folder
   throw errorAt('RaftMistake', lines.join('\n'), [{ file, ...span }], folder);
 }
 
-function testsOf({ path, sources, limits }: FileSetup): readonly TestCase[] {
+function testsOf({ path, sources, limits, edition }: FileSetup): readonly TestCase[] {
   const texts = new Map(sources);
-  return parseFile(path, texts.get(path) ?? '', { read: (used) => texts.get(used) }, limits).tests;
+  const { tests } = parseFile(
+    path,
+    texts.get(path) ?? '',
+    { read: (used) => texts.get(used) },
+    limits,
+  );
+  return tests.map((test) => ({ ...test, edition: test.edition ?? edition }));
 }
 
 interface Play {
@@ -126,7 +134,10 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   for (const line of output.flatMap(({ text }) => text)) console.log(`> ${visible(line)}`);
   for (const note of notes) console.log(`note: ${visible(note)}`);
   if (verdict === 'passed') return;
-  const replay = await withPage({ test, result, replay: replayOf(result, test, tests) }, from);
+  const replay = await withPage(
+    { test, result, replay: replayOf(result, test, tests, { edition: setup.edition }) },
+    from,
+  );
   if (replay.page !== undefined)
     task.meta.whitewater = { ...task.meta.whitewater, page: replay.page };
   throw failureError(result, test, replay, setup.folder);

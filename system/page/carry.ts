@@ -57,8 +57,12 @@ export async function carriedRun(
   const implementation = testedName(replay.tested, engine.implementation);
   // The page limits its time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
+  // The page takes the edition from the text alone.
   const isComputable =
-    implementation === null && failure?.doubt === undefined && !(hasOwnLimits || isLost || isLong);
+    implementation === null &&
+    replay.tested?.edition === undefined &&
+    failure?.doubt === undefined &&
+    !(hasOwnLimits || isLost || isLong);
   const isPreview = isComputable && window.count > PREVIEW_EVENTS;
   return {
     version: packageVersion(),

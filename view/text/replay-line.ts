@@ -1,6 +1,6 @@
 // The commands that repeat a test.
 
-import { type Implementation, nameOf } from '../../sim/index.ts';
+import { type EditionName, type Implementation, nameOf } from '../../sim/index.ts';
 import { PLAIN } from './style.ts';
 
 /** The name of standard input in messages. */
@@ -14,6 +14,8 @@ export interface Tested {
   readonly adapter?: string | undefined;
   /** Seconds that the adapter may take for an answer. */
   readonly adapterTimeout?: number | undefined;
+  /** The edition of tests without an `edition` line. */
+  readonly edition?: EditionName | undefined;
 }
 
 /** A test to repeat. */
@@ -90,8 +92,8 @@ function runLine({ file, seed, line, name, tested, isStrict }: Replay, command =
 }
 
 /** What is tested, without other options. */
-export function testedIn({ bug, adapter, adapterTimeout }: Tested): Tested {
-  return { bug, adapter, adapterTimeout };
+export function testedIn({ bug, adapter, adapterTimeout, edition }: Tested): Tested {
+  return { bug, adapter, adapterTimeout, edition };
 }
 
 /** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
@@ -101,11 +103,12 @@ export function testedName({ bug }: Tested = {}, about?: Implementation): string
 }
 
 /** The options that test the same again, with a space before each. Empty for what ships. */
-export function testedOptions({ bug, adapter, adapterTimeout }: Tested = {}): string {
+export function testedOptions({ bug, adapter, adapterTimeout, edition }: Tested = {}): string {
   return [
     ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
     ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
+    ...(edition === undefined ? [] : [` --edition ${edition}`]),
   ].join('');
 }
 

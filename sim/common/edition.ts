@@ -1,0 +1,55 @@
+// Editions. Each is named after the release that began it, and fixes what a seed draws, what a line
+// means, what the simulated host does and what `show` prints. A released edition is frozen, so a
+// change to any of these is a new switch here. Code reads the switches, and never compares names.
+
+export type EditionName = '0.1' | '0.5' | '0.6';
+
+/** Everything that differs between editions. */
+export interface Edition {
+  readonly name: EditionName;
+}
+
+const EDITION_0_5: Edition = {
+  name: '0.5',
+};
+
+export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
+  '0.1': { ...EDITION_0_5, name: '0.1' },
+  '0.5': EDITION_0_5,
+  '0.6': { ...EDITION_0_5, name: '0.6' },
+};
+
+/** Oldest first. */
+export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
+
+/** The edition of a file or a program that names none. */
+export const DEFAULT_EDITION: EditionName = '0.5';
+
+/** The edition of new campaigns. */
+export const NEWEST_EDITION: EditionName = '0.6';
+
+export function isEdition(name: unknown): name is EditionName {
+  return EDITION_NAMES.includes(name as EditionName);
+}
+
+/** Why a value cannot be the edition. Empty if it can, or if none is given. */
+export function editionProblems(name: unknown): readonly string[] {
+  if (name === undefined || isEdition(name)) return [];
+  if (typeof name !== 'string') return [`edition must be a string, such as '${NEWEST_EDITION}'`];
+  return /^\d+\.\d+$/.test(name) && isNewer(name, NEWEST_EDITION)
+    ? [`edition ${name} needs Whitewater ${name}.0 or newer`]
+    : [`there is no edition ${name}; the editions are ${EDITION_NAMES.join(', ')}`];
+}
+
+/** The newest edition of a release. */
+export function editionOfVersion(version: string): EditionName {
+  return EDITION_NAMES.findLast((name) => !isNewer(name, version)) ?? DEFAULT_EDITION;
+}
+
+/** Compares versions or editions by their numbers. False if one of them has none. */
+export function isNewer(version: string, than: string): boolean {
+  const [one, other] = [version, than].map((text) => /^(\d+)\.(\d+)(?:\.(\d+))?/.exec(text));
+  if (one === null || other === null) return false;
+  const differences = [1, 2, 3].map((at) => Number(one.at(at) ?? 0) - Number(other.at(at) ?? 0));
+  return (differences.find((difference) => difference !== 0) ?? 0) > 0;
+}
