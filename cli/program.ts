@@ -264,6 +264,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
+    .addOption(causeOption())
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options) => {
       const { runCommand } = await import('./run/command.ts');
@@ -286,6 +287,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(causeOption())
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
       const { viewCommand } = await import('./page/view.ts');
@@ -400,6 +402,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(bugOption())
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(CAMPAIGN_REPORTERS))
+    .addOption(causeOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (typed) => {
       const { fuzzCommand } = await import('./fuzz/fuzz.ts');
@@ -420,6 +423,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(causeOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (ticket, typed) => {
       const { replayCommand } = await import('./fuzz/replay.ts');
@@ -456,6 +460,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(causeOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {
       const { exploreCommand } = await import('./explore.ts');
@@ -520,6 +525,10 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .argument('<shell>', 'bash, zsh, fish or powershell')
     .addHelpText('after', COMPLETE_HELP);
   return program;
+}
+
+function causeOption() {
+  return new Option('--no-cause', 'do not search for the lines that cause a failure');
 }
 
 function htmlOption() {

@@ -18,13 +18,19 @@ import type { Tested } from '../view/index.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
 
+/** What is tested, and how. Plain data. */
+export interface EngineOptions extends Tested {
+  /** False for `--no-cause`. */
+  readonly cause?: boolean | undefined;
+}
+
 /** Options of one run. */
 export interface RunSettings {
   /** For tests without a `seed` line. */
   readonly seed: string;
   readonly trace: boolean;
   /** What to test in other threads. The engine knows it already. */
-  readonly tested?: Tested | undefined;
+  readonly tested?: EngineOptions | undefined;
 }
 
 /** A test while it runs. See `TestRun` of the language. */
@@ -53,7 +59,8 @@ export interface Engine {
   formatSource(path: string, text: string): Formatted;
   start(test: TestCase, settings: RunSettings): RunningTest;
   /** See `findCause` of the language. */
-  readonly findCause?: (test: TestCase, result: TestResult) => Generator<number, TestResult, void>;
+  readonly findCause?:
+    ((test: TestCase, result: TestResult) => Generator<number, TestResult, void>) | undefined;
   /** See `strictResult` of the language. */
   strictResult(
     test: TestCase,
@@ -69,6 +76,8 @@ export type Modules = typeof Language &
     readonly raft?: RaftFactory;
     /** With a planted bug: starts a test without it. */
     readonly twin?: Language.CauseOptions['twin'];
+    /** Whether the search for causes is left out. */
+    readonly skipsCause?: boolean;
   };
 
 /** The real language, or one that tests something else. Errors: as `loadModules`. */
@@ -86,7 +95,9 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
     renderDiagnostic,
     formatSource,
     start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
-    findCause: (test, result) => findCause(test, result, { random, raft, twin }),
+    findCause: modules.skipsCause
+      ? undefined
+      : (test, result) => findCause(test, result, { random, raft, twin }),
     strictResult: (test, all, result) =>
       modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
   };
@@ -97,8 +108,17 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
  * the adapter or the bug does not work. `isStopped` is asked while the adapter is late.
  */
 export async function loadModules(
-  tested: Tested = {},
+  options: EngineOptions = {},
   folder = '.',
+  isStopped?: () => boolean,
+): Promise<Modules> {
+  const modules = await modulesOf(options, folder, isStopped);
+  return { ...modules, skipsCause: options.cause === false };
+}
+
+async function modulesOf(
+  tested: EngineOptions,
+  folder: string,
   isStopped?: () => boolean,
 ): Promise<Modules> {
   const { bug: typedBug, adapter, adapterTimeout } = tested;

@@ -36,7 +36,7 @@ export async function fuzzCommand(
   const audit = options.checkDeterminism ?? false;
   const bug = options.bug === undefined ? null : resolve(host.folder, options.bug);
   const version = packageVersion();
-  const tested = { ...testedIn(options), bug: bug ?? undefined };
+  const tested = { ...testedIn(options), bug: bug ?? undefined, cause: options.cause };
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(tested);
   // It was only asked what it is: the workers have their own.
@@ -59,6 +59,7 @@ export async function fuzzCommand(
     ...typed,
     seed,
     fresh: undefined,
+    cause: typed.cause === false ? false : undefined,
     shrink: typed.shrink === false ? false : undefined,
   });
   refuseFewer(before, options);

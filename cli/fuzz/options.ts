@@ -9,13 +9,13 @@ import {
   type NumberOverride,
   type Overrides,
 } from '../../fuzz/index.ts';
+import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { Tested } from '../../view/index.ts';
 import type { CampaignReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 
 /** Options as they come from the command line. */
-export interface TypedFuzzOptions extends TypedOverrides, Tested {
+export interface TypedFuzzOptions extends TypedOverrides, EngineOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;

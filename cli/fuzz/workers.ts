@@ -1,6 +1,6 @@
 // The threads of a campaign. Tests bring their own workers, which need no threads.
 
-import { loadModules, type Modules } from '../../system/engine-loader.ts';
+import { type EngineOptions, loadModules, type Modules } from '../../system/engine-loader.ts';
 import {
   type Answered,
   PATIENCE_MS,
@@ -8,7 +8,6 @@ import {
   WorkerPool,
   workerFile,
 } from '../../system/workers/index.ts';
-import type { Tested } from '../../view/index.ts';
 import { TASKS } from './tasks.ts';
 
 type Tasks = typeof TASKS;
@@ -20,7 +19,7 @@ export type AnswerOf<Name extends TaskName> = Awaited<ReturnType<Tasks[Name]>>;
 export interface Asked {
   readonly task: TaskName;
   readonly order: unknown;
-  readonly tested: Tested;
+  readonly tested: EngineOptions;
 }
 
 /** Threads, or what stands for them. */
@@ -34,9 +33,9 @@ export interface Workers {
 
 /** How a campaign gets the engine under test, and workers that use it. */
 export interface Setup {
-  loadModules(tested: Tested): Promise<Modules>;
+  loadModules(tested: EngineOptions): Promise<Modules>;
   /** The workers stop when the signal comes. */
-  openWorkers(jobs: number, tested: Tested, signal: AbortSignal): Workers;
+  openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal): Workers;
 }
 
 export const THREADS: Setup = {
