@@ -14,6 +14,7 @@ const arrows = {
   view: ['core', 'sim'],
   protocol: ['core', 'sim'],
   api: ['core', 'client', 'sim', 'dsl', 'fuzz', 'view', 'protocol'],
+  public: ['core', 'client', 'linearizability', 'sim', 'dsl', 'fuzz', 'api'],
 };
 
 /** Folder of sim/ -> those whose code it may run. Types may come from all of sim/, except in common. */
@@ -45,6 +46,7 @@ const packages = {
   view: [],
   protocol: ['@sinclair/typebox'],
   api: [],
+  public: [],
 };
 
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
@@ -150,7 +152,7 @@ module.exports = {
       name: 'through-the-door',
       severity: 'error',
       comment: "Another folder is imported through its index.ts, which is the folder's door.",
-      from: { path: `^${anyOf(product)}/`, pathNot: LOADS_TOOLS },
+      from: { path: `^${anyOf(product)}/`, pathNot: [LOADS_TOOLS, '^public/'] },
       to: {
         path: `^${anyOf(product)}/`,
         pathNot: ['^$1/', '^(cli|system)/', '^(tools/)?[^/]+/index\\.ts$', WEB_DATA],
@@ -161,7 +163,7 @@ module.exports = {
       severity: 'error',
       comment: 'The package entry imports the doors of the folders.',
       from: { path: '^index\\.ts$' },
-      to: { path: `^${anyOf(product)}/`, pathNot: '^[^/]+/index\\.ts$' },
+      to: { path: `^${anyOf(product)}/`, pathNot: '^public/|^[^/]+/index\\.ts$' },
     },
     {
       name: 'product-without-tests',
@@ -216,7 +218,7 @@ module.exports = {
         '^\\.whitewater/',
         '^tools/bench/peers/',
         '^adapters/coaty/',
-        '^fixtures/vitest-project/',
+        '^fixtures/(vitest-project|released)/',
         '^test/mermaid/',
       ],
     },

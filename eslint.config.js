@@ -8,7 +8,7 @@ import { defineConfig, globalIgnores } from 'eslint/config';
 import tseslint from 'typescript-eslint';
 
 /** Folders whose code must be a pure function of its arguments, on any machine, in any browser. */
-const PURE = '{core,client,linearizability,sim,dsl,fuzz,explore,view,api}/**/*.ts';
+const PURE = '{core,client,linearizability,sim,dsl,fuzz,explore,view,api,public}/**/*.ts';
 
 const CLOCK = 'Time is the tick: it comes in through the arguments.';
 const CHANCE = 'Draws come from the seed: use the streams of sim/.';
@@ -91,6 +91,8 @@ export default defineConfig(
   globalIgnores([
     'dist/',
     'coverage/',
+    // Frozen as they were released.
+    'fixtures/released/',
     '.whitewater/',
     'tools/bench/peers/node_modules/',
     'tools/bench/peers/stubs/',

@@ -1,13 +1,16 @@
 // Whitewater as a library: build clusters and drive them, run scenarios, look at what happened. The Raft itself is at
 // `whitewater/core`, the simulated world at `whitewater/sim`, the whole language at `whitewater/dsl`, random runs at
 // `whitewater/fuzz`; what needs Node's own modules is at `whitewater/node` and `whitewater/vitest`.
+//
+// What this file and public/ export is promised to users. The index.ts of a folder is not.
 
-export * from './api/index.ts';
+export * from './public/api.ts';
 export type { Outcome } from './client/index.ts';
-export * from './dsl/index.ts';
-export * from './fuzz/index.ts';
+export * from './public/dsl.ts';
+export * from './public/fuzz.ts';
 export {
   defineStateMachine,
+  type EditionName,
   type MachineDefinition,
   type OwnStateMachine,
   type StateRow,

@@ -10,10 +10,11 @@ import { type Block, blocksOf, PAGES } from './pages.ts';
 
 /** Between the outputs of two examples. */
 const MARK = '\u0001';
-/** Entry points behind another folder than one of their name. */
+/** Entry points that are not in public/. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
-  '/node': '/integrations/node',
-  '/vitest': '/integrations/vitest',
+  '': 'index',
+  '/node': 'integrations/node/index',
+  '/vitest': 'integrations/vitest/index',
 };
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-library-'));
@@ -22,7 +23,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** A program with the package's entry points replaced by the sources. */
 function fromSources(text: string): string {
   return text.replace(/from 'whitewater(\/[a-z]+)?'/g, (_, part = '') => {
-    const source = pathToFileURL(resolve(`.${ELSEWHERE[String(part)] ?? String(part)}/index.ts`));
+    const source = pathToFileURL(
+      resolve(`${ELSEWHERE[String(part)] ?? `public${String(part)}`}.ts`),
+    );
     return `from '${source.href}'`;
   });
 }

@@ -1,0 +1,60 @@
+// `npm run released`: does the build in dist/ still accept what users wrote and stored with each release?
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Argument, Command, Option } from '@commander-js/extra-typings';
+import { accept, CORPORA, expectedOf, observe, outcomesOf, PROJECT, releases } from './corpus.ts';
+import { PARTS } from './parts.ts';
+import { record } from './record.ts';
+import { Workspace } from './workspace.ts';
+
+const program = new Command('npm run released --')
+  .addArgument(new Argument('[parts...]', 'default: all').choices(Object.keys(PARTS)))
+  .addOption(new Option('--release <version>', 'default: all').choices(releases()))
+  .option(
+    '--accept <text>',
+    'from now on expect the new value of each break whose name contains this',
+  )
+  .option('--because <reason>', 'why the old value was wrong')
+  .option('--record', 'record the corpus of the version in package.json')
+  .parse();
+const [chosen] = program.processedArgs;
+const options = program.opts();
+
+if ((options.accept === undefined) !== !options.because?.trim())
+  program.error('give --accept and --because together');
+if (!existsSync(join(PROJECT, 'dist/index.js')))
+  program.error('nothing is built: run `npm run build`');
+try {
+  if (options.record) console.log(`recorded ${await record(PROJECT, CORPORA)}`);
+  else for (const release of options.release ? [options.release] : releases()) await check(release);
+} catch (error) {
+  program.error(String(error), { exitCode: 2 });
+}
+
+async function check(release: string): Promise<void> {
+  const corpus = join(CORPORA, release);
+  const user = new Workspace(corpus, PROJECT);
+  for (const [name, expected] of Object.entries(expectedOf(corpus))) {
+    if (chosen.length > 0 && !chosen.includes(name)) continue;
+    const outcomes = outcomesOf(corpus, expected, await observe(user, name, PARTS[name]));
+    let breaks = 0;
+    for (const outcome of outcomes.filter(({ was, is }) => was !== is)) {
+      const { what, was, is } = outcome;
+      const isAccepted = options.accept !== undefined && what.includes(options.accept);
+      if (isAccepted) accept(corpus, outcome, options.because ?? '');
+      else breaks += 1;
+      console.log(
+        `${isAccepted ? 'accepted' : 'BREAK'} ${what}: ${was === 'kept' ? is : `was ${was}, is ${is}`}`,
+      );
+    }
+    console.log(
+      `${release} ${name}: ${outcomes.length - breaks} of ${outcomes.length} as expected`,
+    );
+    if (breaks === 0) continue;
+    process.exitCode = 1;
+    console.log(
+      `  Only if an old result was wrong: npm run released -- ${name} --accept NAME --because REASON`,
+    );
+  }
+}

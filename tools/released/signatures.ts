@@ -1,0 +1,192 @@
+// Asks the TypeScript compiler whether what a program could pass to a release, and read from it,
+// still has a type that fits. New exports, members, optional inputs and cases of a union are no breaks.
+
+import ts from 'typescript';
+import { type Pair, pairsOf } from './declarations.ts';
+
+/** Below this depth, a type must be assignable as a whole. */
+const DEPTH_MAX = 4;
+
+/** For each export `kept`, and for each part of one that no longer fits, what is wrong. */
+export function compareSignatures(release: string, project: string): Map<string, string> {
+  const { checker, pairs } = pairsOf(release, project);
+  const comparison = new Comparison(checker);
+  for (const pair of pairs) comparison.compare(pair);
+  return comparison.found;
+}
+
+class Comparison {
+  readonly found = new Map<string, string>();
+  private readonly checker: ts.TypeChecker;
+
+  constructor(checker: ts.TypeChecker) {
+    this.checker = checker;
+  }
+
+  compare({ name, was, is }: Pair): void {
+    const { checker } = this;
+    this.found.set(name, is === undefined ? 'gone' : 'kept');
+    if (is === undefined) return;
+    if (was.flags & ts.SymbolFlags.Value) {
+      this.read(name, checker.getTypeOfSymbol(was), checker.getTypeOfSymbol(is), 0);
+    }
+    if (!(was.flags & ts.SymbolFlags.Type)) return;
+    const [before, now] = [was, is].map((symbol) => checker.getDeclaredTypeOfSymbol(symbol));
+    this.read(name, before, now, 0);
+    if (!(was.flags & ts.SymbolFlags.Class)) this.write(name, before, now);
+  }
+
+  /** A program makes a value of this type. */
+  private write(path: string, was: ts.Type, is: ts.Type): void {
+    if (this.fits(was, is)) return;
+    if (was.isUnion() || is.isUnion() || !isObject(was) || !isObject(is) || this.elementOf(was)) {
+      const lost = casesOf(was).filter((each) => !this.fits(each, is));
+      this.found.set(
+        path,
+        `no longer takes ${lost.map((each) => this.kindOf(each) ?? this.text(each)).join(', ')}`,
+      );
+      return;
+    }
+    if (was.getCallSignatures().length > 0) this.found.set(path, 'takes another function');
+    for (const member of is.getProperties()) {
+      const before = was.getProperty(member.name);
+      const at = `${path}.${member.name}`;
+      if (!isOptional(member) && (before === undefined || isOptional(before))) {
+        this.found.set(at, 'required');
+      } else if (before !== undefined && !this.fits(this.typeOf(before), this.typeOf(member))) {
+        this.found.set(at, `takes only ${this.text(this.typeOf(member))}`);
+      }
+    }
+  }
+
+  /** A program gets a value of this type. */
+  private read(path: string, was: ts.Type, is: ts.Type, depth: number): void {
+    const { checker } = this;
+    if (was === is || was.flags & ts.TypeFlags.Void) return;
+    const [before, now] = [was, is].map((type) => checker.getNonNullableType(type));
+    const [element, elementNow] = [before, now].map((type) => this.elementOf(type));
+    const isNewlyAbsent = casesOf(is).some(
+      (each) => each.flags & (ts.TypeFlags.Null | ts.TypeFlags.Undefined) && !this.fits(each, was),
+    );
+    if (isNewlyAbsent || depth > DEPTH_MAX || !isObject(before) || !isObject(now)) {
+      const wide = checker.getBaseTypeOfLiteralType(was);
+      if (!this.fits(is, wide)) this.found.set(path, `gives ${this.text(is)}`);
+    } else if (element && elementNow) {
+      this.read(`${path}[]`, element, elementNow, depth + 1);
+    } else if (before.isUnion() || isBuiltIn(before)) {
+      if (!this.fits(now, before)) this.readCases(path, before, now, depth);
+    } else if (before !== now) {
+      this.call(path, before, now, depth);
+      this.readMembers(path, before, now, depth);
+    }
+  }
+
+  private readCases(path: string, was: ts.Type, is: ts.Type, depth: number): void {
+    for (const each of casesOf(was)) {
+      if (casesOf(is).some((other) => this.fits(other, each))) continue;
+      const kind = this.kindOf(each);
+      const same = kind && casesOf(is).find((other) => this.kindOf(other) === kind);
+      if (same) this.readMembers(`${path}<${kind}>`, each, same, depth);
+      else this.found.set(kind ? `${path}<${kind}>` : path, `gives ${this.text(is)}`);
+    }
+  }
+
+  private readMembers(path: string, was: ts.Type, is: ts.Type, depth: number): void {
+    for (const member of was.getProperties().filter(isPublic)) {
+      const now = is.getProperty(member.name);
+      const at = `${path}.${member.name}`;
+      if (now === undefined || !isPublic(now)) this.found.set(at, 'gone');
+      else this.read(at, this.typeOf(member), this.typeOf(now), depth + 1);
+    }
+  }
+
+  /** Parameters are compared one by one, because the compiler lets those of a method get narrower. */
+  private call(path: string, was: ts.Type, is: ts.Type, depth: number): void {
+    const [before, now] = [was, is].map((type) => [
+      ...type.getCallSignatures(),
+      ...type.getConstructSignatures(),
+    ]);
+    if (before.length === 0) return;
+    const isClass = was.getCallSignatures().length === 0;
+    if (before.length > 1 || now.length !== 1 || before[0].typeParameters) {
+      if (!isClass && !this.fits(is, was)) this.found.set(path, `gives ${this.text(is)}`);
+      return;
+    }
+    const [{ parameters }] = now;
+    before[0].parameters.forEach((parameter, offset) => {
+      const at = `${path}(${parameter.name})`;
+      if (offset >= parameters.length) this.found.set(at, 'gone');
+      else this.write(at, this.typeOf(parameter), this.typeOf(parameters[offset]));
+    });
+    const required = requiredOf(now[0]).at(requiredOf(before[0]).length);
+    if (required) this.found.set(`${path}(${required.name})`, 'required');
+    if (!isClass)
+      this.read(`${path}()`, before[0].getReturnType(), now[0].getReturnType(), depth + 1);
+  }
+
+  /** The type parameters of two declarations are never assignable, so equal texts count too. */
+  private fits(source: ts.Type, target: ts.Type): boolean {
+    if (this.checker.isTypeAssignableTo(source, target)) return true;
+    const declared = this.checker.getNonNullableType(source).getSymbol()?.declarations?.[0];
+    const isGeneric = ts.findAncestor(
+      declared,
+      (node) => 'typeParameters' in node && node.typeParameters !== undefined,
+    );
+    return (
+      isGeneric !== undefined &&
+      !declared?.getSourceFile().fileName.includes('/node_modules/') &&
+      this.text(source) === this.text(target)
+    );
+  }
+
+  private elementOf(type: ts.Type): ts.Type | undefined {
+    return this.checker.isArrayLikeType(type) ? type.getNumberIndexType() : undefined;
+  }
+
+  /** What tells a case of a union from the others. */
+  private kindOf(type: ts.Type): string | undefined {
+    const tag = type.getProperty('kind') ?? type.getProperty('id') ?? type.getProperty('ok');
+    return tag && this.text(this.typeOf(tag)).replaceAll('"', '');
+  }
+
+  private typeOf(symbol: ts.Symbol): ts.Type {
+    return this.checker.getTypeOfSymbol(symbol);
+  }
+
+  private text(type: ts.Type): string {
+    return this.checker.typeToString(type);
+  }
+}
+
+function casesOf(type: ts.Type): readonly ts.Type[] {
+  return type.isUnion() ? type.types : [type];
+}
+
+function isObject(type: ts.Type): boolean {
+  return type.isUnionOrIntersection()
+    ? type.types.every(isObject)
+    : (type.flags & ts.TypeFlags.Object) !== 0;
+}
+
+/** Such as `Map`, or an interface of another package. */
+function isBuiltIn(type: ts.Type): boolean {
+  const declared = type.getSymbol()?.declarations?.find(ts.isInterfaceDeclaration);
+  return declared?.getSourceFile().fileName.includes('/node_modules/') === true;
+}
+
+function isOptional(member: ts.Symbol): boolean {
+  return (member.flags & ts.SymbolFlags.Optional) !== 0;
+}
+
+function isPublic({ name, valueDeclaration: at }: ts.Symbol): boolean {
+  const isHidden =
+    at && ts.getCombinedModifierFlags(at) & ts.ModifierFlags.NonPublicAccessibilityModifier;
+  return !isHidden && !/^(#|__|prototype$)/.test(name);
+}
+
+function requiredOf({ parameters }: ts.Signature): ts.Symbol[] {
+  return parameters.filter(
+    ({ valueDeclaration: at }) =>
+      at && ts.isParameter(at) && !at.questionToken && !at.dotDotDotToken,
+  );
+}

@@ -1,0 +1,117 @@
+// A user's folder: a copy of a corpus, with a built Whitewater installed. It collects what is observed.
+
+import { execFileSync, spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { entriesOf } from './declarations.ts';
+
+/** A line of `--json`. Only fields with plain values are read by name. */
+export type Line = Record<string, string | number>;
+
+/** What one part of the check saw. */
+export interface Observed {
+  /** By group, the names that exist. More names are no break. */
+  readonly names: Record<string, string[]>;
+  /** What each stored thing gives. */
+  readonly results: Record<string, string>;
+}
+
+export class Workspace {
+  readonly project: string;
+  readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'released-')));
+  observed: Observed = { names: {}, results: {} };
+
+  constructor(corpus: string, project: string) {
+    this.project = project;
+    process.on('exit', () => rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 }));
+    cpSync(corpus, this.folder, { recursive: true });
+    mkdirSync(this.path('node_modules'));
+    symlinkSync(project, this.path('node_modules/whitewater'), 'junction');
+    for (const name of this.list('.', '.tar.gz'))
+      execFileSync('tar', ['xzf', name], { cwd: this.folder });
+  }
+
+  path(name: string): string {
+    return join(this.folder, name);
+  }
+
+  list(folder: string, ending = ''): string[] {
+    return readdirSync(this.path(folder)).filter((name) => name.endsWith(ending));
+  }
+
+  read(name: string): string {
+    return readFileSync(this.path(name), 'utf8').trim();
+  }
+
+  /** Imports an entry point such as `whitewater/fuzz`, or a file of the project. */
+  async load<Module>(name: string): Promise<Module> {
+    const file = entriesOf(this.project).get(name)?.default ?? name;
+    return (await import(pathToFileURL(join(this.project, file)).href)) as Module;
+  }
+
+  has(group: string, names: readonly string[]): void {
+    const all = this.observed.names;
+    all[group] = [...new Set([...(all[group] ?? []), ...names])].sort();
+  }
+
+  gives(what: string, result: unknown): void {
+    this.observed.results[what] = String(result);
+  }
+
+  node(...words: string[]): SpawnSyncReturns<string> {
+    const limits = { timeout: 600_000, maxBuffer: 1e8 };
+    return spawnSync(process.execPath, words, { cwd: this.folder, encoding: 'utf8', ...limits });
+  }
+
+  get version(): string {
+    return (JSON.parse(this.read('node_modules/whitewater/package.json')) as { version: string })
+      .version;
+  }
+
+  get command(): string {
+    return join(this.project, 'bin/whitewater.js');
+  }
+
+  /** Runs a command with `--json`, and notes its status and fields. `more` may contain spaces. */
+  whitewater(
+    line: string,
+    ...more: string[]
+  ): { lines: Line[]; stderr: string; of: (type: string) => Line[] } {
+    const words = line.split(' ');
+    const { stdout, stderr, status } = this.node(this.command, ...words, ...more, '--json');
+    this.has(`JSON field of ${words[0]}`, fieldsOf(stdout));
+    this.gives(`exit status of ${[line, ...more].join(' ')}`, status);
+    const lines = linesOf(stdout);
+    return { lines, stderr, of: (type) => lines.filter((each) => each.type === type) };
+  }
+}
+
+/** The paths of all fields in JSON lines, such as `test.failure.message`. */
+export function fieldsOf(text: string): string[] {
+  const pathsOf = (value: unknown, path: string): string[] => {
+    if (Array.isArray(value)) return value.flatMap((item) => pathsOf(item, `${path}[]`));
+    if (value === null || typeof value !== 'object') return [];
+    return Object.entries(value)
+      .filter(([key]) => /^[a-z][A-Za-z_]*$/.test(key))
+      .flatMap(([key, item]) => [`${path}.${key}`, ...pathsOf(item, `${path}.${key}`)]);
+  };
+  return linesOf(text).flatMap((line) => pathsOf(line, String(line.type ?? line.kind ?? '')));
+}
+
+function linesOf(text: string): Line[] {
+  return text
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line) as Line);
+}
