@@ -25,8 +25,9 @@ export type FailureKind = 'panicked' | 'exited' | 'silent' | 'unclear';
 export class AdapterFailure extends ImplementationFailure {
   readonly kind: FailureKind;
 
-  constructor(kind: FailureKind, message: string) {
+  constructor(kind: FailureKind, message: string, ownWords = '') {
     super(message, kind === 'silent');
     this.kind = kind;
+    this.ownWords = ownWords;
   }
 }

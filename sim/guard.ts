@@ -1,9 +1,12 @@
 // What stands around everything that a world does: failed assertions of the core become a
-// violation, and so does a tick that does not end.
+// violation, and so does a tick that does not end. A world can also go on past what is known.
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { WORLD } from './common/endpoint.ts';
+import { crashFacts, findingOf, matchesFinding } from './common/finding.ts';
 import { grouped } from './common/grouped.ts';
+import { propertyOf } from './common/properties.ts';
+import type { Violation } from './common/violation.ts';
 import type { World } from './world.ts';
 
 /** Leaves a tick in the middle, from wherever it goes in circles. */
@@ -22,6 +25,8 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
     world.out.clear();
     world.reportViolation({
       property: 'assertion',
+      rule: 'crash',
+      facts: crashFacts(error.sentence),
       node: WORLD,
       message: `an assertion of the core fails: ${error.message}`,
       expected: error.sentence,
@@ -44,6 +49,7 @@ function reportEndlessTick(world: World): void {
   world.out.clear();
   world.reportViolation({
     property: 'assertion',
+    rule: 'endless-tick',
     node: WORLD,
     message: `a tick does not end: tick ${world.now} has more than ${most} events`,
     expected: `at most ${most} events in one tick`,
@@ -56,6 +62,7 @@ export function reportFlood(world: World): void {
   const count = grouped(world.network.wheel.count);
   world.reportViolation({
     property: 'assertion',
+    rule: 'flood',
     node: WORLD,
     message: `messages multiply without end: ${count} are in flight after tick ${world.now}`,
     expected: 'no message that causes more than one other again and again',
@@ -68,4 +75,18 @@ export function passOver(world: World, sentence: string, observed: unknown): voi
   const text = `${sentence} (got ${String(observed)})`;
   if (world.passedOver.length < 100) world.passedOver.push(text);
   world.remark('note', `passed over: ${text}`);
+}
+
+/** Whether the world goes on past a violation, because it is known. Notes the first of each kind. */
+export function tolerates(world: World, violation: Violation): boolean {
+  const { setup, tolerated } = world;
+  const { name, level } = propertyOf(violation.property);
+  if (setup.known === undefined || level === 'harm' || world.halted) return false;
+  const finding = findingOf(violation, tolerated);
+  if (tolerated.some((earlier) => matchesFinding(earlier, finding))) return true;
+  if (!setup.known.some((pattern) => matchesFinding(pattern, finding))) return false;
+  const { tick, message } = violation;
+  world.tolerated = [...tolerated, { ...finding, tick, message }];
+  world.remark('note', `known violation of ${name}: ${message}`);
+  return true;
 }

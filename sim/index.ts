@@ -6,6 +6,16 @@
 export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
 export { SafetyChecker } from './safety/checker.ts';
+export {
+  crashFacts,
+  type Finding,
+  findingName,
+  findingOf,
+  type FindingPattern,
+  type Level,
+  matchesFinding,
+  type Tolerated,
+} from './common/finding.ts';
 export type { Violation } from './common/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
 export { checkClientHistory } from './clients/client-history.ts';

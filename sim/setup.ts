@@ -3,6 +3,7 @@
 import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts';
 import { type EditionName, editionProblems } from './common/edition.ts';
 import { NODES_MAX } from './common/endpoint.ts';
+import type { FindingPattern } from './common/finding.ts';
 import { type LogShape, logsProblem } from './server/initial-logs.ts';
 import type { Range } from './common/latency.ts';
 import type { Raft } from './common/raft.ts';
@@ -65,6 +66,8 @@ export interface WorldSetup {
   readonly eventsPerTick?: number;
   /** Properties that are not checked. */
   readonly off?: readonly PropertyId[];
+  /** Rules and expectations that are known to break, and do not halt the world. Harm always does. */
+  readonly known?: readonly FindingPattern[] | undefined;
   /**
    * The state machine of all nodes. Without it they run the built-in one, the only one checked for
    * linearizability.

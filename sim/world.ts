@@ -16,6 +16,7 @@ import {
 import type { Rejoining } from './clients/operators.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
+import type { Tolerated } from './common/finding.ts';
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
 import type { Packet } from './common/packet.ts';
@@ -27,7 +28,7 @@ import { Shuffle } from './common/shuffle.ts';
 import type { ReportViolation, Violation } from './common/violation.ts';
 import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
-import { guarded } from './guard.ts';
+import { guarded, tolerates } from './guard.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
 import { copyListeners, createListeners, type Listeners } from './listeners.ts';
 import { Network } from './network/network.ts';
@@ -92,6 +93,8 @@ export class World implements WorldView {
   private guests: readonly Listener[];
   /** What broke, in order. The first violation halts the world. */
   violations: Violation[] = [];
+  /** What broke without halting it, because it is known. Replaced, never changed. */
+  tolerated: readonly Tolerated[] = [];
   /** Failed assertions of the core that a lenient world did not stop for. */
   passedOver: string[] = [];
   /** Remarks for the report, such as properties that a fault voided. */
@@ -313,6 +316,7 @@ export class World implements WorldView {
   readonly reportViolation: ReportViolation = (reported) => {
     if (!this.checker.checks(reported.property)) return;
     const violation = { ...reported, tick: this.now };
+    if (tolerates(this, violation)) return;
     this.violations.push(violation);
     this.hash.addText(violation.property);
     for (const listener of this.on.violated) listener.violated(violation);
@@ -348,6 +352,7 @@ export class World implements WorldView {
     copy.generation = this.generation;
     copy.hash = this.hash.copy();
     copy.violations = this.violations.slice();
+    copy.tolerated = this.tolerated;
     copy.passedOver = this.passedOver.slice();
     copy.notes = this.notes.slice();
     copy.lastFaultAt = this.lastFaultAt;

@@ -14,6 +14,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   if (ids.length === 0) return noMatch(nodes, run);
   if (!world.checker.checks('convergence')) return undefined;
   const { state, world: copy, ticks, reason, why } = checkIsolatedQuorum(world, ids);
+  outcome.noteTolerated(copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
@@ -29,10 +30,10 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   }
   const { violation } = copy;
   if (state === 'violated' && violation !== undefined) {
-    const { property, expected, observed } = violation;
+    const { property } = violation;
     const message = `when ${names} ${isOne ? 'recovers' : 'recover'} alone, ${violation.message}`;
     const verdict = property === 'assertion' ? 'broken' : 'violated';
-    outcome.violate(verdict, property, { message, expected, observed }, { place, world: copy });
+    outcome.violate(verdict, property, { ...violation, message }, { place, world: copy });
   }
   return undefined;
 }

@@ -53,6 +53,7 @@ export function* strictResult(
       ...others.map((doubt) => noteOf(doubt, test)),
     ],
     failure: {
+      level: 'expectation',
       doubt: kind,
       file,
       span,

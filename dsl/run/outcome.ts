@@ -3,17 +3,20 @@
 import {
   answersTo,
   clientOf,
+  crashFacts,
   explainStall,
   findProperty,
   grouped,
   ImplementationFailure,
   IS_PLANTED,
+  matchesFinding,
   nameOf,
   checkClientHistory,
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
   stateRows,
+  type Tolerated,
   Unsupported,
   type Violation,
   type World,
@@ -22,6 +25,7 @@ import { noteOf } from '../doubts/doubt.ts';
 import { Doubts } from '../doubts/doubts.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
+import { classify } from './classify.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
 import { Operations } from './operations.ts';
@@ -49,6 +53,8 @@ export class Outcome {
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
+  /** Known findings that only copies of the world went on past. */
+  private toleratedInCopies: readonly Tolerated[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
 
@@ -68,6 +74,7 @@ export class Outcome {
     copy.lastRequest = this.lastRequest;
     copy.doubts = this.doubts.copyFor(state);
     copy.operations = this.operations.copyFor(state, copy.doubts);
+    copy.toleratedInCopies = this.toleratedInCopies;
     copy.skipped = this.skipped;
     return copy;
   }
@@ -148,7 +155,13 @@ export class Outcome {
     const isCustom = error instanceof OwnCodeFailure;
     if (IS_PLANTED && !isCustom) {
       const message = `the implementation throws an exception: ${observed}`;
-      return this.violate('violated', 'assertion', { message, expected: 'no exception', observed });
+      const crash = { rule: 'crash', facts: crashFacts(observed) };
+      return this.violate('violated', 'assertion', {
+        ...crash,
+        message,
+        expected: 'no exception',
+        observed,
+      });
     }
     this.failure = null;
     this.fail('broken', this.state.frames.current(), {
@@ -159,8 +172,15 @@ export class Outcome {
   }
 
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
-  private reportImplementation({ message, lastOutput, isSilent }: ImplementationFailure): void {
-    const problem = { message, expected: 'an answer to every call', observed: lastOutput };
+  private reportImplementation(failure: ImplementationFailure): void {
+    const { message, lastOutput, isSilent, ownWords } = failure;
+    const crash = { rule: 'crash', facts: crashFacts(ownWords) };
+    const problem = {
+      ...crash,
+      message,
+      expected: 'an answer to every call',
+      observed: lastOutput,
+    };
     if (isSilent) this.fail('stalled', this.state.frames.current(), problem);
     else this.violate('violated', 'assertion', problem);
   }
@@ -239,7 +259,7 @@ export class Outcome {
       return;
     }
     const at = place === undefined ? this.state.frames.current() : place;
-    this.keep(verdict, at, problem, { property: { name, statement, source }, world });
+    this.keep(verdict, at, problem, { id, property: { name, statement, source }, world });
   }
 
   /** Ends the test because a custom invariant does not hold. */
@@ -248,6 +268,13 @@ export class Outcome {
     const property = { name, statement: 'a custom invariant', source: 'the test' };
     this.keep('violated', this.state.frames.current(), problem, { property });
     this.hasEnded = true;
+  }
+
+  /** Takes over the known findings that a copy of the world went on past. */
+  noteTolerated(copy: World): void {
+    const earlier = [...this.state.world.tolerated, ...this.toleratedInCopies];
+    const more = copy.tolerated.filter((one) => !earlier.some((old) => matchesFinding(old, one)));
+    this.toleratedInCopies = [...this.toleratedInCopies, ...more];
   }
 
   /** Forgets the failure, so that the test can continue. */
@@ -259,6 +286,7 @@ export class Outcome {
 
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
+    const tolerated = [...world.tolerated, ...this.toleratedInCopies];
     const doubts = this.verdict === 'passed' ? this.doubts.list() : [];
     return {
       file: test.file,
@@ -269,6 +297,7 @@ export class Outcome {
       ticks: world.now,
       hash: world.hash.toString(),
       ...(this.failure === null ? {} : { failure: this.failure }),
+      ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
       ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
@@ -312,9 +341,14 @@ export class Outcome {
     place: Place | null,
     problem: Problem,
     {
+      id,
       property,
       world = this.state.world,
-    }: { readonly property?: Failure['property']; readonly world?: World | undefined } = {},
+    }: {
+      readonly id?: PropertyId;
+      readonly property?: Failure['property'];
+      readonly world?: World | undefined;
+    } = {},
   ): void {
     if (this.failure !== null) return;
     const { test, options } = this.state;
@@ -325,10 +359,12 @@ export class Outcome {
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     const why = problem.why ?? (problem.isOfCluster === true ? explainStall(world) : []);
     this.verdict = verdict;
+    const statement = this.textOf(span, { file });
     this.failure = {
+      ...classify({ verdict, id, problem, file, span, statement }, test, world.tolerated),
       file,
       span,
-      statement: this.textOf(span, { file }),
+      statement,
       message,
       expected,
       observed,

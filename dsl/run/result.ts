@@ -1,7 +1,16 @@
 // The result of a test, as data. Reports in text, JSON, JUnit and TAP are computed from it.
 
 import type { RequestId } from '../../core/index.ts';
-import type { CoverageData, Divergence, StateRow, Step, TraceEvent } from '../../sim/index.ts';
+import type {
+  CoverageData,
+  Divergence,
+  Finding,
+  Level,
+  StateRow,
+  Step,
+  Tolerated,
+  TraceEvent,
+} from '../../sim/index.ts';
 import type { Doubt } from '../doubts/doubt.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 
@@ -16,6 +25,9 @@ export type Verdict =
 
 /** What keeps a statement from being carried out, or a test from passing. */
 export interface Problem {
+  /** Of a property: see `Violation`. */
+  readonly rule?: string;
+  readonly facts?: readonly string[];
   /** One sentence. */
   readonly message: string;
   readonly expected: string;
@@ -36,6 +48,12 @@ export interface Problem {
 
 /** Why a test did not pass, with everything a report needs. */
 export interface Failure {
+  /** How much it matters; absent if the test reached a limit, or Whitewater failed. */
+  readonly level?: Level;
+  /** What known findings are matched by; absent if it cannot be accepted as known. */
+  readonly finding?: Finding;
+  /** The known rules and expectations that broke before it; absent if none did. */
+  readonly after?: readonly Tolerated[];
   /** The file of the failing statement, which can be one that the test uses. */
   readonly file: string;
   /** The place of the failing statement. */
@@ -124,6 +142,8 @@ export interface TestResult {
   /** A hash of everything that happened, 16 hex digits. */
   readonly hash: string;
   readonly failure?: Failure;
+  /** The known rules and expectations that the run went on past; absent if there are none. */
+  readonly tolerated?: readonly Tolerated[];
   /** What the implementation cannot do, and the line that needs it. */
   readonly skipped?: { readonly reason: string; readonly line: number };
   /** All events; present only if the run kept its trace. */

@@ -1,7 +1,13 @@
 // How a test is run.
 
 import type { Exploration, ExploreOptions, Refusal } from '../../explore/index.ts';
-import type { EditionName, MachineDefinition, RaftFactory, World } from '../../sim/index.ts';
+import type {
+  EditionName,
+  FindingPattern,
+  MachineDefinition,
+  RaftFactory,
+  World,
+} from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';
 import type { RandomPort } from './random-port.ts';
@@ -27,6 +33,8 @@ export interface RunOptions {
   readonly disabled?: readonly string[];
   /** Report the implementation's own assertions without stopping the run. The default for a test that expects a planted bug to violate a property. */
   readonly lenient?: boolean;
+  /** Rules and expectations that are known to break. The run goes on past them, and lists them in `TestResult.tolerated`. */
+  readonly known?: readonly FindingPattern[] | undefined;
   /** Run the test as if it had no `expect violation` line. */
   readonly ignoreExpectedViolation?: boolean;
   /** Skip statements that cannot be carried out, as a `plan` line does. */

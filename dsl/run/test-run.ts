@@ -460,6 +460,8 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
+    // A test that expects a violation must see it.
+    known: expected === undefined || options.ignoreExpectedViolation ? options.known : undefined,
     eventsPerTick: test.limits.eventsPerTick,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),

@@ -3,7 +3,7 @@
 
 import type * as Dsl from '../../dsl/index.ts';
 import type { FilePort } from '../../dsl/index.ts';
-import type { PropertyId, RaftFactory } from '../../sim/index.ts';
+import type { FindingPattern, PropertyId, RaftFactory } from '../../sim/index.ts';
 
 /** The parts of `dsl/index.ts`, or of an engine built like it, that the shrinker uses. */
 export type Engine = Pick<typeof Dsl, 'parseFile' | 'printStatements' | 'TestRun'>;
@@ -25,6 +25,8 @@ export interface ShrinkOptions {
   readonly test?: number;
   /** The implementation that runs the test, if not the one that ships. */
   readonly raft?: RaftFactory | undefined;
+  /** Known findings to go on past. With them, the result also keeps the rule and facts of its violation. */
+  readonly known?: readonly FindingPattern[] | undefined;
   /** An engine without the planted bug. A candidate counts only if it passes there. */
   readonly clean?: Engine;
   /** How many runs to spend at most. If they do not suffice, the result may not be minimal. */

@@ -1,7 +1,14 @@
 // Runs drafts, and decides whether they fail in the same way as the original test.
 
 import type { Operand, Statement, TestCase, TestResult, TestRun } from '../../dsl/index.ts';
-import { answersTo, findProperty, type PropertyId, type World } from '../../sim/index.ts';
+import {
+  answersTo,
+  type Finding,
+  findProperty,
+  matchesFinding,
+  type PropertyId,
+  type World,
+} from '../../sim/index.ts';
 import { type Draft, draftText } from './draft.ts';
 import { type FailedCheck, failedCheckOf, hasSameReason } from './failed-check.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
@@ -38,6 +45,8 @@ export class Reproducer {
   private readonly options: ShrinkOptions;
   private readonly known = new Map<string, boolean>();
   private failure: Failure | null = null;
+  /** With known findings: what must stay, so that a new finding does not shrink into a known one. */
+  private finding: Finding | undefined;
   private ticksMax = Infinity;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
@@ -52,6 +61,8 @@ export class Reproducer {
   learn(draft: Draft): boolean {
     const ending = this.run(draft);
     this.failure = this.failureOf(draft, ending);
+    const { failure } = ending.result;
+    if (this.options.known && failure?.property) this.finding = failure.finding;
     // The reason of a failed check is in the trace.
     if (this.isFailedCheck) this.failure = this.failureOf(draft, this.run(draft, true));
     this.ticksMax = ending.result.ticks + EXTRA_TICKS;
@@ -92,6 +103,8 @@ export class Reproducer {
     const { failure } = this;
     const { result, at } = ending;
     if (failure === null || result.failure === undefined) return false;
+    const { finding } = result.failure;
+    if (this.finding && !(finding && matchesFinding(finding, this.finding))) return false;
     if (failure.kind === 'property') {
       const violated = propertyOf(result);
       return violated !== undefined && failure.ids.includes(violated);
@@ -134,8 +147,8 @@ export class Reproducer {
     this.runs += 1;
     const seed = draft.seed ?? DEFAULT_SEED;
     const test = this.testOf(draft, ticksMax);
-    const { raft } = this.options;
-    const run = new engine.TestRun(test, { ...options, raft, plan: this.isPlan, seed });
+    const { raft, known } = this.options;
+    const run = new engine.TestRun(test, { ...options, raft, known, plan: this.isPlan, seed });
     while (!run.advance(1_000)) continue;
     return run;
   }

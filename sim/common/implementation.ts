@@ -83,6 +83,8 @@ export class ImplementationFailure extends Error {
   readonly isSilent: boolean;
   /** The last lines that it wrote for people. */
   lastOutput = '';
+  /** Its own words for a crash, which tell one crash from another. */
+  ownWords = '';
 
   constructor(message: string, isSilent: boolean) {
     super(message);

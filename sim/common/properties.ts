@@ -1,6 +1,8 @@
 // The properties that are checked: what each says, where it comes from, and which names of
 // violations it answers to.
 
+import type { Level } from './finding.ts';
+
 /** A property in words. */
 interface PropertyText {
   /** How a scenario and a report name it, if not by its id with spaces. */
@@ -8,6 +10,8 @@ interface PropertyText {
   /** One sentence that is always true of a correct cluster. */
   readonly statement: string;
   readonly source: string;
+  /** Default: `rule`. */
+  readonly level?: Level;
   /**
    * The properties that this one guards: a scenario that expects one of those to break also passes
    * when this one breaks first.
@@ -55,6 +59,7 @@ const TEXTS = {
     guards: safety,
   },
   'state-machine-safety': {
+    level: 'harm',
     statement:
       'No two nodes apply different entries at the same index, and no node applies an uncommitted entry.',
     source: 'paper Figure 3, section 5.4.3; raft.tla StateMachineSafety',
@@ -88,12 +93,14 @@ const TEXTS = {
     guards: safety,
   },
   'replication-progress': {
+    level: 'expectation',
     statement:
       'During a leader’s term, matchIndex never decreases, and nextIndex is always higher.',
     source: 'paper Figure 2; thesis section 3.5',
     guards: [...safety, 'convergence'],
   },
   'no-disruption': {
+    level: 'expectation',
     statement:
       'With pre-vote and check-quorum, a leader in contact with a quorum keeps its term. With check-quorum, nodes in contact with a leader ignore candidates.',
     source: 'thesis sections 4.2.3, 6.2 and 9.6',
@@ -114,6 +121,7 @@ const TEXTS = {
     ],
   },
   'known-leader': {
+    level: 'expectation',
     statement: 'If a node follows a leader, that leader was elected in the node’s current term.',
     source: 'paper section 5.2',
     guards: ['election-safety', 'no-disruption', 'convergence'],
@@ -137,60 +145,71 @@ const TEXTS = {
     guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
   },
   'learner-catch-up': {
+    level: 'expectation',
     name: 'learner catch-up',
     statement:
       'A learner becomes a voter only if it has the log that its leader had two election timeouts before.',
     source: 'thesis section 4.2.1',
   },
   'orderly-removal': {
+    level: 'expectation',
     statement:
       'A leader that is being removed does not step down for that reason until its removal is committed.',
     source: 'paper section 6, thesis section 4.2.2',
     guards: ['convergence'],
   },
   'snapshot-integrity': {
+    level: 'harm',
     statement:
       'A snapshot that a node stores or loads has exactly the content that was taken at its index.',
     source: 'paper section 7, Figure 13; checked before the content is parsed',
     guards: ['state-machine-safety'],
   },
   'bounded-log': {
+    level: 'expectation',
     statement:
       'With a snapshot policy, the applied part of a log does not keep growing, in memory or on disk.',
     source: 'paper section 7, thesis section 5.1.2',
   },
   responsiveness: {
+    level: 'expectation',
     statement:
       'A running node answers or refuses every request within an election timeout, once it needs nothing more from other nodes.',
     source: 'thesis sections 6.2 and 6.4; checked at each node, so retries elsewhere do not count',
     guards: ['convergence'],
   },
   'commit-progress': {
+    level: 'expectation',
     statement:
       'A leader commits or steps down if a quorum is ready to store its entries. With check-quorum, so does a leader with a full disk if a quorum of other nodes can write.',
     source: 'thesis sections 6.2 and 10.2.1; checked while faults last',
     guards: ['convergence'],
   },
   'exactly-once': {
+    level: 'harm',
     statement: 'A client’s request takes effect at one index only, however often it is sent.',
     source: 'paper section 8, thesis section 6.3',
     guards: ['linearizability', 'state-machine-safety'],
   },
   linearizability: {
+    level: 'harm',
     statement:
       'There is an order of all requests that explains every answer, in which each request takes effect between its start and its answer.',
     source: 'M. Herlihy, J. Wing, 1990; paper section 8; checked per key at the end of a test',
     guards: ['exactly-once'],
   },
   'no-split-brain': {
+    level: 'harm',
     statement: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
     source: 'paper section 6, Figure 10; etcd’s guide to disaster recovery',
   },
   assertion: {
+    level: 'harm',
     statement: 'The implementation never crashes or finds a contradiction in its own state.',
     source: 'the assertions of the implementation',
   },
   convergence: {
+    level: 'harm',
     statement:
       'After all faults end, the cluster soon has one leader and equal logs, accepts a new write, and answers reads. Learners and read-only peers keep up.',
     source: 'paper section 5.6; checked within 20 maximum election timeouts or more',
@@ -205,6 +224,7 @@ export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(TEXT
   ([id, text]) => ({
     id: id as PropertyId,
     name: id.replaceAll('-', ' '),
+    level: 'rule',
     guards: [],
     ...text,
   }),

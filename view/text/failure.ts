@@ -1,6 +1,13 @@
 // The report of a failure: its cause in one sentence, the facts, the steps that led there, and the state of the nodes.
 
-import { type Ending, type StateRow, type Step, stepsTo } from '../../sim/index.ts';
+import {
+  type Ending,
+  type Level,
+  type StateRow,
+  type Step,
+  stepsTo,
+  type Tolerated,
+} from '../../sim/index.ts';
 import { type Fact, renderFacts } from './facts.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
@@ -29,6 +36,8 @@ export interface ShownFailure extends Ending {
     readonly statement: string;
     readonly source: string;
   };
+  readonly level?: Level;
+  readonly after?: readonly Tolerated[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
   readonly state: readonly StateRow[];
@@ -119,6 +128,11 @@ export function factsOf(failure: ShownFailure): readonly Fact[] {
     property === undefined
       ? [`line ${span.line}`, statement]
       : ['violates', `${property.name} (${property.source.split(';', 1).join()})${place}`],
+    ['level', failure.level ?? ''],
+    ...(failure.after ?? []).map(({ tick, message }): Fact => [
+      'after',
+      `a known finding in tick ${tick}: ${message}`,
+    ]),
     ['expected', isPlain ? '' : expected],
     ['observed', isSaid(observed) ? '' : observed],
     ...reasons

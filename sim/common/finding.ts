@@ -1,0 +1,76 @@
+// What a failure is, apart from the nodes, numbers and words of one run. Known findings are matched by this.
+
+import type { Violation } from './violation.ts';
+
+/** How much a finding matters. An application would notice `harm`; a `rule` is a step of Raft's safety argument; an `expectation` is what a feature or a test promises. */
+export type Level = 'harm' | 'rule' | 'expectation';
+
+/** The same for all runs that fail in the same way. */
+export interface Finding {
+  /** The id of a property, or `statement` if a line of a test failed. */
+  readonly property: string;
+  /** Which rule of the property broke, or the text of the line. Empty if the check does not say. */
+  readonly rule: string;
+  /** The circumstances, sorted. */
+  readonly facts: readonly string[];
+  /** The known rules and expectations that broke earlier in the run, each as `ruleName` writes it. */
+  readonly after: readonly string[];
+}
+
+/** The findings that count as one that is known. */
+export interface FindingPattern extends Finding {
+  /** Facts that make no difference. */
+  readonly ignoring?: readonly string[];
+}
+
+/** The first time in a run that a known rule or expectation broke. The run went on. */
+export interface Tolerated extends Finding {
+  readonly tick: number;
+  readonly message: string;
+}
+
+/** The finding of a violation, in a run that has gone on past `earlier` ones. */
+export function findingOf(
+  {
+    property,
+    rule = '',
+    facts = [],
+  }: Pick<Finding, 'property'> & Pick<Violation, 'rule' | 'facts'>,
+  earlier: readonly Finding[],
+): Finding {
+  const sorted = (codes: readonly string[]): string[] => [...new Set(codes)].sort();
+  return { property, rule, facts: sorted(facts), after: sorted(earlier.map(ruleName)) };
+}
+
+/** Whether the rule and all facts are the same, and everything that the pattern says must come first did. */
+export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
+  if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
+  const covers = ({ facts }: Finding, other: Finding): boolean =>
+    other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
+  return (
+    covers(pattern, finding) &&
+    covers(finding, pattern) &&
+    pattern.after.every((name) => finding.after.includes(name))
+  );
+}
+
+/** `durable-promises/vote-not-durable`. */
+function ruleName({ property, rule }: Finding): string {
+  return rule === '' ? property : `${property}/${rule}`;
+}
+
+/** The rule with its facts, whatever came before. */
+export function findingName(finding: Finding): string {
+  const { facts } = finding;
+  return `${ruleName(finding)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`;
+}
+
+/** What an implementation said as it crashed, as a fact: the first line, without numbers and addresses. */
+export function crashFacts(said: string): string[] {
+  const [line] = said.trim().split('\n', 1);
+  const words = line
+    .slice(0, 1_000)
+    .replace(/\b0x[\da-f]+\b|\b(?=[a-f]*\d)[\da-f]+\b|\d+/gi, 'N')
+    .replace(/\bN(?:,? N\b)+/g, 'N');
+  return words === '' ? [] : [words.slice(0, 200).trim()];
+}
