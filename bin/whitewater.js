@@ -7,7 +7,9 @@ const { existsSync, readFileSync, renameSync, statSync, writeFileSync } = requir
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { Script } = require('node:vm');
+const { crc32 } = require('node:zlib');
 
+const CHECKSUM_BYTES = 8;
 const filename = join(__dirname, '../dist/command/main.js');
 // The help needs so little that it gets a cache of its own.
 const [, , word] = process.argv;
@@ -17,7 +19,7 @@ function start() {
   // Of the source, V8 checks only the length.
   const built = Math.trunc(statSync(filename).mtimeMs);
   const cache = `${filename}.${purpose}.${built}.${process.version}.${process.arch}.cache`;
-  const cachedData = attempt(() => readFileSync(cache));
+  const cachedData = attempt(() => load(cache));
   const script = new Script(readFileSync(filename, 'ascii'), { filename, cachedData });
   if (script.cachedDataRejected !== false && word === purpose) {
     process.once('exit', () => attempt(() => save(script, cache)));
@@ -25,10 +27,22 @@ function start() {
   script.runInThisContext()(require, pathToFileURL(filename).href, (name) => import(name));
 }
 
+/** V8 trusts its cache, and crashes on a damaged one. So the file begins with a checksum. */
+function load(cache) {
+  const bytes = readFileSync(cache);
+  const data = bytes.subarray(CHECKSUM_BYTES);
+  return checksumOf(data).equals(bytes.subarray(0, CHECKSUM_BYTES)) ? data : undefined;
+}
+
+function checksumOf(data) {
+  return Buffer.from(crc32(data).toString(16).padStart(CHECKSUM_BYTES, '0'));
+}
+
 /** In two steps, so that another process never reads half a file. */
 function save(script, cache) {
   const draft = `${filename}.${process.pid}.cache`;
-  writeFileSync(draft, script.createCachedData(), { flush: true });
+  const data = script.createCachedData();
+  writeFileSync(draft, Buffer.concat([checksumOf(data), data]), { flush: true });
   renameSync(draft, cache);
 }
 

@@ -1,7 +1,7 @@
 // The library that reads command lines, set up to write to a host and to explain mistakes as all our commands do.
 
 import { Command, CommanderError, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { EDITION_NAMES, editionProblems, isEdition } from '../sim/index.ts';
+import type { EditionName } from '../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { explain } from './mistakes.ts';
@@ -96,9 +96,19 @@ export function adapterTimeoutOption() {
   return new Option('--adapter-timeout <seconds>', help).argParser(decimal);
 }
 
+/** `checkEdition` checks its value. */
 export function editionOption(help = 'the edition of files that name none (default: 0.5)') {
-  return new Option('--edition <name>', help).choices(EDITION_NAMES).argParser((typed) => {
-    if (isEdition(typed)) return typed;
-    throw new UsageError(editionProblems(typed)[0], `type --edition ${EDITION_NAMES.join(' or ')}`);
-  });
+  return new Option('--edition <name>', help).argParser((typed) => typed as EditionName);
+}
+
+/** Runs before a command, because `--help` must not wait for the simulator to load. */
+export async function checkEdition(typed: unknown): Promise<void> {
+  if (typed === undefined) return;
+  const { editionProblems, NEWEST_EDITION } = await import('../sim/index.ts');
+  const problem = editionProblems(typed).at(0);
+  if (problem === undefined) return;
+  throw new UsageError(
+    problem,
+    `the newest that this version knows is --edition ${NEWEST_EDITION}`,
+  );
 }

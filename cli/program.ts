@@ -8,7 +8,9 @@ import { packageVersion } from '../system/version.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  checkEdition,
   decimal,
+  editionOption,
   newProgram,
   nonEmpty,
   runProgram,
@@ -206,6 +208,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .version(packageVersion(), '-V, --version', 'print the version')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .helpCommand('help [command]', 'print help for a command')
+    .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
   program
@@ -261,6 +264,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
         'reporter',
       ]),
     )
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -283,6 +287,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('-g, --grep <text>', 'show a test whose name contains this text', nonEmpty)
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
     .option('--strict', 'fail on lines without effect and checks that cannot fail')
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -318,6 +323,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
     .option('--history <file>', 'keep the history in this file')
     .option('--no-history', 'keep no history')
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -397,6 +403,11 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
       ] as const),
     )
     .option('--unrestricted', 'also lose more data than a cluster can recover from')
+    .addOption(
+      editionOption(
+        'the edition of the runs (default: the newest, or that of the interrupted campaign)',
+      ),
+    )
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -419,6 +430,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(htmlOption())
     .option('--save <file>', 'save the complete run as a scenario')
     .addOption(new Option('--repl-on-failure', 'open a prompt at the failure').conflicts('json'))
+    .addOption(editionOption().hideHelp())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -436,6 +448,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('--out <file>', 'the file to write (default: FILE.shrunk.raft)')
     .option('-n, --runs <count>', 'candidates to try (default: 30000)', wholeNumber(1, RUNS_MAX))
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -456,6 +469,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('--worlds', 'run every line in the full simulator, which is much slower')
     .option('--out <file>', 'the file for a finding (default: in whitewater-out)')
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -494,6 +508,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     )
     .option('-g, --grep <text>', 'draw the test whose name contains this text', nonEmpty)
     .option('-s, --seed <seed>', 'a number or a word; a `seed` line in the file overrides it', '1')
+    .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())

@@ -1,39 +1,54 @@
 // A ticket as it was typed: the run that it names.
 
+import { basename, resolve } from 'node:path';
 import type { RunSpec } from '../fuzz/index.ts';
-import { nameOf } from '../sim/index.ts';
+import { DEFAULT_EDITION, isNewer, nameOf } from '../sim/index.ts';
 import type { Modules } from '../system/engine-loader.ts';
 import { UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
-import { packageVersion } from '../system/version.ts';
+import { printable, type Tested } from '../view/index.ts';
+import { refuseOtherVersion } from './stored-version.ts';
 
 /** Whether a text looks like a ticket, sound or damaged, and not like the name of a file. */
 export function looksLikeTicket(text: string): boolean {
   return /^\d+\.\d+\.\d+[^:/]*:/.test(text);
 }
 
-/** The run that a ticket names. Warns if another version or implementation made it. Errors: a `UsageError` when it is no ticket. */
-export function specOfTicket(
+/**
+ * The run that a ticket names. If something else is tested than what made it, the warnings say so, and are also written
+ * to standard error. Errors: a `UsageError` when it is no ticket, or this version cannot make its run.
+ */
+export function openTicket(
   ticket: string,
+  tested: Tested,
   { readTicket, raft, wordOf }: Modules,
-  { err }: Host,
-): RunSpec {
+  { err, folder }: Host,
+): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
   const read = readTicket(ticket);
+  if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);
   if (!read.ok) throw new UsageError(read.problem, read.hint);
-  const { version, implementation: made, spec } = read;
-  const ours = packageVersion();
-  if (version !== ours) {
-    err.write(
-      `warning: this ticket was made by version ${version}, and this is ${ours}: the run and its hash may differ\n`,
-    );
+  const { version, implementation: made, bug, spec } = read;
+  const { edition = DEFAULT_EDITION } = spec;
+  if ((tested.edition ?? edition) !== edition) {
+    throw new UsageError(`this ticket names a run of edition ${edition}`, 'leave out --edition');
   }
+  const warnings: string[] = [];
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
   if (made !== used) {
     const shipped = 'the implementation that ships';
-    err.write(
-      `warning: this ticket was made with ${made ?? shipped}, and this is ${used ?? shipped}: ` +
-        `the run and its hash ${made === undefined || used === undefined ? 'will' : 'may'} differ\n`,
+    warnings.push(
+      `this ticket was made with ${made ?? shipped}, and this is ${used ?? shipped}: ` +
+        `the run and its hash ${made === undefined || used === undefined ? 'will' : 'may'} differ`,
     );
   }
-  return spec;
+  const planted = tested.bug && wordOf(basename(resolve(folder, tested.bug)));
+  if (bug !== planted && isNewer(version, '0.5.0')) {
+    warnings.push(
+      bug === undefined
+        ? 'this ticket was made without a planted bug, so this is another run; leave out --bug'
+        : `this ticket was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
+    );
+  }
+  for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
+  return { spec, warnings };
 }

@@ -113,7 +113,12 @@ export async function loadModules(
   isStopped?: () => boolean,
 ): Promise<Modules> {
   const modules = await modulesOf(options, folder, isStopped);
-  return { ...modules, skipsCause: options.cause === false };
+  const parseFile: Modules['parseFile'] = (...given) => {
+    const file = modules.parseFile(...given);
+    const tests = file.tests.map((test) => ({ ...test, edition: test.edition ?? options.edition }));
+    return { ...file, tests };
+  };
+  return { ...modules, parseFile, skipsCause: options.cause === false };
 }
 
 async function modulesOf(

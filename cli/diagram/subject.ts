@@ -7,7 +7,7 @@ import { executeTest } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { chosenTests, listOf } from '../run/load.ts';
-import { looksLikeTicket, specOfTicket } from '../ticket.ts';
+import { looksLikeTicket, openTicket } from '../ticket.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** A run that can be repeated. */
@@ -32,17 +32,17 @@ export async function findSubject(
 /** The run of a ticket; undefined when the text is none. Errors: a `UsageError` when it is a damaged one. */
 function subjectOfTicket(
   typed: string,
-  { seed }: DiagramOptions,
+  options: DiagramOptions,
   modules: Modules,
   host: Host,
 ): Subject | undefined {
   if (!looksLikeTicket(typed)) return undefined;
-  const spec = specOfTicket(typed, modules, host);
+  const { spec } = openTicket(typed, options, modules, host);
   const start = (): InstanceType<Modules['RandomRun']> =>
     new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = start();
   const engine: Engine = { ...engineOf(modules), start };
-  return subjectOf(engine, test, seed, host);
+  return subjectOf(engine, test, options.seed, host);
 }
 
 async function subjectOfFile(

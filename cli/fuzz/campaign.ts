@@ -1,21 +1,25 @@
 // A campaign: random runs number 0, 1, 2 and so on, each of which is decided by its number. So to go on after an
 // interruption, it is enough to know how many runs are done and what they came to.
 
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import type { RandomProfile } from '../../dsl/index.ts';
-import type { Overrides, RunSpec } from '../../fuzz/index.ts';
+import { type Overrides, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { type EditionName, NEWEST_EDITION } from '../../sim/index.ts';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import type { Difference } from '../report/reporter.ts';
-import { type FailedRun, NOTHING, type Totals } from './totals.ts';
+import { sealed } from '../run/seal.ts';
+import { refuseOtherVersion } from '../stored-version.ts';
+import type { FuzzOptions } from './options.ts';
+import { checksumOf, type Progress, progressText, readProgress } from './progress-file.ts';
+import { type FailedRun, NOTHING } from './totals.ts';
 
 /** What decides the runs of a campaign and what is known of them; how many there are does not. */
 export interface Campaign {
   /** The version of the package, which is part of every ticket. */
   readonly version: string;
+  readonly edition: EditionName;
   readonly seed: string;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
@@ -30,27 +34,28 @@ export interface Campaign {
 }
 
 /** The run of a campaign with a number, from 0. */
-export function specOf({ seed, profile, overrides }: Campaign, index: number): RunSpec {
-  return { seed: `${seed}.${index}`, profile, overrides };
+export function specOf({ seed, profile, overrides, edition }: Campaign, index: number): RunSpec {
+  return { seed: `${seed}.${index}`, profile, overrides, edition };
 }
 
-/** A run that came to something else when it was repeated. */
-export interface DifferentRun {
-  readonly index: number;
-  readonly difference: Difference;
+/** The ticket of that run. */
+export function ticketIn(campaign: Campaign, index: number): string {
+  const { version, implementation, bug } = campaign;
+  return ticketOf(
+    version,
+    specOf(campaign, index),
+    implementation,
+    bug === null ? undefined : basename(bug),
+  );
 }
 
-/** How far a campaign is. */
-export interface Progress {
-  /** What runs 0 up to `totals.runs` came to. */
-  readonly totals: Totals;
-  readonly different: readonly DifferentRun[];
-  /** Milliseconds that were spent on them. */
-  readonly elapsedMs: number;
-  /** Scenarios that were in the folder before the campaign began. */
-  readonly earlier: readonly string[];
-}
+/** What tells campaigns in one folder apart. A campaign keeps its file when Whitewater is upgraded. */
+type Settings = Omit<Campaign, 'version' | 'edition'>;
 
+const PROGRESS = '.progress.json';
+/** Where version 0.1.0 kept its progress. */
+const JOURNAL = 'campaign.jsonl';
+const AFRESH = 'start the campaign again with --fresh, or name another folder with --out';
 const PLAN = '.plan.raft';
 const SCENARIO = '.raft';
 
@@ -66,12 +71,17 @@ export class CampaignFolder {
   private readonly progressFile: string;
 
   /** Makes the folder if there is none. `current`: the folder from which `shown` is meant. */
-  constructor(shown: string, current: string, campaign: Campaign) {
+  constructor(shown: string, current: string, settings: Settings) {
     this.shown = shown;
     this.path = resolve(current, shown);
     // Campaigns with other settings have files of their own, so they do not get in each other's way.
-    const settings = createHash('sha256').update(JSON.stringify(campaign)).digest('hex');
-    this.progressFile = `${campaign.profile}-${campaign.seed}-${settings.slice(0, 8)}.progress.json`;
+    // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
+    const { seed, profile, overrides, coverage, audit, bug, implementation } = settings;
+    const key = { seed, profile, overrides, coverage, audit, bug, implementation };
+    const [name, older] = [key, { version: '0.5.0', ...key }].map(
+      (each) => `${profile}-${seed}-${checksumOf(each)}${PROGRESS}`,
+    );
+    this.progressFile = this.has(older) && !this.has(name) ? older : name;
     try {
       makeFolder(this.path);
     } catch (error) {
@@ -81,26 +91,52 @@ export class CampaignFolder {
     }
   }
 
-  /** How far the campaign was when it was interrupted; the beginning if it was not. */
-  load(): Progress {
-    const path = join(this.path, this.progressFile);
-    if (!existsSync(path)) {
-      return { totals: NOTHING, different: [], elapsedMs: 0, earlier: this.scenarios() };
+  /**
+   * How far the campaign was when it was interrupted; the beginning if it was not, or with `fresh`. Without `edition`, it
+   * continues in its own, or begins in the newest.
+   */
+  load({ edition, fresh = false }: Pick<FuzzOptions, 'edition' | 'fresh'>): Progress {
+    if (fresh || !this.has(this.progressFile)) {
+      if (!fresh) this.refuseJournal();
+      const earlier = this.scenarios();
+      return {
+        edition: edition ?? NEWEST_EDITION,
+        totals: NOTHING,
+        different: [],
+        elapsedMs: 0,
+        earlier,
+      };
     }
-    try {
-      return JSON.parse(readFileSync(path, 'utf8')) as Progress;
-    } catch (error) {
-      const why = error instanceof SyntaxError ? 'it is damaged' : systemReason(error);
-      const shown = join(this.shown, this.progressFile);
-      throw new UsageError(`cannot read ${shown}: ${why}`, 'start the campaign again with --fresh');
-    }
+    const shown = this.shownFile(this.progressFile);
+    const { version, progress } = readProgress(this.read(this.progressFile));
+    if (version !== undefined)
+      refuseOtherVersion(`the campaign in ${shown}`, version, `or ${AFRESH}`);
+    if (progress === undefined) throw new UsageError(`cannot read ${shown}: it is damaged`, AFRESH);
+    if (edition === undefined || edition === progress.edition) return progress;
+    throw new UsageError(
+      `the campaign in ${shown} was interrupted in edition ${progress.edition}`,
+      'to go on with it, leave out --edition',
+      `or ${AFRESH}`,
+    );
+  }
+
+  /** A sentence for each unfinished campaign that a user may take for this one, if this one begins. */
+  warnings(): string[] {
+    if (this.has(this.progressFile)) return [];
+    const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));
+    return readdirSync(this.path)
+      .filter((name) => name.endsWith(PROGRESS) && stem(name) === stem(this.progressFile))
+      .map(
+        (name) =>
+          `this campaign starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
+      );
   }
 
   save(progress: Progress): void {
-    this.write(this.progressFile, JSON.stringify(progress));
+    this.write(this.progressFile, progressText(progress));
   }
 
-  /** Forgets the progress, because the campaign is finished or starts again. */
+  /** Forgets the progress, because the campaign is finished. */
   forget(): void {
     this.remove(this.progressFile);
   }
@@ -111,7 +147,7 @@ export class CampaignFolder {
 
   /** Writes a scenario, unless there is one of that name. */
   keep(name: string, text: string): void {
-    if (!this.has(name)) this.write(name, text);
+    if (!this.has(name)) this.write(name, sealed(text));
   }
 
   remove(name: string): void {
@@ -129,6 +165,21 @@ export class CampaignFolder {
     const isShrunk = (name: string): boolean =>
       name.endsWith(PLAN) && names.includes(name.replace(PLAN, SCENARIO));
     return names.filter((name) => !isShrunk(name)).sort();
+  }
+
+  private refuseJournal(): void {
+    const text = this.has(JOURNAL) ? this.read(JOURNAL) : '';
+    const version = /^\{"type":"head".*?"version":"([\d.]+)"/.exec(text)?.[1];
+    if (version === undefined || /^\{"type":"end"/m.test(text)) return;
+    refuseOtherVersion(`the campaign in ${this.shownFile(JOURNAL)}`, version, `or ${AFRESH}`);
+  }
+
+  private read(name: string): string {
+    try {
+      return readFileSync(join(this.path, name), 'utf8');
+    } catch (error) {
+      throw new UsageError(`cannot read ${this.shownFile(name)}: ${systemReason(error)}`, AFRESH);
+    }
   }
 
   private write(name: string, text: string): void {

@@ -11,11 +11,12 @@ import { createProgress, speedText } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
 import { counted, grouped, printable, testedIn } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
-import { type Campaign, CampaignFolder, filesOf, type Progress, specOf } from './campaign.ts';
+import { type Campaign, CampaignFolder, filesOf, ticketIn } from './campaign.ts';
 import { isMissing, missingIn } from './coverage.ts';
 import { markdownReporter } from './markdown.ts';
 import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './options.ts';
 import { type BugReport, type CampaignReporter, jsonReporter, textReporter } from './report.ts';
+import type { Progress } from './progress-file.ts';
 import { makeRuns } from './runs.ts';
 import { runSaved, type SavedOutcome } from './saved.ts';
 import { brokenBy, signatureOf } from './signature.ts';
@@ -31,7 +32,8 @@ export async function fuzzCommand(
   host: Host,
   setup: Setup = THREADS,
 ): Promise<ExitStatus> {
-  const options = readFuzzOptions(typed);
+  // The edition is only that of the runs. Saved failures keep their own.
+  const { edition, ...options } = readFuzzOptions(typed);
   const { seed, profile, overrides, coverage = false, jobs } = options;
   const audit = options.checkDeterminism ?? false;
   const bug = options.bug === undefined ? null : resolve(host.folder, options.bug);
@@ -42,8 +44,7 @@ export async function fuzzCommand(
   // It was only asked what it is: the workers have their own.
   modules.raft?.end();
   const implementation = modules.raft === undefined ? undefined : nameOf(modules.raft.about);
-  const campaign: Campaign = {
-    version,
+  const settings = {
     seed,
     profile,
     overrides,
@@ -52,9 +53,11 @@ export async function fuzzCommand(
     bug,
     ...(implementation === undefined ? {} : { implementation }),
   };
-  const folder = new CampaignFolder(options.out, host.folder, campaign);
-  if (options.fresh) folder.forget();
-  const before = folder.load();
+  const folder = new CampaignFolder(options.out, host.folder, settings);
+  const before = folder.load({ edition, fresh: options.fresh });
+  const campaign: Campaign = { version, edition: before.edition, ...settings };
+  const warnings = options.fresh ? [] : folder.warnings();
+  for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   const command = typedLine('npx whitewater fuzz', {
     ...typed,
     seed,
@@ -70,7 +73,7 @@ export async function fuzzCommand(
   const auditors = audit ? setup.openWorkers(jobs, tested, host.interrupted) : null;
   const tools = { campaign, options, host, modules, folder, reporter, workers, auditors, keepPage };
   try {
-    reporter.begin({ campaign, ...options, resumed: before.totals.runs });
+    reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
     const status = await new Fuzz(tools, before).go(command);
     if (!host.interrupted.aborted) folder.forget();
     return status;
@@ -180,7 +183,7 @@ class Fuzz {
   }
 
   private async search(): Promise<void> {
-    const { campaign, options, host, folder, reporter, workers, auditors, modules } = this.tools;
+    const { campaign, options, host, folder, reporter, workers, auditors } = this.tools;
     const { jobs, bail = false, runs: limit, timeMs } = options;
     const bar = await createProgress(host);
     const before = this.progress;
@@ -188,8 +191,7 @@ class Fuzz {
     const elapsed = (): number => before.elapsedMs + host.now() - started;
     const signal = host.interrupted;
     const isOver = (): boolean => elapsed() >= timeMs;
-    const ticketOf = (index: number): string =>
-      modules.ticketOf(campaign.version, specOf(campaign, index), campaign.implementation);
+    const ticketOf = (index: number): string => ticketIn(campaign, index);
     const isDone = bail && before.totals.failed > 0;
     const order = { campaign, workers, auditors, jobs, bail, isOver, signal, ticketOf };
     const done = before.totals;

@@ -16,7 +16,7 @@ import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
-import { specOfTicket } from '../ticket.ts';
+import { openTicket } from '../ticket.ts';
 import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
@@ -38,7 +38,7 @@ export async function replayCommand(
       ? null
       : targetPath(typed.save, { option: '--save', folder: host.folder, ownOnly: true });
   const modules = await loadModules(typed, host.folder);
-  const spec = specOfTicket(ticket, modules, host);
+  const { spec, warnings } = openTicket(ticket, typed, modules, host);
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);
@@ -48,6 +48,9 @@ export async function replayCommand(
   const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
+  if (typed.json === true) {
+    for (const message of warnings) writeJson(host.out, { type: 'warning', message });
+  }
   const traced = typed.traceOut === undefined ? undefined : openFile(typed.traceOut, host);
   const tracing = new Tracing(test, typed, reporter, traced?.output);
   const settings = { seed: spec.seed, trace: true };

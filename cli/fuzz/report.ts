@@ -23,9 +23,10 @@ import {
 } from '../../view/index.ts';
 import { paintFor } from '../paint.ts';
 import { reporterOn } from '../report/create.ts';
-import type { Campaign, DifferentRun } from './campaign.ts';
+import type { Campaign } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
+import type { DifferentRun } from './progress-file.ts';
 import type { SavedOutcome, SavedRun } from './saved.ts';
 import { type FailedRun, hashText, type Totals } from './totals.ts';
 
@@ -34,6 +35,8 @@ export interface CampaignHead extends FuzzOptions {
   readonly campaign: Campaign;
   /** Runs that were made before an interruption. */
   readonly resumed: number;
+  /** Why it does not continue a similar campaign. */
+  readonly warnings: readonly string[];
 }
 
 /** A bug, and where to find it. */
@@ -87,7 +90,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = reporterOn(out, 'json', engine);
   return {
-    begin: ({ campaign, runs, timeMs, jobs, out: folder, resumed }) => {
+    begin: ({ campaign, runs, timeMs, jobs, out: folder, resumed, warnings }) => {
       // JSON has no Infinity: what has no bound is null.
       line({
         type: 'campaign',
@@ -98,6 +101,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         out: folder,
         resumed,
       });
+      for (const message of warnings) line({ type: 'warning', message });
     },
     saved: (file, run) => {
       if (run.kind === 'unreadable') return line({ type: 'saved', file, problem: run.problem });
@@ -142,7 +146,10 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       const facts = `profile ${campaign.profile}, ${seed}, ${counted(jobs, 'job')}`;
       const what = `${budgetText(head)}${whatIsTested(campaign)}`;
       print(...wrapped(printable(`${what}: ${facts}; what fails is saved in ${head.out}`), width));
-      if (resumed > 0) print(`goes on after ${counted(resumed, 'run')} that were made before`);
+      if (resumed > 0)
+        print(
+          `goes on after ${counted(resumed, 'run')} that were made before, in edition ${campaign.edition}`,
+        );
     },
     saved: (file, run) => {
       const name = `saved before: ${printable(file)}`;

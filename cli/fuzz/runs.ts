@@ -4,7 +4,8 @@
 import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
 import { describeDifference } from '../run/determinism.ts';
-import { type Campaign, type DifferentRun, specOf } from './campaign.ts';
+import { type Campaign, specOf } from './campaign.ts';
+import type { DifferentRun } from './progress-file.ts';
 import { type Batch, bugOf } from './tasks.ts';
 import { digestOf, NOTHING, sumOf, type Totals } from './totals.ts';
 import type { Workers } from './workers.ts';

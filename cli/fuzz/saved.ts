@@ -36,14 +36,14 @@ export async function runSaved(file: string, tools: SavedTools): Promise<SavedRu
   const { host } = tools;
   const found = { path: resolve(host.folder, file), shown: file };
   const read = loadFile(engineOf(tools.modules), found, host.folder);
-  if (!read.ok) return { kind: 'unreadable', problem: read.problem };
+  if (!read.ok) return unreadable(read.problem);
   const { parsed } = read.loaded;
   const mistake = parsed.diagnostics.find(({ severity }) => severity === 'error');
   if (mistake !== undefined) {
     const { span, message } = mistake;
-    return { kind: 'unreadable', problem: `${file}:${span.line}:${span.column}: ${message}` };
+    return unreadable(`${file}:${span.line}:${span.column}: ${message}`);
   }
-  if (parsed.tests.length === 0) return { kind: 'unreadable', problem: noTests([file]).message };
+  if (parsed.tests.length === 0) return unreadable(noTests([file]).message);
   const outcomes: SavedOutcome[] = [];
   for (const [index, test] of parsed.tests.entries()) {
     const result = await resultOf(test, index, tools);
@@ -51,7 +51,19 @@ export async function runSaved(file: string, tools: SavedTools): Promise<SavedRu
     const replay = replayOf(result, test, parsed.tests, tools.tested);
     outcomes.push({ test, result, replay, sources: parsed.sources });
   }
+  // Half of a failure may pass, which does not show that the bug is fixed.
+  const change = parsed.diagnostics.find(({ code }) => code === 'changed');
+  if (change !== undefined && outcomes.every(({ result }) => result.failure === undefined)) {
+    return unreadable(change.message, change.hint);
+  }
   return { kind: 'ran', outcomes };
+}
+
+function unreadable(
+  problem: string,
+  hint = 'restore the file, or move it out of this folder',
+): SavedRun {
+  return { kind: 'unreadable', problem: `${problem}; ${hint}` };
 }
 
 /** A thread runs the test, so that one that hangs inside a tick does not stop the campaign. Null: interrupted. */

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
 import type { Pulse } from '../../system/workers/index.ts';
-import { type Campaign, specOf } from './campaign.ts';
+import { type Campaign, specOf, ticketIn } from './campaign.ts';
 import { brokenBy, signatureOf } from './signature.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
 
@@ -62,7 +62,7 @@ function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null 
       raft: modules.raft,
     });
     if (!finish(run, pulse)) return null;
-    totals = sumOf(totals, totalsOf(modules, campaign, index, run));
+    totals = sumOf(totals, totalsOf(campaign, index, run));
     hashes.push(run.result().hash);
   }
   return { totals, hashes };
@@ -134,9 +134,9 @@ function finish(run: RunningTest, pulse: Pulse): boolean {
 
 type RandomRun = InstanceType<Modules['RandomRun']>;
 
-function totalsOf(modules: Modules, campaign: Campaign, index: number, run: RandomRun): Totals {
+function totalsOf(campaign: Campaign, index: number, run: RandomRun): Totals {
   const { ticks, hash, failure, coverage } = run.result();
-  const failed = failure === undefined ? null : failedRun(modules, campaign, index, run);
+  const failed = failure === undefined ? null : failedRun(campaign, index, run);
   return {
     runs: 1,
     ticks,
@@ -154,12 +154,12 @@ export function bugOf(run: FailedRun): Totals['bugs'][number] {
   return { signature: run.signature, runs: 1, first, smallest: run };
 }
 
-function failedRun(modules: Modules, campaign: Campaign, index: number, run: RandomRun): FailedRun {
+function failedRun(campaign: Campaign, index: number, run: RandomRun): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = brokenBy(result);
   const message = failure?.message ?? verdict;
-  const ticket = modules.ticketOf(campaign.version, run.spec, campaign.implementation);
+  const ticket = ticketIn(campaign, index);
   const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
   const signature = signatureOf(property, message);
   const statements = statementsIn(plan);

@@ -48,11 +48,19 @@ export async function playCommand(
   return EXIT.interrupted;
 }
 
-async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host): Promise<string> {
+async function fragmentOf(
+  typed: string,
+  { seed, grep, json }: PlayOptions,
+  host: Host,
+): Promise<string> {
   const isLink = /^(#|[a-z]+:\/\/|[a-z]+=)/.test(typed) && !existsSync(resolve(host.folder, typed));
   if (isLink) {
     const { problem } = await decodeLink(typed, packageVersion());
-    if (problem !== null) host.err.write(`warning: ${problem.sentence}\n`);
+    if (problem?.kind === 'newer') throw new UsageError(problem.sentence);
+    if (problem !== null) {
+      host.err.write(`warning: ${problem.sentence}\n`);
+      if (json) writeJson(host.out, { type: 'warning', message: problem.sentence });
+    }
     return typed.slice(typed.indexOf('#') + 1);
   }
   const instead = `type npx whitewater view ${quoted(typed)}`;

@@ -14,6 +14,7 @@ import { openBrowser } from '../../system/page/browser.ts';
 import { asScenario, carriedRun, type Finished } from '../../system/page/carry.ts';
 import { pageName, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
 import { createProgress } from '../../system/progress.ts';
+import { packageVersion } from '../../system/version.ts';
 import {
   counted,
   printable,
@@ -26,7 +27,7 @@ import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { finishReruns } from '../run/strict.ts';
-import { looksLikeTicket, specOfTicket } from '../ticket.ts';
+import { looksLikeTicket, openTicket } from '../ticket.ts';
 
 /** Options as they come from the command line. */
 export interface ViewOptions extends Tested {
@@ -57,7 +58,17 @@ export async function viewCommand(
   for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
   const { file, test, seed, verdict, ticks, hash } = result;
   if (options.json)
-    writeJson(host.out, { type: 'page', page, file, test, seed, verdict, ticks, hash });
+    writeJson(host.out, {
+      type: 'page',
+      page,
+      file,
+      test,
+      seed,
+      verdict,
+      ticks,
+      hash,
+      notices: run.notices,
+    });
   else host.out.write(`${printable(`wrote ${page}: ${test} (${verdict}, seed ${seed})`)}\n`);
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
   return EXIT.ok;
@@ -79,7 +90,11 @@ async function viewTrace(typed: string, options: ViewOptions, host: Host): Promi
   }
   try {
     const stream = createReadStream(resolve(host.folder, typed));
-    const run = await readTrace(Readable.toWeb(stream) as ReadableStream<Uint8Array>, options.grep);
+    const run = await readTrace(
+      Readable.toWeb(stream) as ReadableStream<Uint8Array>,
+      options.grep,
+      packageVersion(),
+    );
     return { run, result: run.recorded.result };
   } catch (error) {
     throw new UsageError(`cannot view ${typed}: ${systemReason(error)}`);
@@ -109,11 +124,14 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
 
 async function runTicket(
   ticket: string,
-  tested: Tested,
+  tested: ViewOptions,
   modules: Modules,
   host: Host,
 ): Promise<Finished> {
-  const run = new modules.RandomRun(specOfTicket(ticket, modules, host), { raft: modules.raft });
+  const { spec, warnings } = openTicket(ticket, tested, modules, host);
+  if (tested.json)
+    for (const message of warnings) writeJson(host.out, { type: 'warning', message });
+  const run = new modules.RandomRun(spec, { raft: modules.raft });
   const { test, seed } = run;
   const engine = engineOf(modules);
   await executeTest({ ...engine, start: () => run }, test, { seed, trace: true }, host.interrupted);

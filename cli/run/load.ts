@@ -9,6 +9,7 @@ import { type FileText, readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { quoted } from '../../view/index.ts';
 import { reporterOn } from '../report/create.ts';
+import { brokenSeal } from './seal.ts';
 
 /** A file that was read and parsed; it may still have errors. */
 export interface LoadedFile {
@@ -29,7 +30,11 @@ export function loadFile(engine: Engine, file: FoundFile, folder: string): Loade
     file.text === undefined ? readText(file.path, file.shown) : { ok: true, text: file.text };
   if (!read.ok) return read;
   const port = portFor(file, folder);
-  const parsed = engine.parseFile(file.shown, read.text, port);
+  const plain = engine.parseFile(file.shown, read.text, port);
+  const parsed = {
+    ...plain,
+    diagnostics: plain.diagnostics.concat(brokenSeal(file.shown, read.text) ?? []),
+  };
   return { ok: true, loaded: { file, parsed, refusals: port.refusals } };
 }
 

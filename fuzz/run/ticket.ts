@@ -1,8 +1,8 @@
 // A ticket names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
-// reveals whether it was cut off or mistyped.
+// reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
 
 import { RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
-import { foldText } from '../../sim/index.ts';
+import { DEFAULT_EDITION, editionOfVersion, foldText, isEdition } from '../../sim/index.ts';
 import { type Branch, isProfile, type Overrides, type RunSpec } from './spec.ts';
 
 /** The run that a ticket names, or why the ticket is refused, with a hint. */
@@ -12,9 +12,17 @@ export type ReadTicket =
       readonly version: string;
       /** Name and version of the implementation that ran, if it was not the one that ships. */
       readonly implementation?: string;
+      /** The name of the bug that was planted. Tickets before 0.6.0 do not say. */
+      readonly bug?: string;
       readonly spec: RunSpec;
     }
-  | { readonly ok: false; readonly problem: string; readonly hint: string };
+  | {
+      readonly ok: false;
+      readonly problem: string;
+      readonly hint: string;
+      /** The version that made it, if its checksum is right. */
+      readonly version?: string;
+    };
 
 const SEED = /^[A-Za-z0-9._-]{1,64}$/;
 
@@ -23,14 +31,17 @@ export function isTicketSeed(seed: string): boolean {
   return SEED.test(seed);
 }
 
-/** The ticket of a run by this version, maybe of another implementation than the one that ships. */
+/** The ticket of a run by this version, maybe of another implementation, or with a planted bug. */
 export function ticketOf(
   version: string,
-  { seed, profile, overrides }: RunSpec,
+  { seed, profile, overrides, edition = DEFAULT_EDITION }: RunSpec,
   implementation?: string,
+  bug?: string,
 ): string {
-  const on = implementation === undefined ? [] : [`on=${wordOf(implementation)}`];
-  const parts = [version, profile, seed, ...overrideParts(overrides), ...on];
+  const parts = [version, profile, seed, ...overrideParts(overrides)];
+  if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
+  if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
+  if (bug !== undefined) parts.push(`bug=${wordOf(bug)}`);
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
 }
 
@@ -67,7 +78,15 @@ export function readTicket(text: string): ReadTicket {
       'copy the whole ticket from the report',
     );
   }
-  const [version = '', profile = '', seed = '', ...rest] = parts;
+  return { ...readParts(parts), version: parts[0] };
+}
+
+function readParts([
+  version = '',
+  profile = '',
+  seed = '',
+  ...rest
+]: readonly string[]): ReadTicket {
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;
     return refused(
@@ -83,10 +102,14 @@ export function readTicket(text: string): ReadTicket {
   }
   const overrides: MutableOverrides = {};
   const branches: Branch[] = [];
-  const on = rest.find((part) => part.startsWith('on='));
+  const tested: { implementation?: string; bug?: string } = {};
+  let edition = editionOfVersion(version);
   for (const part of rest) {
-    if (part === on) continue;
-    if (!takeOverride(part, overrides, branches)) {
+    const [name, value = ''] = part.split('=');
+    if (name === 'on') tested.implementation = value;
+    else if (name === 'bug') tested.bug = value;
+    else if (name === 'edition' && isEdition(value)) edition = value;
+    else if (!takeOverride(part, overrides, branches)) {
       return refused(
         `the ticket contains ${quoted(part)}, which this version does not understand`,
         `replay it with version ${version}, which made it`,
@@ -94,8 +117,8 @@ export function readTicket(text: string): ReadTicket {
     }
   }
   if (branches.length > 0) overrides.branches = branches;
-  const spec = { seed, profile, overrides };
-  return { ok: true, version, spec, ...(on === undefined ? {} : { implementation: on.slice(3) }) };
+  const spec = { seed, profile, overrides, ...(edition !== DEFAULT_EDITION && { edition }) };
+  return { ok: true, version, spec, ...tested };
 }
 
 type MutableOverrides = { -readonly [Name in keyof Overrides]: Overrides[Name] };

@@ -13,3 +13,4 @@ export {
 export { EVENTS_MAX, EventWindow } from './event-window.ts';
 export { readTrace } from './trace-file.ts';
 export { decodeLink, embedCode, encodeLink, type Link, shareText } from './link.ts';
+export { fits } from './trace-lines.ts';

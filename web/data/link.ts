@@ -1,9 +1,10 @@
 // Links. Everything is in the fragment, which a browser does not send to the host:
 //
-//   v=0.5.0&seed=7&test=1&at=120&bug=ID&embed=1&run=PACKED
+//   v=0.6.0&seed=7&test=1&at=120&bug=ID&embed=1&check=SUM&run=PACKED
 //
 // The packed scenario comes last, so a link that is cut off keeps its settings and its first lines.
 
+import { foldText, isNewer } from '../../sim/index.ts';
 import type { Scenario } from './carried.ts';
 import { deflate, inflate } from './deflate.ts';
 
@@ -11,6 +12,8 @@ import { deflate, inflate } from './deflate.ts';
 const BYTES_MAX = 1_000_000;
 /** Separates paths and texts. The language does not allow it in a file. */
 const SEPARATOR = '\0';
+
+const AGAIN = 'Copy the whole link again.';
 
 /** What a link opens. */
 export interface Link {
@@ -30,7 +33,7 @@ export interface Link {
 
 /** What is wrong with a link. */
 export interface LinkProblem {
-  readonly kind: 'cut-off' | 'other-version' | 'huge' | 'foreign';
+  readonly kind: 'cut-off' | 'other-version' | 'newer' | 'huge' | 'foreign';
   readonly sentence: string;
 }
 
@@ -53,6 +56,7 @@ export async function encodeLink(link: Link, version: string): Promise<string> {
     tick,
     bug,
     embed: embed === true ? 1 : undefined,
+    check: scenario && checksumOf(link),
     run: scenario && (await packScenario(scenario)),
   };
   const query = new URLSearchParams();
@@ -60,6 +64,11 @@ export async function encodeLink(link: Link, version: string): Promise<string> {
     if (value !== undefined) query.set(name, String(value));
   }
   return query.toString().replaceAll('%2F', '/');
+}
+
+/** Covers what decides the run besides the packed scenario, which has a checksum of its own. */
+function checksumOf({ scenario, bug }: Link): string {
+  return (foldText(0, JSON.stringify([scenario?.seed, scenario?.test, bug])) >>> 8).toString(36);
 }
 
 function packScenario({ file, text, used }: Scenario): Promise<string> {
@@ -89,6 +98,11 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     problem: { kind, sentence },
   });
   const [packed, made] = [word('run'), word('v')];
+  const isVersion = made !== undefined && /^\d+\.\d+\.\d[\w.+-]{0,25}$/.test(made);
+  if (isVersion && isNewer(made, version)) {
+    const sentence = `This link needs Whitewater ${made} or newer, and this is ${version}. Upgrade to open it.`;
+    return { link: {}, problem: { kind: 'newer', sentence } };
+  }
   if (packed !== undefined || (made !== undefined && (link.shipped ?? link.story) === undefined)) {
     const { text: joined, status } = await inflate(packed ?? '', BYTES_MAX);
     if (status === 'huge') {
@@ -97,7 +111,10 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     const lines = status === 'complete' ? joined : joined.slice(0, joined.lastIndexOf('\n') + 1);
     const [file, ...texts] = lines.split(SEPARATOR);
     if (texts.length === 0) {
-      return flawed('cut-off', 'This link is cut off or damaged, and its scenario is missing.');
+      return flawed(
+        'cut-off',
+        `This link is cut off or damaged, and its scenario is missing. ${AGAIN}`,
+      );
     }
     const used: [string, string][] = [];
     for (let at = 2; at < texts.length; at += 2) used.push([texts[at - 1], texts[at]]);
@@ -106,14 +123,24 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     if (status === 'damaged') {
       return flawed(
         'cut-off',
-        'This link is cut off or damaged, so lines may be missing or wrong.',
+        `This link is cut off or damaged, so lines may be missing or wrong. ${AGAIN}`,
       );
     }
   } else if (fragment !== '' && !['scenario', 'story', 'bug', 'embed'].some((n) => query.has(n))) {
-    return flawed('foreign', 'This link does not contain a scenario.');
+    return flawed('foreign', `This link does not contain a scenario. ${AGAIN}`);
   }
-  if (made === undefined || made === version) return { link, problem: null };
-  const other = /^[\w.+-]{1,30}$/.test(made) ? `version ${made}` : 'another version';
+  // Links of 0.5.0 have no checksum.
+  const isChecked = query.has('check') || (isVersion && isNewer(made, '0.5.0'));
+  if (link.scenario !== undefined && isChecked && word('check') !== checksumOf(link)) {
+    return flawed(
+      'cut-off',
+      `This link was changed or damaged, so its seed, test or bug may differ. ${AGAIN}`,
+    );
+  }
+  // A scenario keeps its run from 0.5.0 on, but one that ships may have been rewritten.
+  const isKept = link.scenario !== undefined && isVersion && !isNewer('0.5.0', made);
+  if (made === undefined || made === version || isKept) return { link, problem: null };
+  const other = isVersion ? `version ${made}` : 'another version';
   return flawed(
     'other-version',
     `This link is from ${other} of Whitewater, and this is ${version}, so the run may differ.`,

@@ -1,7 +1,7 @@
 // Reads what `--trace-out` writes, line by line, so that a file can be of any length.
 
 import type { TestResult, Verdict } from '../../dsl/index.ts';
-import { grouped, NODES_MAX } from '../../sim/index.ts';
+import { grouped, isNewer, NODES_MAX } from '../../sim/index.ts';
 import { quoted, TRACE_FORMAT } from '../../view/index.ts';
 import { type CarriedRun, type Recorded, recordedOf, scenarioOf } from './carried.ts';
 import { EventWindow } from './event-window.ts';
@@ -18,47 +18,57 @@ const VERDICTS: readonly Verdict[] = [
   'stalled',
   'broken',
   'skipped',
+  'interrupted',
 ];
+const AGAIN = 'Copy it again, or record it again with --trace-out.';
 
 type TracedRun = CarriedRun & { readonly recorded: Recorded };
 
 /**
  * The first test of a trace that failed, or else its first test; with `grep`, only among those whose name contains it. A
  * damaged trace is read up to the damage, which a notice names. Errors: rejects with a sentence for the user if there is no
- * such test.
+ * such test, or if the trace is newer than `version`, which is that of the reader.
  */
-export async function readTrace(bytes: ReadableStream<Uint8Array>, grep = ''): Promise<TracedRun> {
+export async function readTrace(
+  bytes: ReadableStream<Uint8Array>,
+  grep = '',
+  version = '',
+): Promise<TracedRun> {
   let first: TracedRun | undefined;
   let test: TracedTest | undefined;
   let [number, tests] = [0, 0];
+  let isUnwanted = false;
+  let lost: string[] = [];
   for await (const text of linesOf(bytes)) {
     number += 1;
     if (text.trim() === '') continue;
     const line = parsed(text);
     if (test === undefined) {
       if (line.type === undefined && tests === 0) break;
+      const isStray = line.type === undefined || (line.type === 'event' && !isUnwanted);
+      if (isStray && lost.length === 0) lost = [damaged(number, 'a test may be missing')];
       if (line.type !== 'trace') continue;
       tests += 1;
-      const header = headerOf(line, number);
+      const header = headerOf(line, number, version);
       const name = `${header.file} ${header.test}`.toLowerCase();
-      if (name.includes(grep.toLowerCase())) test = new TracedTest(header);
+      isUnwanted = !name.includes(grep.toLowerCase());
+      if (!isUnwanted) test = new TracedTest(header);
     } else if (line.type === 'end' || line.type === 'test') {
       // `run --json --trace` ends the events of a test with its result.
-      if (line.verdict !== 'passed' && line.verdict !== 'skipped') return test.finish(line);
+      if (!isResult(line)) return test.finish(line, damaged(number, 'the result is incomplete'));
+      if (line.verdict !== 'passed' && line.verdict !== 'skipped')
+        return test.finish(line, ...lost);
       first ??= test.finish(line);
       test = undefined;
     } else if (!test.take(line)) {
-      return test.finish(
-        {},
-        `Line ${grouped(number)} of the trace is damaged, so the run ends before it.`,
-      );
+      return test.finish({}, damaged(number, 'the run ends before it'));
     }
   }
   if (test !== undefined)
-    return test.finish({}, 'The trace is cut off, so the end of the run is missing.');
+    return test.finish({}, `The trace is cut off, so the end of the run is missing. ${AGAIN}`);
   if (first !== undefined) {
     const choice = `The trace has ${grouped(tests)} tests. Choose another with --grep.`;
-    return tests > 1 && grep === '' ? { ...first, notices: [choice] } : first;
+    return { ...first, notices: tests > 1 && grep === '' ? [...lost, choice] : lost };
   }
   if (tests > 0) throw new Error(`No test in this trace has ${JSON.stringify(grep)} in its name.`);
   throw new Error(
@@ -66,15 +76,31 @@ export async function readTrace(bytes: ReadableStream<Uint8Array>, grep = ''): P
   );
 }
 
-function headerOf(line: Line, number: number): typeof HEADER {
+function damaged(number: number, effect: string): string {
+  return `Line ${grouped(number)} of the trace is damaged, so ${effect}. ${AGAIN}`;
+}
+
+function isResult(line: Line): boolean {
+  const hasFailure = line.type === 'end' && (line.failure ?? null) !== null;
+  if (hasFailure && failureOf(line.failure) === undefined) return false;
+  return fits(line, { ticks: 0, hash: '' }) && VERDICTS.some((verdict) => verdict === line.verdict);
+}
+
+function headerOf(line: Line, number: number, ours: string): typeof HEADER {
+  const made = /^[\w.+-]{1,30}$/.exec(fits(line, { version: '' }) ? line.version : '')?.[0];
+  if (made !== undefined && isNewer(made, ours)) {
+    throw new Error(
+      `This trace needs Whitewater ${made} or newer, and this is ${ours}. Upgrade to open it.`,
+    );
+  }
   if (typeof line.format === 'number' && line.format !== TRACE_FORMAT) {
     throw new Error(
       `This trace has format ${line.format}, but this version reads format ${TRACE_FORMAT}. ` +
-        'Open it with the version that recorded it.',
+        `Open it with the version that recorded it${made === undefined ? '' : `, ${made}`}.`,
     );
   }
   if (fits(line, HEADER) && line.nodes >= 1 && line.nodes <= NODES_MAX) return line;
-  throw new Error(`Line ${grouped(number)} is not the start of a trace of Whitewater.`);
+  throw new Error(`Line ${grouped(number)} is not the start of a trace of Whitewater. ${AGAIN}`);
 }
 
 class TracedTest {

@@ -69,7 +69,7 @@ export function eventOf(line: Line): TraceEvent | undefined {
       kind,
       cause: checked(line.cause ?? -1, 0),
       line: checked(line.line ?? 0, 0),
-      request: requestNamed(String(request)) ?? null,
+      request: requestNamed(renamed(String(request))) ?? null,
       message: message ? packetOf(message) : null,
       text,
       ...(requests ? { requests: checked(requests, ['']).map(requestOf) } : {}),
@@ -112,11 +112,16 @@ function commandOf(command: unknown): string {
 }
 
 function requestOf(name: unknown): typeof NO_REQUEST {
-  return requestNamed(String(name)) ?? NO_REQUEST;
+  return requestNamed(renamed(String(name))) ?? NO_REQUEST;
 }
 
 function endpointOf(name: string): number {
-  return checked(endpointNamed(name), 0);
+  return checked(endpointNamed(renamed(name)), 0);
+}
+
+/** Version 0.1.0 called the probe `judge`. */
+function renamed(name: string): string {
+  return name.replace(/^judge\b/, 'probe');
 }
 
 function checked<Sample>(value: unknown, sample: Sample): Sample & Line {

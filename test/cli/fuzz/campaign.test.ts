@@ -181,7 +181,13 @@ describe('a campaign with invalid files or folders', () => {
 });
 
 test('a campaign that must reach every situation fails if one never occurs', () => {
-  const whole = { version: '0', seed: '1', profile: 'everything', overrides: {} } as const;
+  const whole = {
+    version: '0',
+    edition: '0.6',
+    seed: '1',
+    profile: 'everything',
+    overrides: {},
+  } as const;
   const settings = { ...whole, coverage: true, audit: false, bug: null };
   const totals = { ...NOTHING, runs: 1_000, coverage: new Coverage(1_000).toJSON() };
   expect(missingIn(settings, { ...totals, runs: 999 }).reason).toBe('below 1,000 runs');
