@@ -80,11 +80,11 @@ export type ReadOutcome =
   | { readonly request: RequestId; readonly ok: true; readonly readIndex: LogIndex }
   | { readonly request: RequestId; readonly ok: false; readonly reason: 'not-leader' };
 
-/** Why a node refused its vote, in the order of its checks. */
-export type VoteRefusal = 'stale-term' | 'hears-leader' | 'voted' | 'log-behind';
+/** Why a node refused its vote, in the order of its checks. The core never says `unknown`. */
+export type VoteRefusal = 'stale-term' | 'hears-leader' | 'voted' | 'log-behind' | 'unknown';
 
-/** Why a leader stepped down although it saw no higher term. */
-export type StepDownReason = 'lost-quorum' | 'stalled-disk' | 'requested' | 'removed';
+/** Why a leader stepped down although it saw no higher term. The core never says `unknown`. */
+export type StepDownReason = 'lost-quorum' | 'stalled-disk' | 'requested' | 'removed' | 'unknown';
 
 /** What a comparison of the node before and after the call would not show. For diagnosis. */
 export type CoreEvent =

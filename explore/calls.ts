@@ -169,7 +169,9 @@ export class Calls {
             request,
             out,
           );
-      } else if (packet.kind !== 'client-response') CORE.step(core, packet, out);
+      } else if (packet.kind !== 'client-response' && packet.kind !== 'other') {
+        CORE.step(core, packet, out);
+      }
     }
   }
 

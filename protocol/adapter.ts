@@ -19,6 +19,8 @@ export class Adapter implements RaftFactory {
   private connection: Connection | null;
   /** The nodes that it has, by number, each with all that it was asked. */
   readonly nodes = new Map<number, readonly Asked[]>();
+  /** The most writes in a row that a call has led to. It makes guesses better, and decides nothing. */
+  writesInRow = 1;
   private lastNumber = 0;
   /** Whether the present run has not been repeated yet. */
   private isFirstAttempt = true;
@@ -112,7 +114,7 @@ export function connectionTo(create: () => (call: Call) => unknown): Connection 
       return answer(made);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      throw new AdapterFailure('panicked', `the adapter throws an error: ${message}`);
+      throw new AdapterFailure('panicked', `the adapter throws an error: ${message}`, message);
     }
   };
   return {

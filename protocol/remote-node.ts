@@ -33,8 +33,6 @@ export function addressed(node: number, asked: NodeCall): Call<NodeCall['call']>
 export class RemoteNode {
   /** Names the node in calls. The adapter may not have it, or it may have gone on as another copy. */
   number = 0;
-  /** By write of the server that is not durable yet, oldest first: how many of the node's it is. */
-  writes: number[] = [];
   /** What became of snapshots that it sent. The node learns it with its next tick. */
   deliveries: { readonly to: NodeId; readonly arrived: boolean }[] = [];
   /** Reads that it has not confirmed yet, by name. Those that are only expected have not begun. */
@@ -65,7 +63,6 @@ export class RemoteNode {
     this.goBack();
     this.isShared = true;
     return Object.assign(new RemoteNode(this.adapter, this.name), this, {
-      writes: this.writes.slice(),
       deliveries: this.deliveries.slice(),
       reads: new Map(this.reads),
       outputs: this.outputs.slice(),
@@ -90,6 +87,13 @@ export class RemoteNode {
     const name = this.nameOfRead(request);
     this.reads.set(name, { request, hasBegun: true });
     return name;
+  }
+
+  /** Forgets a read. Returns its request, unless it had ended before. */
+  endRead(name: string): RequestId | undefined {
+    const request = this.reads.get(name)?.request;
+    this.reads.delete(name);
+    return request;
   }
 
   stop(): void {
@@ -128,7 +132,7 @@ export class RemoteNode {
     guesses.shift();
     this.note(asked, output);
     // The end of a write was expected in case there would be one.
-    if (guesses.at(0)?.turn === 'written' && output?.write === undefined) guesses.shift();
+    while (guesses.at(0)?.turn === 'written' && output?.write === undefined) guesses.shift();
     return output ?? {};
   }
 

@@ -5,10 +5,10 @@ import type { Node } from '../core/index.ts';
 import { deliverToClient } from './clients/simulated-clients.ts';
 import { type Endpoint, isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/packet-hash.ts';
-import type { Packet } from './common/packet.ts';
+import type { OtherMessage, Packet } from './common/packet.ts';
 import { takeRequest, takeResponse } from './fast-path.ts';
-import { reportSnapshot } from './send.ts';
 import { linkKey, type LossReason } from './network/network.ts';
+import { reportLoss, reportSnapshot } from './server/host-duties.ts';
 import { afterCall } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
 import type { Server } from './server/server.ts';
@@ -85,9 +85,14 @@ export function handOver(world: World, packet: Packet, cause: number): void {
     }
     if (!isClient(from) && isOfAnotherCluster(world, server, packet)) return;
     noteDelivery(world, packet);
-    if (kind !== 'client-response') take(world, server, core, packet);
+    if (kind === 'other') takeOther(world, server, core, packet);
+    else if (kind !== 'client-response') take(world, server, core, packet);
   }
   world.afterEvent?.();
+}
+
+function takeOther(world: World, server: Server, core: Node, { body }: OtherMessage): void {
+  world.call(server, core, (out) => world.raft.library?.order(core, { call: 'step', body }, out));
 }
 
 /** A node takes a message or a client's request, and its server does what follows. */
@@ -95,7 +100,7 @@ function take(
   world: World,
   server: Server,
   core: Node,
-  packet: Exclude<Packet, { kind: 'client-response' }>,
+  packet: Exclude<Packet, { kind: 'client-response' | 'other' }>,
 ): void {
   const { before, on, out } = world;
   const { kind, from } = packet;
@@ -167,7 +172,7 @@ function isForFormer(world: World, server: Server, packet: Packet): boolean {
 }
 
 function lose(world: World, packet: Packet, reason: LossReason): void {
-  reportSnapshot(world, packet, false);
+  reportLoss(world, packet);
   world.network.lose(packet, linkKey(packet.from, packet.to), reason, world.now);
   world.lastFaultAt = world.now;
   for (const listener of world.on.lost) listener.lost(packet, reason);

@@ -16,10 +16,10 @@ import {
   firstChange,
   hashState,
   positionOf,
-  snapshotByPolicy,
   syncsAtOnce,
 } from './server/output-handler.ts';
 import type { Server } from './server/server.ts';
+import { snapshotByPolicy } from './server/snapshot-policy.ts';
 import { afterTimer, nextElectionTimeout } from './server/timers.ts';
 import type { World } from './world.ts';
 

@@ -148,6 +148,9 @@ export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
+export type { Library, Notice, Stored } from './common/library.ts';
+export type { OtherMessage } from './common/packet.ts';
+export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { type Design, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {

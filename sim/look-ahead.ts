@@ -8,8 +8,9 @@ import { isClient } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import type { Ahead, AheadPacket } from './common/raft.ts';
 import { matches } from './network/network.ts';
-import { isDurableBy, isSnapshotDue } from './server/output-handler.ts';
+import { isDurableBy } from './server/output-handler.ts';
 import { isRunning, type RunningServer, type Server } from './server/server.ts';
+import { isSnapshotDue } from './server/snapshot-policy.ts';
 import { ticksOnce } from './server/timers.ts';
 import type { World } from './world.ts';
 
@@ -39,7 +40,7 @@ export function lookAhead(
     if (isClient(to) || packet.kind === 'client-response' || waiting.has(to)) continue;
     const server = world.nodes[to];
     if (!isRunning(server) || !arrives(world, server, packet)) continue;
-    if (isCertain(world, packet)) {
+    if (packet.kind !== 'other' && isCertain(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
       steps.push({ node: server.core, packet, isDurable });
       if (!mayInterrupt(world, server)) continue;

@@ -3,6 +3,7 @@
 import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import { linkKey, type Sending } from './network/network.ts';
+import { reportLoss } from './server/host-duties.ts';
 import type { World } from './world.ts';
 
 /** Sends a packet. Requests get an id; answers carry the one of their request, and an order needs none. */
@@ -23,13 +24,6 @@ export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpo
 }
 
 function divert(world: World, packet: Packet, sending: Exclude<Sending, 'once'>): void {
-  if (sending !== 'twice' && sending !== 'replayed') reportSnapshot(world, packet, false);
+  if (sending !== 'twice' && sending !== 'replayed') reportLoss(world, packet);
   for (const listener of world.on.diverted) listener.diverted(packet, sending);
-}
-
-/** A server that sends a snapshot learns from the connection whether it arrived. */
-export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
-  if (packet.kind !== 'snapshot-request') return;
-  const sender = world.nodes[packet.from].core;
-  if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
 }

@@ -10,11 +10,13 @@ import {
   configurationOf,
   type Message,
   NO_CONFIGURATION,
+  type Node,
   type NodeId,
   Output,
 } from '../core/index.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
+import { designOf } from './common/design.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
 import type { Tolerated } from './common/finding.ts';
 import { NEVER } from './common/latency.ts';
@@ -35,6 +37,7 @@ import { Network } from './network/network.ts';
 import type { SafetyChecker } from './safety/checker.ts';
 import { Before } from './server/before.ts';
 import { formatDisks } from './server/initial-logs.ts';
+import { callNode } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
@@ -174,6 +177,10 @@ export class World implements WorldView {
 
   private createServer(id: NodeId, initial: Configuration): Server {
     const options = completeOptions({ ...this.setup.options, ...this.raft.about.fixed });
+    const { heartbeatsPerTimeout } = designOf(this.raft.about);
+    if (heartbeatsPerTimeout > 0) {
+      options.heartbeatTicks = Math.ceil(options.electionTimeoutTicksMin / heartbeatsPerTimeout);
+    }
     const server = new Server(id, options, initial);
     server.seed(this.seed);
     return server;
@@ -283,6 +290,11 @@ export class World implements WorldView {
   settle(only: readonly NodeId[] | null = null, most = 10_000): boolean {
     if (this.halted) return true;
     return this.guarded(() => settle(this, only, most)) === true || this.halted;
+  }
+
+  /** Calls a node, and does what follows. */
+  call<Result>(server: Server, core: Node, call: (out: Output) => Result): Result {
+    return callNode(this, server, core, call);
   }
 
   /** An id that no request had. */

@@ -55,6 +55,9 @@ export function hashPacket(hash: RollingHash, now: number, packet: Packet): void
       hash.add(packet.request.sequence);
       hash.add(packet.kind === 'read-response' ? packet.readIndex : -1);
       return;
+    case 'other':
+      hash.add(16);
+      return hash.addText(packet.name);
     case 'fetch-request':
       hash.add(14);
       hash.add(packet.commitIndex);

@@ -2,7 +2,7 @@
 // nodes.
 
 import type { Answer, Ask } from '../../client/index.ts';
-import type { Entry, Message, MessageId, NodeId, RequestId } from '../../core/index.ts';
+import type { Entry, Message, MessageId, NodeId, RequestId, Term } from '../../core/index.ts';
 import { MESSAGE_KINDS } from '../../core/index.ts';
 import type { Endpoint } from './endpoint.ts';
 
@@ -26,8 +26,20 @@ export interface ClientResponse {
   readonly answer: Answer;
 }
 
+/** A message of a library that is none of Raft's. */
+export interface OtherMessage {
+  readonly kind: 'other';
+  readonly from: NodeId;
+  readonly to: NodeId;
+  id: MessageId;
+  readonly term: Term;
+  /** What the library calls it. */
+  readonly name: string;
+  readonly body: unknown;
+}
+
 /** Anything on the network. */
-export type Packet = Message | ClientRequest | ClientResponse;
+export type Packet = Message | ClientRequest | ClientResponse | OtherMessage;
 export type PacketKind = Packet['kind'];
 
 /** All kinds of packets, in the order of their codes in hashes. Append only. */
@@ -35,6 +47,7 @@ export const PACKET_KINDS: readonly PacketKind[] = [
   ...MESSAGE_KINDS,
   'client-request',
   'client-response',
+  'other',
 ];
 
 /** A packet on its way. */

@@ -3,6 +3,7 @@
 import * as core from '../../core/index.ts';
 import type { ClientRequest } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
+import type { Library } from './library.ts';
 
 type Core = typeof core;
 
@@ -16,6 +17,10 @@ export interface Boot {
   readonly incarnation: number;
   /** For random choices that the world does not make for the node. Below 2^31. */
   readonly seed: number;
+  /** What else the implementation has stored. */
+  readonly state?: string | undefined;
+  /** Whether anything listens to what the library logs. */
+  readonly isVerbose?: boolean;
 }
 
 /** What a node can get ahead of its turn. */
@@ -59,6 +64,8 @@ export interface Raft extends Pick<
   | 'tick'
 > {
   readonly about: Implementation;
+  /** Only if the nodes mirror a library that keeps its own data. */
+  readonly library?: Library;
   readonly propose: Refusable<Core['propose']>;
   readonly changeConfiguration: Refusable<Core['changeConfiguration']>;
   readonly transferLeadership: Refusable<Core['transferLeadership']>;

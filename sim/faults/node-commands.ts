@@ -10,8 +10,9 @@ import {
   optionProblems,
   type Options,
 } from '../../core/index.ts';
-import { callNode, compactNow, snapshotNow } from '../server/output-handler.ts';
+import { callNode } from '../server/output-handler.ts';
 import { askForIndex } from '../server/request-handler.ts';
+import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
 
 /** Makes a node take a snapshot of all it has applied. Returns false when it does not run or has one. */

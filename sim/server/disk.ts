@@ -20,12 +20,14 @@ import {
   type WritePosition,
 } from '../../core/index.ts';
 import type { Range } from '../common/latency.ts';
+import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { Damage } from './damage.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
   readonly votedFor: NodeId;
+  readonly state?: string | undefined;
   /** The snapshot that takes the place of the one before; null leaves it alone. */
   readonly snapshot: Snapshot | null;
   /** Where the log begins now; null leaves it alone. */
@@ -46,6 +48,8 @@ export interface PendingWrite extends WritePosition {
 export class Disk {
   term: Term = 0;
   votedFor: NodeId = NOBODY;
+  /** What else a library stores. */
+  state: string | undefined = undefined;
   snapshot: Snapshot | null = null;
   /** Where the log begins. */
   base: LogBase = LOG_START;
@@ -192,10 +196,11 @@ export class Disk {
   }
 
   /** Makes the node's present state durable at once: the path of a disk that takes no time. */
-  syncNow(node: Node, write: Write): void {
-    this.damage.overwriteTermAndVote(this, node.currentTerm, node.votedFor);
-    this.term = node.currentTerm;
-    this.votedFor = node.votedFor;
+  syncNow(node: Node, write: Write, stored: Stored = node): void {
+    this.damage.overwriteTermAndVote(this, stored.currentTerm, stored.votedFor);
+    this.term = stored.currentTerm;
+    this.votedFor = stored.votedFor;
+    this.state = stored.state;
     this.commitIndex = node.commitIndex;
     if (write.movesBase) this.moveBase(node.log.base);
     if (write.snapshot !== null) this.replaceSnapshot(write.snapshot);
@@ -211,11 +216,17 @@ export class Disk {
   }
 
   /** Notes a write of the node's present state, durable in tick `due` at the earliest. */
-  startWrite(node: Node, { fromIndex, snapshot, movesBase }: Write, due: number): PendingWrite {
+  startWrite(
+    node: Node,
+    { fromIndex, snapshot, movesBase }: Write,
+    due: number,
+    stored: Stored = node,
+  ): PendingWrite {
     const last = this.pending.length === 0 ? undefined : this.pending.at(-1);
     const write: PendingWrite = {
-      term: node.currentTerm,
-      votedFor: node.votedFor,
+      term: stored.currentTerm,
+      votedFor: stored.votedFor,
+      state: stored.state,
       snapshot,
       base: movesBase ? node.log.base : null,
       fromIndex,
@@ -238,6 +249,7 @@ export class Disk {
     this.damage.overwriteTermAndVote(this, write.term, write.votedFor);
     this.term = write.term;
     this.votedFor = write.votedFor;
+    this.state = write.state;
     this.commitIndex = write.commitIndex;
     if (write.base !== null) this.moveBase(write.base);
     if (write.snapshot !== null) this.replaceSnapshot(write.snapshot);
@@ -288,6 +300,7 @@ export class Disk {
     this.format({ term: 0, votedFor: NOBODY, snapshot: null, base: LOG_START, entries: [] });
     this.pending = [];
     this.damagedEntries = [];
+    this.state = undefined;
     this.wiped = true;
   }
 

@@ -5,7 +5,6 @@ import {
   checksumAfter,
   type Entry,
   type LogIndex,
-  membersOf,
   type Node,
   type NodeId,
   type Output,
@@ -13,13 +12,14 @@ import {
   type Snapshot,
   type WritePosition,
 } from '../../core/index.ts';
-import { isMember, mayVote } from '../common/majority.ts';
 import { drawBetween } from '../common/random.ts';
 import { EndlessTick } from '../guard.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
+import { afterOutput } from './host-duties.ts';
+import { takeNotices } from './notices.ts';
 import { answerApplied, answerInstalled, answerReads, takeReadOutcome } from './request-handler.ts';
 import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
@@ -60,6 +60,8 @@ export function callNode<Result>(
 export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
   if (world.eventOrdinal > world.eventsMax) throw new EndlessTick();
+  const { library } = world.raft;
+  if (library !== undefined) takeNotices(world, server, core, library);
   for (let offset = 0; offset < on.called.length; offset++) {
     on.called[offset].called(server, core, before);
   }
@@ -88,6 +90,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     }
   }
   if (!out.isEmpty) carryOut(world, server, core);
+  else if (library?.wantsSnapshot(core) === true) afterOutput(world, server, core);
 }
 
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */
@@ -153,10 +156,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
   if (syncedAtOnce) confirmWrite(world, server, core, positionOf(core));
   else if (last !== undefined) completeDueWrites(world, server, world.now);
   if (server.core !== core) return;
-  if (world.settings.snapshotEvery > 0) snapshotByPolicy(world, server, core);
-  const { membersCountOn, removedLeaderStepsDown } = world.raft.about;
-  if (membersCountOn === 'apply') snapshotForNewcomers(world, server, core);
-  if (!removedLeaderStepsDown) restartRemovedLeader(world, server, core);
+  afterOutput(world, server, core);
 }
 
 /** Applies the entries that a call has committed, and answers the reads that waited for them. */
@@ -166,67 +166,6 @@ export function applyCommitted(world: World, server: Server, core: Node): void {
     apply(world, server, core, out.committed.items[offset]);
   }
   if (out.committed.count > 0 || out.install !== null) answerReads(world, server);
-}
-
-/** Some implementations rely on their host to stop a leader that has applied its own removal. */
-function restartRemovedLeader(world: World, server: Server, core: Node): void {
-  if (server.core !== core || core.role.kind !== 'leader') return;
-  if (mayVote(core.configuration, server.id)) return;
-  crashNode(world, server, 'it led, and applied its own removal');
-  server.restartAt = world.now + 1;
-}
-
-/**
- * Implementations in which members count once they are applied cannot bring in a new one by a
- * snapshot from before. Their hosts take another when one is needed, and so do we.
- */
-function snapshotForNewcomers(world: World, server: Server, core: Node): void {
-  const { snapshot, configuration, configurationIndex, lastApplied } = core;
-  if (snapshot === null || snapshot.index >= configurationIndex) return;
-  const hasAll = membersOf(configuration).every((id) => isMember(snapshot.configuration, id));
-  if (!hasAll && lastApplied >= configurationIndex) snapshotNow(world, server, core);
-}
-
-/**
- * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
- * compaction does not postpone the next one, or frequent backups would let the log grow for ever.
- */
-export function isSnapshotDue(
-  { settings }: World,
-  { snapshot, log }: Node,
-  index: LogIndex,
-): boolean {
-  const { snapshotEvery, snapshotKeep } = settings;
-  const covered = snapshot?.index ?? 0;
-  if (snapshotEvery === 0 || index === covered) return false;
-  return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
-}
-
-/** Takes a snapshot and compacts the log, if that is due. */
-export function snapshotByPolicy(world: World, server: Server, core: Node): void {
-  const { snapshotKeep } = world.settings;
-  if (!isSnapshotDue(world, core, core.lastApplied)) return;
-  snapshotNow(world, server, core);
-  // The disk may have failed over it.
-  if (server.core === core) compactNow(world, server, core, core.lastApplied - snapshotKeep);
-}
-
-/** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
-export function snapshotNow(world: World, server: Server, core: Node): boolean {
-  return callNode(world, server, core, (out) => {
-    const state = server.machine.toText();
-    const snapshot = world.raft.takeSnapshot(core, state, out);
-    if (snapshot === null) return false;
-    for (const listener of world.on.snapshotTaken) {
-      listener.snapshotTaken(server, core, snapshot, state);
-    }
-    return true;
-  });
-}
-
-/** Drops a node's log up to an index, as far as its snapshot covers it. */
-export function compactNow(world: World, server: Server, core: Node, upTo: LogIndex): void {
-  callNode(world, server, core, (out) => world.raft.compactLog(core, upTo, out));
 }
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
@@ -253,13 +192,18 @@ function drawWriteTicks({ settings, now }: World, { disk, diskSalt }: Server): n
 
 function syncNow(world: World, server: Server, core: Node): void {
   const { write } = world.out;
-  server.disk.syncNow(core, write);
+  server.disk.syncNow(core, write, world.raft.library?.stored(core));
   for (const listener of world.on.synced) listener.synced(server, core, write.fromIndex);
 }
 
 function startWrite(world: World, server: Server, core: Node): void {
   const due = world.now + drawWriteTicks(world, server);
-  const write = server.disk.startWrite(core, world.out.write, due);
+  const write = server.disk.startWrite(
+    core,
+    world.out.write,
+    due,
+    world.raft.library?.stored(core),
+  );
   for (const listener of world.on.writing) listener.writing(server, core, write);
 }
 

@@ -15,6 +15,7 @@ import {
   type LogIndex,
   type Node,
   type ReadOutcome,
+  type RequestId,
   type Snapshot,
   staleTicks,
 } from '../../core/index.ts';
@@ -124,6 +125,27 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   server.reads.splice(offset, 1);
   const leader = server.core?.leaderId ?? -1;
   answer(world, server, read.packet, { ok: false, reason: outcome.reason, leader });
+}
+
+/** A library refuses a request that it had accepted. */
+export function refuseLate(
+  world: World,
+  server: Server,
+  { role, leaderId: leader }: Node,
+  { request, why }: { readonly request: RequestId; readonly why: string },
+): void {
+  const isIt = ({ packet }: { readonly packet: ClientRequest }): boolean =>
+    isSameRequest(packet.request, request);
+  const lists = [server.reads, server.unplaced, server.proposals];
+  const list = lists.find((waiting) => waiting.some(isIt));
+  if (list === undefined) return;
+  const [{ packet }] = list.splice(list.findIndex(isIt), 1);
+  // Another attempt at the same write may still take effect. Those at a read are one to the library.
+  if (server.unplaced.some(isIt) || server.proposals.some(isIt)) return;
+  server.reads = server.reads.filter((read) => !isIt(read));
+  server.changes = server.changes.filter((change) => !isIt(change));
+  if (role.kind === 'leader') answer(world, server, packet, { ok: false, reason: 'refused', why });
+  else answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }
 
 /** Answers every read whose index is applied. */

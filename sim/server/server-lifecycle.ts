@@ -70,6 +70,9 @@ function run(world: World, server: Server, durable: DurableState): void {
   if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
   else restoreMachine(world, server, core.snapshot);
   for (const listener of world.on.started) listener.started(server, core);
+  const afterStart = world.raft.library?.afterStart ?? null;
+  if (afterStart !== null && !world.halted)
+    world.call(server, core, (out) => afterStart(core, out));
 }
 
 /** Replaces the state machine by a snapshot, unless a check has stopped the world. */
@@ -83,6 +86,8 @@ function bootOf(world: World, server: Server): Boot {
     members: world.initialConfiguration,
     commitIndex: server.disk.commitIndex,
     incarnation: server.incarnation,
+    state: server.disk.state,
+    isVerbose: world.on.said.length > 0,
     // The core draws nothing by itself, and a salt takes a while.
     seed:
       world.raft === CORE
@@ -191,6 +196,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.restartAt = 0;
   server.pausedSince = -1;
   server.backlog = [];
+  server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.disk.losePending(isTorn);
   forgetAskers(server);

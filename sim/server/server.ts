@@ -124,6 +124,8 @@ export class Server {
   /** Tick in which it was paused; -1 when it runs. What arrives meanwhile waits in `backlog`. */
   pausedSince = -1;
   backlog: Travelling[] = [];
+  /** The bodies of its messages that were lost since its last tick. Replaced, never changed. */
+  lostBodies: readonly unknown[] = [];
   /** Crash when the next write would become durable. */
   crashesBeforeSync = false;
 

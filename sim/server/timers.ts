@@ -3,6 +3,7 @@
 
 import { type Node, UNDRAWN } from '../../core/index.ts';
 import { drawBetween } from '../common/random.ts';
+import { tellLosses } from './host-duties.ts';
 import { afterCall } from './output-handler.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
@@ -22,6 +23,7 @@ export function tickCore(world: World, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
   afterTimer(world, server, core);
+  if (server.lostBodies.length > 0) tellLosses(world, server, core);
 }
 
 /** What follows that call. */

@@ -56,6 +56,8 @@ export function packetBody(packet: Packet): string {
         : `term ${packet.term}, has ${packet.offset} of the snapshot up to ${packet.index}`;
     case 'timeout-now':
       return `term ${packet.term}, campaign now`;
+    case 'other':
+      return `term ${packet.term}, ${JSON.stringify(packet.name.slice(0, 80))}`;
     case 'read-request':
       return `${requestName(packet.request)} from which index?`;
     case 'read-response':
@@ -102,6 +104,7 @@ const STEP_DOWN: Readonly<Record<StepDownReason, string>> = {
   'stalled-disk': ': it has neither written nor committed for two election timeouts',
   'lost-quorum': ': no quorum answered for an election timeout',
   removed: ': it is no longer a voter',
+  unknown: '',
 };
 
 /** A core event in words, as said of the node it happened at. Refusals: see `refusals.ts`. */

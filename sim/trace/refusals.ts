@@ -12,6 +12,8 @@ export function refusalText(refused: VoteRefused): string {
       return `its own term, ${ownTerm}, is higher than ${refused.pre ? term - 1 : term}`;
     case 'hears-leader':
       return hearingText(refused);
+    case 'unknown':
+      return 'it gives no reason';
     case 'voted':
       return `it voted for ${votedFor === refuser ? 'itself' : endpointName(votedFor)} in term ${ownTerm}`;
     case 'log-behind': {

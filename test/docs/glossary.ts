@@ -71,6 +71,7 @@ export const MESSAGES: Glossary<PacketKind> = {
   'fetch-response': 'These entries, or a piece of a snapshot.',
   'client-request': 'A request from a client or an operator.',
   'client-response': 'Its answer.',
+  other: 'A message of another implementation that is none of these.',
 };
 
 export const PROFILES: Glossary<RandomProfile> = {
@@ -244,7 +245,7 @@ export const NODE_REFUSALS: Refusals<ReasonOf<AttachOutcome | DiskVerdict>> = {
 };
 
 /** Why nodes refuse each other's requests. That is part of the protocol. */
-export const PEER_REFUSALS: Refusals<VoteRefusal | Exclude<AppendRefusal, 'none'>> = {
+export const PEER_REFUSALS: Refusals<Exclude<VoteRefusal | AppendRefusal, 'none' | 'unknown'>> = {
   'stale-term': {
     meaning: 'The sender’s term is over.',
     next: 'The sender learns the newer term from the answer and becomes a follower.',

@@ -101,7 +101,9 @@ test('an implementation that acts differently when a test is repeated is named',
 });
 
 test('a snapshot comes back as it was given', () => {
-  expect(installing((data) => data.slice(0, -1), 1, 2).failure?.message).toMatch(/^the `data` of/);
+  expect(installing((data) => data.slice(0, -1), 1, 2).failure?.message).toMatch(
+    /^n1 loads a snapshot up to entry 2 with content that no node took/,
+  );
 });
 
 test('a refused start skips the test', () => {

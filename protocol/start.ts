@@ -1,0 +1,79 @@
+// The call `start`, and the node that mirrors what it starts.
+
+import {
+  type Configuration,
+  type DurableState,
+  type NodeId,
+  type Options,
+  restoreNode,
+} from '../core/index.ts';
+import { type Boot, designOf, Unsupported } from '../sim/index.ts';
+import type { Adapter } from './adapter.ts';
+import type { Call } from './messages.ts';
+import { adoptMembers } from './mirror/members.ts';
+import { Mirror, type MirroredNode } from './mirror/mirror.ts';
+import { RemoteNode } from './remote-node.ts';
+import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
+
+/** `initial` has no members if the node joins. Errors: throws `Unsupported` if the adapter refuses. */
+export function startNode(
+  adapter: Adapter,
+  id: NodeId,
+  options: Options,
+  initial: Configuration,
+  durable: DurableState,
+  { members, commitIndex, seed, incarnation, state, isVerbose }: Boot,
+): MirroredNode {
+  const remote = new RemoteNode(adapter, `${id}.${incarnation}`);
+  const { snapshot, term, votedFor: vote, base, entries } = durable;
+  const { snapshots, joiners } = designOf(adapter.about);
+  const isFirstVersion = adapter.hello.protocol === 1;
+  const covered = snapshot?.index ?? 0;
+  const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
+  const { refused, committed = [] } = remote.ask({
+    call: 'start',
+    id,
+    seed,
+    options: settingsOf(options),
+    members: membersOf(snapshot?.configuration ?? members),
+    term,
+    vote,
+    commit: Math.max(commitIndex, covered),
+    ...(snapshot === null ? {} : { snapshot: snapshotTo(snapshot) }),
+    entries: kept.map(entryTo),
+    ...(state === undefined ? {} : { state }),
+    ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
+    ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
+  });
+  if (refused !== undefined) throw new Unsupported(refused);
+  // Where the term is a write of its own, an entry may be durable before its term.
+  const enough = { ...durable, term: Math.max(term, (entries.at(-1) ?? base).term) };
+  const node = Object.assign(
+    restoreNode(id, options, joiners === 'empty' ? initial : members, enough),
+    {
+      currentTerm: term,
+      stableTerm: term,
+      isMirror: true,
+      remote,
+      mirror: new Mirror(adapter, incarnation, { currentTerm: term, votedFor: vote, state }),
+    },
+  );
+  // Entries are handed out later, but their members count from the start.
+  for (const { index, members: changed } of committed) {
+    if (changed !== undefined && index > node.configurationIndex)
+      adoptMembers(node, index, configurationFrom(changed));
+  }
+  return node;
+}
+
+function settingsOf(options: Options): Call<'start'>['options'] {
+  return {
+    electionTimeoutTicksMin: options.electionTimeoutTicksMin,
+    electionTimeoutTicksMax: options.electionTimeoutTicksMax,
+    heartbeatTicks: options.heartbeatTicks,
+    preVote: options.preVote,
+    checkQuorum: options.checkQuorum,
+    batchSizeMax: options.batchSizeMax,
+    inflightMax: options.inflightMax,
+  };
+}

@@ -1,0 +1,43 @@
+// What a host and a library exchange besides the calls of `Raft` and their `Output`.
+
+import type { NodeId, Node, Output, RequestId, Snapshot, Term } from '../../core/index.ts';
+import type { Violation } from './violation.ts';
+
+/** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
+export interface Stored {
+  readonly currentTerm: Term;
+  readonly votedFor: NodeId;
+  /** Opaque to the host. */
+  readonly state?: string | undefined;
+}
+
+/** Something that a library's answer tells its host. */
+export type Notice =
+  | { readonly kind: 'log' | 'view'; readonly text: string }
+  /** A request that was accepted at first will not take effect. */
+  | { readonly kind: 'failed'; readonly request: RequestId; readonly why: string }
+  /** The library stores a snapshot that it was offered. */
+  | { readonly kind: 'taken'; readonly snapshot: Snapshot }
+  /** A write breaks a rule, in a way that the node's data cannot show afterwards. */
+  | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
+
+/** A call of the protocol, without its node. */
+export interface Order {
+  readonly call: string;
+  readonly [parameter: string]: unknown;
+}
+
+export interface Library {
+  /** Whether a node wants to know which of its messages were lost. */
+  readonly hearsOfLosses: boolean;
+  /** Hands out what a node wants done as it starts. Null if that comes with its next call. */
+  readonly afterStart: ((node: Node, out: Output) => void) | null;
+  /** Makes a call that needs no translation. Returns why it was refused. */
+  order(node: Node, order: Order, out: Output): string | undefined;
+  /** What the node's last write stores. */
+  stored(node: Node): Stored;
+  /** The notices since this was asked last. */
+  takeNotices(node: Node): readonly Notice[];
+  /** Whether the node has asked for a snapshot, and one can be taken now. */
+  wantsSnapshot(node: Node): boolean;
+}

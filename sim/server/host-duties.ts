@@ -1,0 +1,84 @@
+// What a host does for its node without being asked by a test, because the manuals of libraries
+// leave it to their hosts. None of it may hide what a library does wrong.
+
+import { awaitsAddition, membersOf, type Message, type Node } from '../../core/index.ts';
+import { isMember, mayVote } from '../common/majority.ts';
+import type { Packet } from '../common/packet.ts';
+import type { World } from '../world.ts';
+import { crashNode } from './server-lifecycle.ts';
+import type { Server } from './server.ts';
+import { snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
+
+/** The duties after the output of a call was carried out. */
+export function afterOutput(world: World, server: Server, core: Node): void {
+  const { about, library } = world.raft;
+  if (world.halted) return;
+  if (library?.wantsSnapshot(core) === true) snapshotNow(world, server, core);
+  if (server.core !== core) return;
+  if (world.settings.snapshotEvery > 0) snapshotByPolicy(world, server, core);
+  if (server.core !== core) return;
+  if (about.membersCountOn === 'apply') snapshotForNewcomers(world, server, core);
+  if (!about.removedLeaderStepsDown) restartRemovedLeader(world, server, core);
+}
+
+/** Some implementations rely on their host to stop a leader that has applied its own removal. */
+function restartRemovedLeader(world: World, server: Server, core: Node): void {
+  if (server.core !== core || core.role.kind !== 'leader') return;
+  if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
+  crashNode(world, server, 'it led, and applied its own removal');
+  server.restartAt = world.now + 1;
+}
+
+/**
+ * Implementations in which members count once they are applied cannot bring in a new one by a
+ * snapshot from before. Their hosts take another when one is needed, and so do we.
+ */
+function snapshotForNewcomers(world: World, server: Server, core: Node): void {
+  const { snapshot, configuration, configurationIndex, lastApplied } = core;
+  if (snapshot === null || snapshot.index >= configurationIndex) return;
+  const hasAll = membersOf(configuration).every((id) => isMember(snapshot.configuration, id));
+  if (!hasAll && lastApplied >= configurationIndex) snapshotNow(world, server, core);
+}
+
+/** A server that sends a snapshot learns from the connection whether it arrived. */
+export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
+  if (packet.kind !== 'snapshot-request') return;
+  const sender = world.nodes[packet.from].core;
+  if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
+}
+
+/** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
+export function reportLoss(world: World, packet: Packet): void {
+  reportSnapshot(world, packet, false);
+  if (world.raft.library?.hearsOfLosses !== true || !('body' in packet && 'incarnation' in packet))
+    return;
+  const sender = world.nodes[packet.from];
+  // Connections end with their process, so a node never hears of what it sent before a restart.
+  if (sender.core === null || packet.incarnation !== sender.incarnation) return;
+  sender.lostBodies = [...sender.lostBodies, packet.body];
+}
+
+/** Tells a node which of its messages were lost since its last tick. */
+export function tellLosses(world: World, server: Server, core: Node): void {
+  const { lostBodies } = server;
+  server.lostBodies = [];
+  for (const body of lostBodies) {
+    if (server.core !== core || world.halted) return;
+    world.call(server, core, (out) => world.raft.library?.order(core, { call: 'lost', body }, out));
+  }
+}
+
+/**
+ * Whether a host keeps a message back. A real node that was wiped comes back under a new name. Ours
+ * keeps its number, so until it knows that it was added, it must not campaign as the earlier member.
+ */
+export function isInFormerName(node: Node, { kind }: Pick<Message, 'kind'>): boolean {
+  return (kind === 'vote-request' || kind === 'pre-vote-request') && awaitsAddition(node);
+}
+
+/** Whether such a node would win with its own vote. Its time stands still meanwhile. */
+export function wouldElectItself(node: Node): boolean {
+  if (!awaitsAddition(node)) return false;
+  const { voters, outgoing } = node.configuration;
+  return voters.length > 0 && [...voters, ...outgoing].every((id) => id === node.id);
+}

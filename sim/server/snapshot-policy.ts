@@ -1,0 +1,55 @@
+// When a host takes snapshots and compacts the log. To a library that decides this itself, both are
+// only offered.
+
+import type { LogIndex, Node } from '../../core/index.ts';
+import { designOf } from '../common/design.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/**
+ * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
+ * compaction does not postpone the next one, or frequent backups would let the log grow for ever.
+ */
+export function isSnapshotDue(
+  { settings, raft }: World,
+  { snapshot, log }: Node,
+  index: LogIndex,
+): boolean {
+  const { snapshotEvery, snapshotKeep } = settings;
+  const covered = snapshot?.index ?? 0;
+  if (snapshotEvery === 0 || index === covered) return false;
+  if (designOf(raft.about).snapshots === 'library') return index - covered >= snapshotEvery;
+  return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
+}
+
+/** Takes a snapshot and compacts the log, if that is due. */
+export function snapshotByPolicy(world: World, server: Server, core: Node): void {
+  const { snapshotKeep } = world.settings;
+  const isDue = isSnapshotDue(world, core, core.lastApplied);
+  if (isDue) snapshotNow(world, server, core);
+  // The disk may have failed over it.
+  if (server.core !== core) return;
+  if (designOf(world.raft.about).snapshots === 'library') {
+    // It may have stored an earlier offer only now.
+    const upTo = (core.snapshot?.index ?? 0) - snapshotKeep;
+    if (upTo > core.log.baseIndex) compactNow(world, server, core, upTo);
+  } else if (isDue) compactNow(world, server, core, core.lastApplied - snapshotKeep);
+}
+
+/** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
+export function snapshotNow(world: World, server: Server, core: Node): boolean {
+  return world.call(server, core, (out) => {
+    const state = server.machine.toText();
+    const snapshot = world.raft.takeSnapshot(core, state, out);
+    if (snapshot === null) return false;
+    for (const listener of world.on.snapshotTaken) {
+      listener.snapshotTaken(server, core, snapshot, state);
+    }
+    return true;
+  });
+}
+
+/** Drops a node's log up to an index, as far as its snapshot covers it. */
+export function compactNow(world: World, server: Server, core: Node, upTo: LogIndex): void {
+  world.call(server, core, (out) => world.raft.compactLog(core, upTo, out));
+}
