@@ -2,6 +2,7 @@
 
 import {
   type AttachOutcome,
+  type CampaignManner,
   configurationOf,
   copyNode,
   type Entry,
@@ -10,7 +11,9 @@ import {
   type Message,
   type Node,
   type NodeId,
+  type Options,
   Output,
+  type ReadManner,
   type ReadStart,
   type RequestId,
   sameConfiguration,
@@ -33,13 +36,13 @@ import {
 } from '../sim/index.ts';
 import type { Adapter } from './adapter.ts';
 import { AdapterFailure } from './connection.ts';
-import { callFor, proposalOf, workAhead } from './look-ahead.ts';
+import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
 import type { NodeCall, Turn } from './remote-node.ts';
-import { startNode } from './start.ts';
+import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
 
 /** Writes that may follow each other without another call. Each takes a level of the stack. */
@@ -96,7 +99,7 @@ export class AdapterRaft implements Raft {
   }
 
   step(node: Node, message: Message, out: Output): void {
-    ask(node, callFor(mirrored(node).remote, message), message);
+    ask(node, callFor(mirrored(node), message), message);
     handOut(mirrored(node), out, message);
   }
 
@@ -163,16 +166,18 @@ export class AdapterRaft implements Raft {
     return { ok: true } as const;
   }
 
-  readIndex(node: Node, id: RequestId, _manner: unknown, out: Output): ReadStart {
+  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output): ReadStart {
     const { remote } = mirrored(node);
     const request = remote.beginRead(id);
-    if (act(node, { call: 'read', request }, out, id) === undefined) return { ok: true };
+    const call = readOf(mirrored(node), request, manner === 'lease');
+    if (act(node, call, out, id) === undefined) return { ok: true };
     remote.endRead(request);
     return { ok: false, reason: 'not-leader', leader: node.leaderId };
   }
 
-  campaign(node: Node, _manner: unknown, out: Output): void {
-    if (!wouldElectItself(node)) act(node, { call: 'campaign' }, out);
+  campaign(node: Node, { force }: CampaignManner, out: Output): void {
+    const manner = force && this.about.can.has('forced-campaigns') ? { force } : {};
+    if (!wouldElectItself(node)) act(node, { call: 'campaign', ...manner }, out);
   }
 
   setElectionTimeout(node: Node, ticks: number): void {
@@ -222,12 +227,22 @@ export class AdapterRaft implements Raft {
     throw unable('forget-leader');
   }
 
-  setOptions(): void {
-    throw unable('changing-options');
+  setOptions(node: Node, options: Options): void {
+    if (!this.about.can.has('changing-options')) throw unable('changing-options');
+    const lacking = unfollowed(node.options, options, this.about);
+    if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
+    const refused = ask(node, { call: 'configure', options: settingsOf(options, this.adapter) });
+    if (refused !== undefined) throw new Unsupported(refused);
+    node.options = options;
   }
 
-  stepDown(): boolean {
-    throw unable('step-down');
+  stepDown(node: Node, out: Output): boolean {
+    if (!this.about.can.has('step-down')) throw unable('step-down');
+    const { currentTerm: term } = node;
+    const isAccepted = act(node, { call: 'stepDown' }, out) === undefined;
+    const offset = [...out.events].findIndex(({ kind }) => kind === 'stepped-down');
+    if (offset >= 0) out.events.items[offset] = { kind: 'stepped-down', reason: 'requested', term };
+    return isAccepted;
   }
 }
 
@@ -281,6 +296,16 @@ function ageTransfer({ role, options }: Node): void {
   if (role.kind !== 'leader' || role.transfer === null) return;
   role.transfer.ticks += 1;
   if (role.transfer.ticks > options.electionTimeoutTicksMax) role.transfer = null;
+}
+
+/** An option that changes, although the implementation does not follow it. */
+function unfollowed(
+  before: Options,
+  after: Options,
+  { options }: Implementation,
+): string | undefined {
+  const names = Object.keys(after) as (keyof Options)[];
+  return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
 }
 
 function unable(capability: Capability): Unsupported {

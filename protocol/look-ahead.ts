@@ -23,7 +23,7 @@ export function workAhead(
   for (const { node, packet, isDurable } of steps) {
     const { remote } = node as MirroredNode;
     const turn = packet.kind === 'client-request' ? packet.request : packet;
-    work.push({ remote, asked: callFor(remote, packet), turn });
+    work.push({ remote, asked: callFor(node as MirroredNode, packet), turn });
     const writes = isDurable ? writesAfter(node, packet, adapter.writesInRow) : 0;
     for (let count = 0; count < writes; count++)
       work.push({ remote, asked: { call: 'written' }, turn: 'written' });
@@ -70,11 +70,20 @@ const HARMLESS: ReadonlySet<Message['kind']> = new Set([
   'snapshot-response',
 ]);
 
-export function callFor(remote: RemoteNode, packet: AheadPacket): NodeCall {
+export function callFor(node: MirroredNode, packet: AheadPacket): NodeCall {
   if (packet.kind !== 'client-request') return { call: 'step', body: (packet as Carried).body };
   const { ask, request } = packet;
   if (ask.kind === 'command') return proposalOf(ask.command, request);
-  return { call: 'read', request: remote.nameOfRead(request) };
+  return readOf(
+    node,
+    node.remote.nameOfRead(request),
+    ask.kind === 'read' && ask.manner === 'lease',
+  );
+}
+
+export function readOf({ mirror }: MirroredNode, request: string, byLease: boolean): NodeCall {
+  const lease = byLease && mirror.adapter.about.can.has('lease-reads');
+  return lease ? { call: 'read', request, lease } : { call: 'read', request };
 }
 
 export function proposalOf(command: string, request: RequestId): NodeCall {

@@ -267,11 +267,25 @@ export const CAPABILITIES = {
   'concurrent-writes':
     'going on during a write: a leader commits without its own disk, and a follower answers heartbeats',
   progress: '`progress` in answers',
+  'forced-campaigns': '`force` in the call `campaign`',
+  'step-down': 'the call `stepDown`',
+  'lease-reads': '`lease` in the call `read`',
+  'changing-options': 'the call `configure`',
   'lost-messages': 'the call `lost`',
 } as const;
 
 /** Something that an implementation may be able to do. */
 export type Capability = keyof typeof CAPABILITIES;
+
+/** Settings that are sent only to an adapter that lists them. */
+export const SENT_IF_LISTED = [
+  'noOp',
+  'jointConsensus',
+  'batchEntriesMax',
+  'snapshotChunkSize',
+  'leaseReads',
+  'leaseDriftPercent',
+] as const;
 
 /** Settings that an implementation may follow. All must follow the shortest election timeout and the heartbeat interval. */
 export const ADJUSTABLE = [
@@ -280,6 +294,7 @@ export const ADJUSTABLE = [
   'checkQuorum',
   'batchSizeMax',
   'inflightMax',
+  ...SENT_IF_LISTED,
 ] as const;
 
 export const HelloAnswerSchema = object(
@@ -401,6 +416,14 @@ const OptionsSchema = object(
     }),
     batchSizeMax: natural('The most bytes of entries in one message.'),
     inflightMax: natural('The most unanswered messages with entries per peer.'),
+    noOp: flag('A new leader appends an empty entry.'),
+    jointConsensus: flag('Voters change by joint consensus. If off, one at a time.'),
+    batchEntriesMax: Type.Optional(natural('The most entries in one message.')),
+    snapshotChunkSize: Type.Optional(natural('The most bytes of a snapshot in one message.')),
+    leaseReads: flag('A leader keeps a lease for reads.'),
+    leaseDriftPercent: Type.Optional(
+      natural('How much slower its clock may run than a follower’s.'),
+    ),
   },
   'The settings of the test. Times are in ticks. Ignore those that `hello` did not list.',
 );
@@ -457,6 +480,7 @@ export const CALLS = {
       request: text(
         'Names the read, and comes back in `reads`. The call may be repeated until the read is confirmed.',
       ),
+      lease: flag('A leader with a lease may confirm it at once.'),
     },
     'From which index may this node answer a read?',
   ),
@@ -470,7 +494,22 @@ export const CALLS = {
     'Changes the members to these. `outgoing` is never given.',
   ),
   transfer: call('transfer', { node, to: nodeId('The next leader.') }, 'Hands leadership over.'),
-  campaign: call('campaign', { node }, 'Starts an election now.'),
+  campaign: call(
+    'campaign',
+    {
+      node,
+      force: flag(
+        'Without a pre-vote, and as after a transfer: voters that follow a leader answer, too.',
+      ),
+    },
+    'Starts an election now.',
+  ),
+  stepDown: call('stepDown', { node }, 'Makes a leader a follower in its term.'),
+  configure: call(
+    'configure',
+    { node, options: OptionsSchema },
+    'Changes the settings of a node while it runs.',
+  ),
   timeout: call(
     'timeout',
     { node, ticks: natural('The length of the present election timeout. 0: expired.') },

@@ -9,7 +9,7 @@ import {
 } from '../core/index.ts';
 import { type Boot, designOf, Unsupported } from '../sim/index.ts';
 import type { Adapter } from './adapter.ts';
-import type { Call } from './messages.ts';
+import { type Call, SENT_IF_LISTED } from './messages.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
 import { RemoteNode } from './remote-node.ts';
@@ -34,7 +34,7 @@ export function startNode(
     call: 'start',
     id,
     seed,
-    options: settingsOf(options),
+    options: settingsOf(options, adapter),
     members: membersOf(snapshot?.configuration ?? members),
     term,
     vote,
@@ -66,7 +66,8 @@ export function startNode(
   return node;
 }
 
-function settingsOf(options: Options): Call<'start'>['options'] {
+export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
+  const listed = SENT_IF_LISTED.filter((name) => hello.options.includes(name));
   return {
     electionTimeoutTicksMin: options.electionTimeoutTicksMin,
     electionTimeoutTicksMax: options.electionTimeoutTicksMax,
@@ -75,5 +76,6 @@ function settingsOf(options: Options): Call<'start'>['options'] {
     checkQuorum: options.checkQuorum,
     batchSizeMax: options.batchSizeMax,
     inflightMax: options.inflightMax,
+    ...Object.fromEntries(listed.map((name) => [name, options[name]])),
   };
 }

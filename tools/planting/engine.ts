@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type * as Core from '../../core/index.ts';
 import type * as Language from '../../dsl/index.ts';
 import type * as Storms from '../../fuzz/index.ts';
 import { BugError, type Bug } from './bug.ts';
@@ -25,13 +26,18 @@ const MARKER = { file: 'sim/common/planted.ts', text: 'export const IS_PLANTED =
 export async function plantBug(bug: Bug, sourceRoot = findSourceRoot()): Promise<PlantedEngine> {
   const edited = plantedSources(bug, sourceRoot);
   try {
-    return await build(sourceRoot, edited, bug.id);
+    return await build<PlantedEngine>(ENTRIES, sourceRoot, edited, bug.id);
   } catch (error) {
     if (error instanceof BugError) throw error;
     // Sources that were edited may throw anything while they are loaded.
     const reason = error instanceof Error ? error.message : String(error);
     throw new BugError(bug.id, [`the engine does not load with it: ${reason}`]);
   }
+}
+
+/** Only the core with `bug` in it, to run behind an adapter. Errors: as `plantBug`. */
+export async function plantInCore(bug: Bug, sourceRoot = findSourceRoot()): Promise<typeof Core> {
+  return build(['core/index.ts'], sourceRoot, plantedSources(bug, sourceRoot), bug.id);
 }
 
 /** The files that differ in an engine with `bug`, by their path from the root. Errors: as `editSources`. */
@@ -42,7 +48,7 @@ export function plantedSources(bug: Bug, sourceRoot: string): ReadonlyMap<string
 
 /** The engine without a bug, built the same way. */
 export async function loadCleanEngine(sourceRoot = findSourceRoot()): Promise<PlantedEngine> {
-  return build(sourceRoot, new Map());
+  return build(ENTRIES, sourceRoot, new Map());
 }
 
 /**
@@ -66,11 +72,12 @@ export function findSourceRoot(from = dirname(fileURLToPath(import.meta.url))): 
 /** Compiled files by their path and text, because most of them are the same in every engine. */
 const compiled = new Map<string, Promise<CompiledModule>>();
 
-async function build(
+async function build<Exports>(
+  entries: readonly string[],
   root: string,
   edited: ReadonlyMap<string, string>,
   bug = '',
-): Promise<PlantedEngine> {
+): Promise<Exports> {
   const compile = async (file: string): Promise<CompiledModule> => {
     const edits = edited.get(file);
     if (edits !== undefined) {
@@ -85,7 +92,7 @@ async function build(
     compiled.set(key, known);
     return known;
   };
-  const { namespace, files } = await linkModules(ENTRIES, compile);
+  const { namespace, files } = await linkModules(entries, compile);
   const unused = [...edited.keys()].filter((file) => file !== MARKER.file && !files.has(file));
   if (unused.length > 0) {
     const problems = unused.map(
@@ -93,7 +100,7 @@ async function build(
     );
     throw new BugError(bug, problems);
   }
-  return namespace as unknown as PlantedEngine;
+  return namespace as Exports;
 }
 
 function readSource(root: string, file: string): string | undefined {

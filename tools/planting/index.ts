@@ -11,4 +11,5 @@ export {
   plantBug,
   type PlantedEngine,
   plantedSources,
+  plantInCore,
 } from './engine.ts';

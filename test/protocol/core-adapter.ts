@@ -1,0 +1,274 @@
+// The core behind the protocol, in this process. What the direct path finds and this one does not
+// is what Whitewater would miss in any other library.
+
+import * as cleanCore from '../../core/index.ts';
+import type { Entry, LogBase, Message, Node, Snapshot, WritePosition } from '../../core/index.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import {
+  type AdapterMessage,
+  type AdapterOutput,
+  type AdapterSnapshot,
+  ADJUSTABLE,
+  type Call,
+  CAPABILITIES,
+  type Capability,
+  type HelloAnswer,
+  type Status,
+} from '../../protocol/messages.ts';
+import {
+  configurationFrom,
+  entryFrom,
+  entryTo,
+  membersOf,
+  readRequest,
+} from '../../protocol/translate.ts';
+import { drawBetween } from '../../sim/common/random.ts';
+
+type Core = typeof cleanCore;
+
+const HELLO: HelloAnswer = {
+  protocol: 2,
+  name: 'the core',
+  version: '1',
+  can: (Object.keys(CAPABILITIES) as Capability[]).filter((name) => name !== 'lost-messages'),
+  options: [...ADJUSTABLE],
+  contract: {
+    configuration: 'append',
+    applies: 'during-write',
+    removedNodes: 'told',
+    joiners: 'empty',
+    snapshots: 'library',
+  },
+};
+
+/** The core's own assertions are passed over, so only the checks can find a bug in it. */
+export function coreAdapter(core: Core = cleanCore): Adapter {
+  return new Adapter(() => connectionTo(() => answerer(core)));
+}
+
+export function answerer(core: Core = cleanCore): (call: Call) => unknown {
+  const nodes: (CoreNode | undefined)[] = [];
+  const answer = (call: Call): unknown => {
+    if (call.call === 'hello') return HELLO;
+    if (call.call === 'tick') {
+      for (let ticks = 1; ; ticks++) {
+        const all = call.nodes.map((node) => ({ node, ...nodes[node]!.tick() }));
+        const outputs = all.filter((output) => Object.keys(output).length > 1);
+        if (outputs.length > 0 || ticks === call.count) return { ticks, outputs };
+      }
+    }
+    if (call.call === 'start') nodes[call.node] = new CoreNode(core, call);
+    if (call.call === 'stop') nodes[call.node] = undefined;
+    return nodes[call.node]?.answer(call) ?? {};
+  };
+  return (call) =>
+    core.continueAfterFailures(
+      () => undefined,
+      () => answer(call),
+    );
+}
+
+class CoreNode {
+  private readonly core: Core;
+  private readonly node: Node;
+  private readonly out: cleanCore.Output;
+  private readonly seed: number;
+  private readonly writes: WritePosition[] = [];
+  /** The names of reads. To the core, a read is its offset here. */
+  private readonly reads: string[] = [];
+  private readonly reported = new Map<string, string>();
+  private base: LogBase;
+  private ticks = 0;
+
+  constructor(core: Core, call: Call<'start'>) {
+    this.core = core;
+    this.out = new core.Output();
+    this.seed = call.seed;
+    this.base = call.state === undefined ? core.LOG_START : (JSON.parse(call.state) as LogBase);
+    const entries: Entry[] = [];
+    for (const entry of call.entries)
+      entries.push(entryFrom((entries.at(-1) ?? this.base).checksum, entry, true));
+    const members = call.joins === true ? core.NO_CONFIGURATION : configurationFrom(call.members);
+    const snapshot = call.snapshot === undefined ? null : snapshotFrom(call.snapshot);
+    const durable = { term: call.term, votedFor: call.vote, snapshot, base: this.base, entries };
+    this.node = core.restoreNode(call.id, core.completeOptions(call.options), members, durable);
+  }
+
+  tick(): AdapterOutput {
+    const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = this.node.options;
+    this.ticks += 1;
+    this.core.tick(this.node, drawBetween(this.seed, this.ticks, 0, min, max), this.out);
+    return this.output();
+  }
+
+  answer(call: Call): AdapterOutput {
+    const { reason } = (this.carryOut(call) ?? {}) as { reason?: string };
+    return { ...this.output(), ...(reason === undefined ? {} : { refused: reason }) };
+  }
+
+  private carryOut(call: Call): unknown {
+    const { core, node, out } = this;
+    switch (call.call) {
+      case 'step':
+        return core.step(node, call.body as Message, out);
+      case 'written':
+        return this.writes.length > 0 && core.acknowledgeWrite(node, this.writes.shift()!, out);
+      case 'propose':
+        return core.propose(
+          node,
+          call.data.slice(call.data.indexOf(' ') + 1),
+          readRequest(call.data),
+          out,
+        );
+      case 'read': {
+        if (!this.reads.includes(call.request)) this.reads.push(call.request);
+        // The seed tells them from the reads of other nodes, and from those before a restart.
+        const request = { client: this.seed, sequence: this.reads.indexOf(call.request) };
+        return core.readIndex(node, request, call.lease === true ? 'lease' : 'index', out);
+      }
+      case 'change':
+        return core.changeConfiguration(
+          node,
+          configurationFrom(call.members),
+          core.NO_REQUEST,
+          out,
+        );
+      case 'transfer':
+        return core.transferLeadership(node, call.to, out);
+      case 'campaign': {
+        const { force = false } = call;
+        return core.campaign(node, { preVote: node.options.preVote && !force, force }, out);
+      }
+      case 'stepDown':
+        return core.stepDown(node, out);
+      case 'configure':
+        node.options = core.completeOptions(call.options);
+        return undefined;
+      case 'timeout':
+        return core.setElectionTimeout(node, call.ticks);
+      case 'snapshot':
+        return core.takeSnapshot(node, call.snapshot.data, out);
+      case 'compact':
+        return core.compactLog(node, call.index, out);
+      default:
+        return undefined;
+    }
+  }
+
+  private output(): AdapterOutput {
+    const { node, out } = this;
+    const { role, currentTerm: term, votedFor: vote, leaderId: leader, commitIndex: commit } = node;
+    const reads = [...out.reads]
+      .filter(({ request }) => request.client === this.seed)
+      .map((read) => ({ ...read, request: this.reads[read.request.sequence] }));
+    const peers =
+      role.kind === 'leader'
+        ? role.targets.map((id) => ({
+            id,
+            match: role.matchIndex[id] ?? 0,
+            next: Math.max(0, role.nextIndex[id] ?? 0),
+          }))
+        : [];
+    const parts = {
+      status: this.ifNew('status', {
+        role: role.kind as Status['role'],
+        term,
+        vote,
+        leader,
+        commit,
+      }),
+      progress: this.ifNew('progress', peers),
+      write: out.write.needed ? this.write() : undefined,
+      messages: [...out.messages].map(messageTo),
+      messagesAfterWrite: [...out.messagesAfterWrite].map(messageTo),
+      committed: [...out.committed].map(entryTo),
+      reads: reads.flatMap((read) =>
+        read.ok ? { request: read.request, index: read.readIndex } : [],
+      ),
+      failed: reads.flatMap((read) =>
+        read.ok ? [] : { call: 'read', request: read.request, why: read.reason },
+      ),
+    };
+    for (const { index } of out.committed) this.core.acknowledgeApply(node, index);
+    out.clear();
+    const isEmpty = (part: unknown): boolean =>
+      part === undefined || (Array.isArray(part) && part.length === 0);
+    return Object.fromEntries(Object.entries(parts).filter(([, part]) => !isEmpty(part)));
+  }
+
+  private write(): AdapterOutput['write'] {
+    const { log, currentTerm: term } = this.node;
+    const { fromIndex, snapshot, movesBase } = this.out.write;
+    const { install } = this.out;
+    this.writes.push({ term, lastIndex: log.lastIndex, lastTerm: log.lastTerm });
+    if (movesBase || install !== null) this.base = log.base;
+    return {
+      state: JSON.stringify(this.base),
+      ...(install === null
+        ? {}
+        : { snapshot: snapshotTo(install), keepsLog: log.lastIndex > install.index }),
+      ...(install === null && snapshot !== null ? { taken: snapshotTo(snapshot) } : {}),
+      ...(fromIndex === 0
+        ? {}
+        : { truncate: fromIndex, entries: log.entriesFrom(fromIndex).map(entryTo) }),
+      ...(movesBase ? { compact: log.baseIndex } : {}),
+    };
+  }
+
+  private ifNew<Value>(name: string, value: Value): Value | undefined {
+    const text = JSON.stringify(value);
+    if (this.reported.get(name) === text) return undefined;
+    this.reported.set(name, text);
+    return value;
+  }
+}
+
+function snapshotTo({ index, term, configuration, data, ...rest }: Snapshot): AdapterSnapshot {
+  return { index, term, members: membersOf(configuration), data, extra: JSON.stringify(rest) };
+}
+
+function snapshotFrom({ index, term, members, data, extra }: AdapterSnapshot): Snapshot {
+  return {
+    ...(JSON.parse(extra!) as Snapshot),
+    index,
+    term,
+    configuration: configurationFrom(members),
+    data,
+  };
+}
+
+function messageTo(body: Message): AdapterMessage {
+  const kind = body.kind as AdapterMessage['kind'];
+  return { kind, to: body.to, term: 'term' in body ? body.term : 0, ...contentOf(body), body };
+}
+
+function contentOf(message: Message): Partial<AdapterMessage> {
+  switch (message.kind) {
+    case 'pre-vote-request':
+      return { index: message.lastLogIndex, logTerm: message.lastLogTerm };
+    case 'vote-request':
+      return { index: message.lastLogIndex, logTerm: message.lastLogTerm, forced: message.force };
+    case 'pre-vote-response':
+    case 'vote-response':
+      return { refused: !message.granted };
+    case 'append-request':
+      return {
+        index: message.prevLogIndex,
+        logTerm: message.prevLogTerm,
+        entries: message.entries.length,
+        commit: message.leaderCommit,
+      };
+    case 'append-response':
+      return message.success
+        ? { index: message.matchIndex }
+        : { index: message.rejectedIndex, refused: true };
+    case 'snapshot-request':
+      return { index: message.index, logTerm: message.indexTerm };
+    case 'snapshot-response':
+      return { index: message.matchIndex };
+    case 'read-response':
+      return message.ok ? { index: message.readIndex } : { refused: true };
+    default:
+      return {};
+  }
+}
