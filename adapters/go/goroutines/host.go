@@ -1,0 +1,58 @@
+package goroutines
+
+import (
+	"io"
+	"time"
+
+	"whitewater/protocol"
+)
+
+// Host is the clock, the disk and the network of one node.
+type Host struct {
+	// ID is the node's number in the cluster.
+	ID int
+	// Tick is how far a tick moves the clock. Unless Start changes it, the shortest election
+	// timeout of the test is one second.
+	Tick time.Duration
+	// Out is the next answer. Add committed entries and confirmed reads to it at any time.
+	Out protocol.Output
+	// Log takes the library's log. It is io.Discard unless the run is traced.
+	Log io.Writer
+
+	disk    chan struct{} // full during a write
+	durable chan struct{}
+	network
+}
+
+func (h *Host) open(call *protocol.Call) {
+	ticks := time.Duration(max(call.Options.ElectionTimeoutTicksMin, 1))
+	h.ID, h.Tick, h.Log = call.ID, time.Second/ticks, io.Discard
+	h.disk, h.durable = make(chan struct{}, 1), make(chan struct{})
+	h.network = network{self: caller{uint64(call.ID), call.Seed}, stages: map[caller][]stage{}}
+	if call.Verbose {
+		h.Log = &logWriter{out: &h.Out}
+	}
+}
+
+// Store waits until the disk is free, asks begin what to write, and blocks until that is durable.
+// The next write does not begin before the caller blocks again.
+func (h *Host) Store(begin func() protocol.Write) {
+	h.disk <- struct{}{}
+	write := begin()
+	h.Out.Write = &write
+	h.endWrite()
+}
+
+// StoreFirstEntry stores the bootstrap of a cluster during Start. It is durable at once.
+func (h *Host) StoreFirstEntry(write protocol.Write) {
+	h.disk <- struct{}{}
+	h.Out.Write = &write
+	go h.endWrite()
+}
+
+func (h *Host) endWrite() {
+	<-h.durable
+	<-h.disk
+}
+
+func (h *Host) isWriting() bool { return len(h.disk) > 0 }

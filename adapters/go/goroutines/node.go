@@ -1,0 +1,143 @@
+package goroutines
+
+import (
+	"fmt"
+	"runtime/debug"
+	"time"
+
+	"whitewater/protocol"
+)
+
+// node carries the calls of Whitewater to the goroutines of one node, and their answers back.
+type node struct {
+	host    Host
+	start   Start
+	library Library
+	current *protocol.Call // the one whose answer can still refuse it
+	// These two are made outside of the node, so its clock stands still while it waits for a call.
+	calls    chan *protocol.Call
+	answered chan struct{}
+}
+
+func startNode(start Start, call *protocol.Call) *node {
+	n := &node{start: start, calls: make(chan *protocol.Call, 1), answered: make(chan struct{}, 1)}
+	go func() {
+		defer close(n.answered)
+		defer countSurvivors()
+		sim.run(call.Seed, n.panicked, func() {
+			for call := range n.calls {
+				n.answer(call)
+				n.answered <- struct{}{}
+			}
+		})
+	}()
+	n.ask(call)
+	return n
+}
+
+func (n *node) Do(call *protocol.Call) error {
+	// Whitewater may guess that there is a write. A wrong guess must not use up a random number.
+	if call.Call != "written" || n.host.isWriting() {
+		n.ask(call)
+	}
+	return nil
+}
+
+func (n *node) Take(out *protocol.Output) {
+	*out, n.host.Out = n.host.Out, protocol.Output{}
+	if out.Panic != "" {
+		*out = protocol.Output{Panic: out.Panic, Log: out.Log}
+	}
+}
+
+func (n *node) Release() {
+	close(n.calls)
+	<-n.answered
+}
+
+func (n *node) ask(call *protocol.Call) {
+	n.calls <- call
+	<-n.answered
+	maybeCollect()
+}
+
+func (n *node) answer(call *protocol.Call) {
+	sim.begin()
+	defer sim.end()
+	defer func() {
+		if cause := recover(); cause != nil {
+			n.panicked(cause)
+		}
+	}()
+	n.begin(call)
+	if sim.wait() > goroutinesMax {
+		n.fail(leakSentence())
+	}
+	n.current = nil
+	if n.library != nil {
+		n.library.Report(&n.host.Out)
+	} else if call.Call == "start" && n.host.Out.Refused == "" {
+		n.fail("the adapter's Start blocks: move what waits for time, the disk or a peer into a goroutine")
+	}
+}
+
+func (n *node) begin(call *protocol.Call) {
+	if n.library == nil && call.Call != "start" {
+		return
+	}
+	switch call.Call {
+	case "start":
+		n.host.open(call)
+		go n.startLibrary(*call)
+	case "tick":
+		time.Sleep(n.host.Tick)
+	case "step":
+		n.host.receive(call.Body, n.library)
+	case "lost":
+		n.host.lose(call.Body)
+	case "written":
+		n.host.durable <- struct{}{}
+	case "delivered": // the sender of a snapshot gets a response
+	default:
+		own := *call
+		n.current = &own
+		go n.do(&own)
+	}
+}
+
+func (n *node) startLibrary(call protocol.Call) {
+	if library, err := n.start(&n.host, &call); err != nil {
+		n.host.Out.Refused = withoutAddresses(err.Error())
+	} else {
+		n.library = library
+	}
+}
+
+func (n *node) do(call *protocol.Call) {
+	err := n.library.Do(call)
+	if err == nil {
+		return
+	}
+	out, why := &n.host.Out, withoutAddresses(err.Error())
+	switch {
+	case call == n.current:
+		out.Refused = why
+	case call.Call == "propose":
+		out.Failed = append(out.Failed, protocol.Failed{Call: call.Call, Request: call.Data, Why: why})
+	case call.Call == "read" || call.Call == "change":
+		out.Failed = append(out.Failed, protocol.Failed{Call: call.Call, Request: call.Request, Why: why})
+	}
+}
+
+func (n *node) panicked(cause any) {
+	debug.PrintStack()
+	n.fail(withoutAddresses(fmt.Sprint(cause)))
+}
+
+// fail ends the node. Only the first cause is reported, because later ones may follow from it.
+func (n *node) fail(why string) {
+	if n.host.Out.Panic == "" {
+		n.host.Out.Panic = why
+	}
+	n.library = nil
+}

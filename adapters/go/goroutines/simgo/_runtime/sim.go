@@ -1,0 +1,178 @@
+// simgo adds this file to Go's runtime, and ../edits.go makes the runtime call it. A node is a
+// bubble of testing/synctest, which has its own clock and knows when all its goroutines are blocked.
+
+package runtime
+
+import (
+	"internal/runtime/atomic"
+	_ "unsafe"
+)
+
+var sim struct {
+	isOn atomic.Bool
+	// The goroutines of the node that can run. They have a queue of their own, so that those of the
+	// runtime cannot change their order. There is one P, so it needs no lock.
+	ready gQueue
+
+	call      atomic.Uint64 // odd during a call
+	watched   uint64        // the call that simWatch saw last, and when
+	seenAt    int64
+	spent     int64
+	memory    uint64
+	spentMax  int64
+	memoryMax uint64
+	isStuck   atomic.Bool
+}
+
+type simState struct {
+	// Streams of random numbers: for math/rand, for each call, and for choices within a call.
+	user, calls, choices uint64
+	// Maps use this number, which changes only between calls. They must not draw from a stream,
+	// because caches of the whole program make their maps in whichever node needs them first.
+	salt       uint64
+	panicked   func(any)
+	hasCrashed bool
+}
+
+// SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
+func SimStart(spentMax int64, memoryMax uint64) {
+	GOMAXPROCS(1)
+	debug.asynctimerchan.Store(0)
+	sim.spentMax, sim.memoryMax = spentMax, memoryMax
+	sim.isOn.Store(true)
+}
+
+// SimRun runs f as a node. It must begin with SimSeed, and end with SimCrash.
+func SimRun(f func()) { synctestRun(f) }
+
+// SimSeed gives the node its random numbers, and a function that takes its panics.
+func SimSeed(seed uint64, panicked func(any)) {
+	getg().bubble.sim = simState{user: simNext(&seed), calls: simNext(&seed), panicked: panicked}
+}
+
+// SimCrash ends the other goroutines of the node where they are.
+func SimCrash() {
+	synctestWait()
+	b := getg().bubble
+	b.sim.hasCrashed = true
+	forEachGRace(func(gp *g) {
+		if gp.bubble == b && gp != b.main && gp != b.root && gp.waitreason != waitReasonCoroutine {
+			goready(gp, 0)
+		}
+	})
+	synctestWait()
+}
+
+// SimBegin begins a call. Its choices do not depend on how many were made before.
+func SimBegin() {
+	s := &getg().bubble.sim
+	// Without the top bit, code that rejects small numbers could draw for ever.
+	s.choices, s.salt = simNext(&s.calls), simNext(&s.calls)|1<<63
+	sim.call.Add(1)
+}
+
+// SimEnd ends a call.
+func SimEnd() { sim.call.Add(1) }
+
+// SimWait waits until all other goroutines of the node are blocked, and returns how many it has.
+func SimWait() int {
+	synctestWait()
+	return getg().bubble.total
+}
+
+// SimIsStuck reports whether a call has passed a limit.
+func SimIsStuck() bool { return sim.isStuck.Load() }
+
+// SimHeap returns the bytes in use, with garbage.
+func SimHeap() uint64 { return gcController.heapLive.Load() }
+
+// simNext is SplitMix64.
+//
+//go:nosplit
+func simNext(state *uint64) uint64 {
+	*state += 0x9e3779b97f4a7c15
+	z := (*state ^ *state>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+//go:nosplit
+func simChoice(b *synctestBubble) uint32 {
+	if b == nil {
+		return cheaprand()
+	}
+	return uint32(simNext(&b.sim.choices))
+}
+
+//go:linkname simRand
+func simRand() uint64 {
+	if b := getg().bubble; b != nil {
+		return simNext(&b.sim.user)
+	}
+	return rand()
+}
+
+func simPut(gp *g) bool {
+	if gp.bubble == nil || !sim.isOn.Load() {
+		return false
+	}
+	if sim.ready.empty() || simChoice(gp.bubble)&1 == 0 {
+		sim.ready.pushBack(gp)
+	} else {
+		sim.ready.push(gp)
+	}
+	return true
+}
+
+func simGet() *g {
+	if sim.isStuck.Load() {
+		return nil
+	}
+	return sim.ready.pop()
+}
+
+// simWatch runs in the runtime's monitor, and reports whether goroutines must not be interrupted.
+func simWatch(now int64) bool {
+	if call := sim.call.Load(); call != sim.watched || call%2 == 0 {
+		sim.watched, sim.spent, sim.memory = call, 0, gcController.mappedReady.Load()
+	} else {
+		// A longer gap means that the whole program stood still, as it does in a debugger.
+		sim.spent += min(now-sim.seenAt, 50e6)
+		if sim.spent > sim.spentMax || gcController.mappedReady.Load() > sim.memory+sim.memoryMax {
+			sim.isStuck.Store(true)
+		}
+	}
+	sim.seenAt = now
+	return sim.isOn.Load() && !sim.isStuck.Load()
+}
+
+func simPanic(cause any) {
+	if b := getg().bubble; b != nil && b.sim.panicked != nil {
+		b.sim.panicked(cause)
+		runningPanicDefers.Add(-1)
+		goexit1()
+	}
+}
+
+// simWoken ends a goroutine of a crashed node. As in a real crash, deferred calls do not run.
+func simWoken(gp *g) {
+	b, sema := gp.bubble, gp.simSema
+	gp.simSema = nil
+	if b == nil || !b.sim.hasCrashed || gp == b.main || gp == b.root {
+		return
+	}
+	if sema != nil {
+		// The runtime's table would keep the node in memory. All that wait here end, so each
+		// removes any one of them.
+		root := semtable.rootFor(sema)
+		lock(&root.lock)
+		root.dequeue(sema)
+		root.nwait.Add(-1)
+		unlock(&root.lock)
+	}
+	for s := gp.waiting; s != nil; s = s.waitlink {
+		s.elem = sudog{}.elem // it points into the stack
+	}
+	gp.waiting, gp.activeStackChans = nil, false
+	goexit1()
+}

@@ -1,0 +1,86 @@
+package main
+
+import (
+	_ "embed"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// versions are those with which the tests of the kit have passed. It is not enough that the edits
+// apply, because a new runtime can have a new source of chance.
+var versions = []string{"1.25", "1.26"}
+
+//go:embed _runtime/sim.go
+var addition string
+
+// An edit replaces a text that its file has exactly once. In the new text, $ is the old one.
+// None adds a line, so stack traces still match the installed source.
+type edit struct{ file, old, new string }
+
+var edits = []edit{
+	{"runtime/synctest.go", "type synctestBubble struct {", "$ sim simState"},
+
+	// Random numbers, the case of a select, and the order of timers that end together.
+	{"math/rand/rand.go", "runtime_rand runtime.rand", "runtime_rand runtime.simRand"},
+	{"math/rand/v2/rand.go", "runtime_rand runtime.rand", "runtime_rand runtime.simRand"},
+	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "simChoice(getg().bubble) % uint32(norder+1)"},
+	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = simChoice(getg().bubble)"},
+
+	// The order of maps. All keys probe from the first slot, so that their places do not depend on
+	// their hashes, which differ by address and by processor.
+	{"runtime/rand.go", "func rand() uint64 {", "$ if b := getg().bubble; b != nil { return b.sim.salt }"},
+	{"internal/runtime/maps/map.go", "return h >> 7", "return 0"},
+	{"runtime/alg.go", "uintptr(bootstrapRand())", "uintptr(i+1) * 0x1e3779b1"},
+	{"runtime/alg.go", "key[i] = bootstrapRand()", "key[i] = uint64(i+1) * 0x9e3779b97f4a7c15"},
+
+	// Which goroutine is next. None is interrupted.
+	{"runtime/proc.go", "func runqput(pp *p, gp *g, next bool) {", "$ if simPut(gp) { return }"},
+	{"runtime/proc.go", "now, pollUntil, _ := pp.timers.check(0, nil)", "if gp := simGet(); gp != nil { return gp, false, false }; $"},
+	{"runtime/proc.go", "pp.schedtick%61 == 0 &&", "!sim.isOn.Load() && $"},
+	{"runtime/proc.go", "func retake(now int64) uint32 {", "$ if simWatch(now) { return 0 }"},
+
+	// A goroutine that waits for a mutex is blocked, and a mutex is fair by the clock of the node.
+	{"runtime/runtime2.go", "var isIdleInSynctest = [len(waitReasonStrings)]bool{", "$ waitReasonSyncMutexLock: true, waitReasonSyncRWMutexLock: true, waitReasonSyncRWMutexRLock: true,"},
+	{"runtime/sema.go", "func internal_sync_nanotime() int64 {", "$ if b := getg().bubble; b != nil { return b.now }"},
+
+	// Panics and crashes end a node, and not the program.
+	{"runtime/panic.go", "preprintpanics(&p)", "simPanic(p.arg); $"},
+	{"runtime/proc.go", "mcall(park_m)", "$; simWoken(gp)"},
+	{"runtime/runtime2.go", "\tgcAssistBytes int64", "$; simSema *uint32"},
+	{"runtime/sema.go", "root.queue(addr, s, lifo)", "$; gp.simSema = addr"},
+}
+
+// toolchain is what `go env` says.
+type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
+
+// editedFiles returns the new texts by path.
+func (t toolchain) editedFiles() (map[string]string, error) {
+	advice := fmt.Sprintf("install Go %s from https://go.dev/dl, and put it first in PATH", strings.Join(versions, " or "))
+	if !slices.Contains(versions, regexp.MustCompile(`\d+\.\d+`).FindString(t.GOVERSION)) {
+		return nil, fmt.Errorf("this kit does not know the runtime of %s: %s", t.GOVERSION, advice)
+	}
+	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
+		return nil, fmt.Errorf("%s is in the module cache, where go allows no overlay: %s", t.GOVERSION, advice)
+	}
+	files := map[string]string{filepath.Join(t.GOROOT, "src/runtime/sim.go"): addition}
+	for _, e := range edits {
+		path := filepath.Join(t.GOROOT, "src", e.file)
+		if files[path] == "" {
+			text, err := os.ReadFile(path)
+			if err != nil {
+				return nil, fmt.Errorf("%w: %s", err, advice)
+			}
+			files[path] = string(text)
+		}
+		if count := strings.Count(files[path], e.old); count != 1 {
+			return nil, fmt.Errorf("this kit does not know the runtime of %s, where %s has `%s` %d times instead of once: %s",
+				t.GOVERSION, e.file, e.old, count, advice)
+		}
+		files[path] = strings.Replace(files[path], e.old, strings.ReplaceAll(e.new, "$", e.old), 1)
+	}
+	return files, nil
+}

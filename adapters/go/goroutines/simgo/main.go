@@ -1,0 +1,71 @@
+// Command simgo is the go command with a runtime in which goroutines are deterministic:
+//
+//	go run whitewater/goroutines/simgo build -o my-adapter
+//
+// It edits copies of a few files, and passes them with -overlay. The installed Go stays as it is.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+func main() {
+	if err := run(os.Args[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "simgo:", err)
+		os.Exit(1)
+	}
+}
+
+func run(arguments []string) error {
+	if len(arguments) == 0 || strings.HasPrefix(arguments[0], "-") {
+		return errors.New("name a command of go, as in `simgo build -o my-adapter` or `simgo test`")
+	}
+	var installed toolchain
+	answer, err := exec.Command("go", "env", "-json").Output()
+	if err == nil {
+		err = json.Unmarshal(answer, &installed)
+	}
+	if err != nil {
+		return fmt.Errorf("`go env` failed: %w", err)
+	}
+	files, err := installed.editedFiles()
+	if err != nil {
+		return err
+	}
+	folder, err := os.MkdirTemp("", "simgo")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(folder)
+	overlay, err := writeOverlay(folder, files)
+	if err != nil {
+		return err
+	}
+	command := exec.Command("go", arguments[0], "-overlay", overlay, "-tags", "simgo")
+	command.Args = append(command.Args, arguments[1:]...)
+	command.Stdin, command.Stdout, command.Stderr = os.Stdin, os.Stdout, os.Stderr
+	return command.Run()
+}
+
+// writeOverlay returns the file for -overlay.
+func writeOverlay(folder string, files map[string]string) (string, error) {
+	copies := map[string]string{}
+	for path, text := range files {
+		copies[path] = filepath.Join(folder, fmt.Sprint(len(copies), ".go"))
+		if err := os.WriteFile(copies[path], []byte(text), 0o600); err != nil {
+			return "", err
+		}
+	}
+	list, err := json.Marshal(map[string]any{"Replace": copies})
+	if err != nil {
+		return "", err
+	}
+	overlay := filepath.Join(folder, "overlay.json")
+	return overlay, os.WriteFile(overlay, list, 0o600)
+}
