@@ -1,0 +1,86 @@
+package main
+
+// What an application asks of the library. The library decides what to refuse.
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/protocol"
+)
+
+// enqueueTimeout is how long a change may wait until the library is ready for it.
+const enqueueTimeout = time.Second
+
+func (n *node) Do(call *protocol.Call) error {
+	switch call.Call {
+	case "propose":
+		return refusalOf(n.raft.Apply([]byte(call.Data), 0))
+	case "read":
+		return n.read(call.Request)
+	case "change":
+		return n.change(call.Members)
+	case "transfer":
+		return n.raft.LeadershipTransferToServer(namesOf(call.To)).Error()
+	case "snapshot":
+		n.machine.offer(call.Snapshot)
+		return n.raft.Snapshot().Error()
+	case "compact":
+		return errors.New("the library compacts only when it takes a snapshot")
+	}
+	panic("unknown call " + call.Call)
+}
+
+func refusalOf(future raft.Future) error {
+	if err := future.Error(); !errors.Is(err, raft.ErrLeadershipLost) {
+		return err
+	}
+	return nil // the next leader may still commit it
+}
+
+// read follows section 6.4 of the thesis, for which the library offers CommitIndex and VerifyLeader.
+func (n *node) read(request string) error {
+	if n.reading[request] {
+		return nil
+	}
+	n.reading[request] = true
+	defer delete(n.reading, request)
+	for n.raft.State() == raft.Leader && n.store.termAt(n.raft.CommitIndex()) != n.raft.CurrentTerm() {
+		time.Sleep(n.host.Tick)
+	}
+	index := n.raft.CommitIndex()
+	term := n.store.termAt(index)
+	if err := n.raft.VerifyLeader().Error(); err != nil {
+		return err
+	}
+	if n.raft.CurrentTerm() != term {
+		return raft.ErrLeadershipLost
+	}
+	n.host.Out.Reads = append(n.host.Out.Reads, protocol.Read{Request: request, Index: index})
+	return nil
+}
+
+// change finds the call that leads to these members. It holds only for the present ones.
+func (n *node) change(want protocol.Members) error {
+	have, index := membersOf(n.raft.GetConfiguration().Configuration()), n.store.configurationIndex()
+	changed := slices.DeleteFunc(slices.Concat(have.Voters, have.Learners, want.Voters, want.Learners), func(id int) bool {
+		return slices.Contains(have.Voters, id) == slices.Contains(want.Voters, id) &&
+			slices.Contains(have.Learners, id) == slices.Contains(want.Learners, id)
+	})
+	if len(slices.Compact(changed)) != 1 {
+		return errors.New("the library has calls only for a change of one member")
+	}
+	id, address := namesOf(changed[0])
+	switch {
+	case slices.Contains(want.Voters, changed[0]):
+		return refusalOf(n.raft.AddVoter(id, address, index, enqueueTimeout))
+	case !slices.Contains(want.Learners, changed[0]):
+		return refusalOf(n.raft.RemoveServer(id, index, enqueueTimeout))
+	case slices.Contains(have.Voters, changed[0]):
+		return refusalOf(n.raft.DemoteVoter(id, index, enqueueTimeout))
+	}
+	return refusalOf(n.raft.AddNonvoter(id, address, index, enqueueTimeout))
+}

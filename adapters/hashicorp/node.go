@@ -1,0 +1,94 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/goroutines"
+	"whitewater/protocol"
+)
+
+type node struct {
+	*transport
+	host    *goroutines.Host
+	raft    *raft.Raft
+	store   *store
+	machine *machine
+	status  protocol.Status
+	reading map[string]bool
+}
+
+func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
+	config, store := configOf(host, call.Options), openStore(host, call)
+	n := &node{host: host, store: store, machine: &machine{host: host, store: store}, reading: map[string]bool{}}
+	n.transport = &transport{host: host, rpcs: make(chan raft.RPC)}
+	if !call.Joins {
+		err := raft.BootstrapCluster(config, store, store, store, n.transport, configurationOf(call.Members))
+		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+			return nil, err
+		}
+	}
+	var err error
+	if n.raft, err = raft.NewRaft(config, n.machine, store, store, store, n.transport); err != nil {
+		panic(err) // a refusal would skip the test
+	}
+	store.hasStarted = true
+	return n, nil
+}
+
+func (n *node) Report(out *protocol.Output) {
+	n.machine.applyNoOps(n.raft.AppliedIndex())
+	term := n.raft.CurrentTerm()
+	_, leader := n.raft.LeaderWithID()
+	n.status = protocol.Status{
+		Role: n.role(term, out.Messages), Term: term, Vote: n.store.lastVote.in(term),
+		Leader: numberOf(leader), Commit: n.raft.CommitIndex(),
+	}
+	out.Status = &n.status
+	for i := range out.Messages {
+		if out.Messages[i].Kind == "timeout-now" { // the library's has no term
+			out.Messages[i].Term = term
+		}
+	}
+	if n.host.Log != io.Discard {
+		out.View = n.view()
+	}
+}
+
+// role tells apart what the library calls Candidate: a node that asks for pre-votes, one that has
+// raised its term, and one that is only about to.
+func (n *node) role(term uint64, sent []protocol.Message) string {
+	switch n.raft.State() {
+	case raft.Leader:
+		return "leader"
+	case raft.Follower:
+		return "follower"
+	}
+	for _, message := range sent {
+		if message.Kind == "pre-vote-request" {
+			return "pre-candidate"
+		}
+	}
+	switch {
+	case term != n.status.Term:
+		return "candidate"
+	case n.status.Role == "leader":
+		return "follower"
+	}
+	return n.status.Role
+}
+
+func (n *node) view() string {
+	stats := n.raft.Stats()
+	fields := []string{
+		"state", "term", "last_log_index", "last_log_term", "commit_index", "applied_index",
+		"last_snapshot_index", "latest_configuration",
+	}
+	for i, name := range fields {
+		fields[i] += "=" + stats[name]
+	}
+	return strings.Join(fields, " ")
+}

@@ -1,0 +1,90 @@
+package main
+
+// The library's SnapshotStore.
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+	"sort"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/protocol"
+)
+
+type snapshot struct {
+	bytes.Buffer
+	meta    raft.SnapshotMeta
+	store   *store
+	isTaken bool // and not received
+}
+
+func snapshotOf(stored *protocol.Snapshot) *snapshot {
+	s := &snapshot{}
+	decode(bytesOf(stored.Extra), &s.meta)
+	s.WriteString(stored.Data)
+	return s
+}
+
+func (s *store) Create(
+	version raft.SnapshotVersion, index, term uint64, members raft.Configuration, membersIndex uint64, _ raft.Transport,
+) (raft.SnapshotSink, error) {
+	return &snapshot{store: s, meta: raft.SnapshotMeta{
+		Version: version, ID: fmt.Sprintf("%d-%d", term, index), Index: index, Term: term,
+		Configuration: members, ConfigurationIndex: membersIndex,
+	}}, nil
+}
+
+func (s *store) List() (all []*raft.SnapshotMeta, _ error) {
+	for _, each := range s.snapshots {
+		all = append(all, &each.meta)
+	}
+	return all, nil
+}
+
+func (s *store) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	found := s.snapshots[slices.IndexFunc(s.snapshots, func(each *snapshot) bool { return each.ID() == id })]
+	return &found.meta, source{bytes.NewReader(found.Bytes()), found.meta.Index}, nil
+}
+
+// source is an open snapshot.
+type source struct {
+	io.Reader
+	index uint64
+}
+
+func (source) Close() error { return nil }
+
+func (s *store) newestSnapshot() raft.SnapshotMeta {
+	if len(s.snapshots) == 0 {
+		return raft.SnapshotMeta{}
+	}
+	return s.snapshots[0].meta
+}
+
+func (s *snapshot) ID() string    { return s.meta.ID }
+func (s *snapshot) Cancel() error { return nil }
+
+func (s *snapshot) Close() error {
+	s.meta.Size = int64(s.Len())
+	store, meta := s.store, s.meta
+	stored := &protocol.Snapshot{
+		Index: meta.Index, Term: meta.Term, Members: *membersOf(meta.Configuration),
+		Data: s.String(), Extra: textOf(encode(&meta)),
+	}
+	err := store.write(func(next *contents, write *protocol.Write) {
+		if s.isTaken {
+			write.Taken = stored
+			return
+		}
+		write.Snapshot, write.KeepsLog = stored, true
+		if store.termAt(meta.Index) != meta.Term {
+			next.Gap = max(next.Gap, meta.Index)
+		}
+	})
+	offset := sort.Search(len(store.snapshots), func(i int) bool { return store.snapshots[i].meta.Index <= meta.Index })
+	store.snapshots = slices.Insert(store.snapshots, offset, s)
+	return err
+}

@@ -1,0 +1,206 @@
+package main
+
+// The library's StableStore and LogStore. As in raft-boltdb, each call is a write of its own,
+// readers see it once it is durable, and the log may have gaps.
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/goroutines"
+	"whitewater/protocol"
+)
+
+type store struct {
+	contents
+	host       *goroutines.Host
+	hasStarted bool
+	// lastVote is the last one that the library has stored completely, or has found as it started.
+	lastVote vote
+	// snapshots are in the order of FileSnapshotStore, with the highest index first.
+	snapshots []*snapshot
+}
+
+// contents are what is on the disk. The exported fields are `write.state`.
+type contents struct {
+	term uint64
+	log  entries
+	Vote vote
+	// Whitewater's log has no gaps and agrees with its snapshot. Where the library's does not,
+	// Whitewater's begins after Gap, and BeforeGap has the rest.
+	Gap       uint64
+	BeforeGap entries
+}
+
+type vote struct {
+	Term      uint64
+	Candidate raft.ServerAddress
+}
+
+func (v vote) in(term uint64) int {
+	if v.Term != term {
+		return -1
+	}
+	return numberOf(v.Candidate)
+}
+
+func openStore(host *goroutines.Host, call *protocol.Call) *store {
+	s := &store{host: host, contents: contents{term: call.Term}}
+	if call.State != "" {
+		decode(bytesOf(call.State), &s.contents)
+	} else if call.Vote >= 0 {
+		s.Vote.Term = call.Term
+		_, s.Vote.Candidate = namesOf(call.Vote)
+	}
+	s.lastVote, s.log = s.Vote, s.BeforeGap
+	for _, entry := range call.Entries {
+		s.log = s.log.replace(entry.Index, entry.Index, logOf(entry))
+	}
+	if call.Snapshot != nil {
+		s.snapshots = []*snapshot{snapshotOf(call.Snapshot)}
+	}
+	return s
+}
+
+// write blocks until a change is durable.
+func (s *store) write(change func(next *contents, write *protocol.Write)) error {
+	var next contents
+	begin := func() (write protocol.Write) {
+		next = s.contents
+		change(&next, &write)
+		next.BeforeGap = next.log[:next.log.offsetOf(next.Gap+1)]
+		vote := next.Vote.in(next.term)
+		write.Term, write.Vote, write.State = &next.term, &vote, textOf(encode(&next))
+		return write
+	}
+	if s.hasStarted {
+		s.host.Store(begin)
+	} else if write := begin(); write.Entries != nil {
+		// The bootstrap is durable at once. Besides that, NewRaft only writes back the term.
+		s.host.StoreFirstEntry(write)
+	}
+	s.contents = next
+	return nil
+}
+
+func (s *store) SetUint64(key []byte, term uint64) error {
+	return s.write(func(next *contents, _ *protocol.Write) { *next.termNamed(key) = term })
+}
+
+func (s *store) GetUint64(key []byte) (uint64, error) { return *s.termNamed(key), nil }
+
+func (c *contents) termNamed(key []byte) *uint64 {
+	switch string(key) {
+	case "CurrentTerm":
+		return &c.term
+	case "LastVoteTerm":
+		return &c.Vote.Term
+	}
+	panic("the adapter does not know the key " + string(key))
+}
+
+// Set and Get have one key, LastVoteCand.
+func (s *store) Set(_, candidate []byte) error {
+	err := s.write(func(next *contents, _ *protocol.Write) { next.Vote.Candidate = raft.ServerAddress(candidate) })
+	s.lastVote = s.Vote
+	return err
+}
+
+func (s *store) Get([]byte) ([]byte, error) {
+	if s.Vote.Candidate == "" {
+		return nil, nil
+	}
+	return []byte(s.Vote.Candidate), nil
+}
+
+func (s *store) FirstIndex() (uint64, error) {
+	if len(s.log) == 0 {
+		return 0, nil
+	}
+	return s.log[0].Index, nil
+}
+
+func (s *store) LastIndex() (uint64, error) {
+	if len(s.log) == 0 {
+		return 0, nil
+	}
+	return s.log[len(s.log)-1].Index, nil
+}
+
+func (s *store) GetLog(index uint64, log *raft.Log) error {
+	found := s.log.at(index)
+	if found == nil {
+		return raft.ErrLogNotFound
+	}
+	*log = *found
+	return nil
+}
+
+func (s *store) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
+
+func (s *store) StoreLogs(logs []*raft.Log) error {
+	return s.write(func(next *contents, write *protocol.Write) {
+		next.log = next.log.replace(logs[0].Index, logs[len(logs)-1].Index, logs...)
+		for _, log := range logs {
+			write.Entries = append(write.Entries, entryOf(log))
+		}
+	})
+}
+
+func (s *store) DeleteRange(first, last uint64) error {
+	return s.write(func(next *contents, write *protocol.Write) {
+		covered := s.newestSnapshot().Index
+		if last <= covered && next.log.offsetOf(first) == 0 {
+			write.Compact = last
+		} else if write.Truncate = first; first <= covered {
+			next.Gap = covered
+		}
+		next.log = next.log.replace(first, last)
+	})
+}
+
+// termAt is 0 if neither the snapshot nor the log has this index.
+func (s *store) termAt(index uint64) uint64 {
+	if meta := s.newestSnapshot(); meta.Index == index {
+		return meta.Term
+	}
+	if log := s.log.at(index); log != nil {
+		return log.Term
+	}
+	return 0
+}
+
+// configurationIndex is what GetConfiguration().Index() should be, which is always 0.
+func (s *store) configurationIndex() uint64 {
+	meta := s.newestSnapshot()
+	for _, log := range slices.Backward(s.log) {
+		if log.Type == raft.LogConfiguration && log.Index > meta.Index {
+			return log.Index
+		}
+	}
+	return meta.ConfigurationIndex
+}
+
+// entries are sorted by index.
+type entries []*raft.Log
+
+func (e entries) offsetOf(index uint64) int {
+	return sort.Search(len(e), func(offset int) bool { return e[offset].Index >= index })
+}
+
+func (e entries) at(index uint64) *raft.Log {
+	if offset := e.offsetOf(index); offset < len(e) && e[offset].Index == index {
+		return e[offset]
+	}
+	return nil
+}
+
+// replace leaves e as it is, because it is read until the result is durable.
+func (e entries) replace(first, last uint64, with ...*raft.Log) entries {
+	if offset := e.offsetOf(first); offset < len(e) {
+		return slices.Concat(e[:offset], with, e[e.offsetOf(last+1):])
+	}
+	return append(e, with...)
+}
