@@ -2,7 +2,16 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, relative } from 'node:path';
 import { transformSync } from 'esbuild';
 import type * as Whitewater from '../../index.ts';
@@ -118,11 +127,14 @@ async function writeStored(user: Workspace): Promise<void> {
   );
   mkdirSync(user.path('server-data'));
   user.node('servers.mjs', user.project, user.path('server-data'), '30');
-  // The locks are sockets, which cannot be copied.
-  for (const server of user.list('server-data')) {
-    for (const name of user.list(`server-data/${server}`)) {
-      if (!name.endsWith('.log')) rmSync(user.path(`server-data/${server}/${name}`));
-    }
+  // Locks, ports and the key are made anew at each start.
+  for (const name of readdirSync(user.path('server-data'), { recursive: true, encoding: 'utf8' })) {
+    const file = user.path(`server-data/${name}`);
+    if (
+      !name.endsWith('.log') &&
+      statSync(file, { throwIfNoEntry: false })?.isDirectory() === false
+    )
+      rmSync(file, { force: true });
   }
 }
 

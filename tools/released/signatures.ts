@@ -12,12 +12,15 @@ export function compareSignatures(release: string, project: string): Map<string,
   const { checker, pairs } = pairsOf(release, project);
   const comparison = new Comparison(checker);
   for (const pair of pairs) comparison.compare(pair);
+  for (const pair of pairs) comparison.compareAsInput(pair);
   return comparison.found;
 }
 
 class Comparison {
   readonly found = new Map<string, string>();
   private readonly checker: ts.TypeChecker;
+  /** The types of parameters, and all types in them. */
+  private readonly inputs = new Set<ts.Type>();
 
   constructor(checker: ts.TypeChecker) {
     this.checker = checker;
@@ -33,11 +36,38 @@ class Comparison {
     if (!(was.flags & ts.SymbolFlags.Type)) return;
     const [before, now] = [was, is].map((symbol) => checker.getDeclaredTypeOfSymbol(symbol));
     this.read(name, before, now, 0);
-    if (!(was.flags & ts.SymbolFlags.Class)) this.write(name, before, now);
+  }
+
+  /** An object that no function takes may gain required fields. Call `compare` for all exports first. */
+  compareAsInput({ name, was, is }: Pair): void {
+    if (is === undefined || !(was.flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias)))
+      return;
+    const [before, now] = [was, is].map((symbol) => this.checker.getDeclaredTypeOfSymbol(symbol));
+    if (!isObject(now) || casesOf(now).every((each) => this.inputs.has(each)))
+      this.write(name, before, now);
+  }
+
+  private noteInput(type: ts.Type): void {
+    for (const each of casesOf(type)) {
+      if (this.inputs.has(each) || !isObject(each) || each.isClass()) continue;
+      this.inputs.add(each);
+      const element = this.elementOf(each);
+      if (element) this.noteInput(element);
+      if (element || isBuiltIn(each)) continue;
+      if ('target' in each) this.noteInput(each.target as ts.Type);
+      for (const member of each.getProperties()) this.noteInput(this.typeOf(member));
+      for (const signature of each.getCallSignatures()) this.noteInput(signature.getReturnType());
+    }
   }
 
   /** A program makes a value of this type. */
   private write(path: string, was: ts.Type, is: ts.Type): void {
+    // An option that was removed is still assignable, but has no effect.
+    const [options, optionsNow] = [was, is].map((type) => this.checker.getNonNullableType(type));
+    for (const { name } of optionsNow.isUnion() ? [] : options.getProperties().filter(isOptional)) {
+      if (isObject(optionsNow) && !optionsNow.getProperty(name))
+        this.found.set(`${path}.${name}`, 'gone');
+    }
     if (this.fits(was, is)) return;
     if (was.isUnion() || is.isUnion() || !isObject(was) || !isObject(is) || this.elementOf(was)) {
       const lost = casesOf(was).filter((each) => !this.fits(each, is));
@@ -107,6 +137,8 @@ class Comparison {
       ...type.getConstructSignatures(),
     ]);
     if (before.length === 0) return;
+    for (const parameter of before.flatMap(({ parameters }) => parameters))
+      this.noteInput(this.typeOf(parameter));
     const isClass = was.getCallSignatures().length === 0;
     if (before.length > 1 || now.length !== 1 || before[0].typeParameters) {
       if (!isClass && !this.fits(is, was)) this.found.set(path, `gives ${this.text(is)}`);
@@ -127,7 +159,7 @@ class Comparison {
   /** The type parameters of two declarations are never assignable, so equal texts count too. */
   private fits(source: ts.Type, target: ts.Type): boolean {
     if (this.checker.isTypeAssignableTo(source, target)) return true;
-    const declared = this.checker.getNonNullableType(source).getSymbol()?.declarations?.[0];
+    const declared = casesOf(source).at(-1)?.getSymbol()?.declarations?.[0];
     const isGeneric = ts.findAncestor(
       declared,
       (node) => 'typeParameters' in node && node.typeParameters !== undefined,
