@@ -3,7 +3,7 @@
 // the list that help, completion and the language's pages come from.
 
 export { explores } from './run/shows.ts';
-export { withoutLacks } from './run/requirements.ts';
+export { gapsWithoutLacks, lackForStatement, withoutLacks } from './run/requirements.ts';
 export type {
   Action,
   Amount,

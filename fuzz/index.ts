@@ -20,3 +20,4 @@ export {
   ticketOf,
   wordOf,
 } from './run/ticket.ts';
+export { canDoFault } from './generate/fault-kinds.ts';

@@ -76,6 +76,19 @@ export {
 export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from './trace/chain.ts';
 export * as faults from './faults/index.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
+export {
+  checkGap,
+  EXCUSES,
+  type Gap,
+  gapsOf,
+  type Lack,
+  lackIn,
+  lackOf,
+  OMISSIONS,
+  skipGap,
+  uncheckedOn,
+} from './common/gaps.ts';
+export { situationsOn } from './coverage/needs.ts';
 export { grouped } from './common/grouped.ts';
 export { hasMajority, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/hash.ts';
@@ -134,6 +147,7 @@ export {
   type Capability,
   type Implementation,
   ImplementationFailure,
+  lacking,
   nameOf,
   Unsupported,
 } from './common/implementation.ts';

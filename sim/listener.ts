@@ -18,6 +18,7 @@ import type {
   VoteRequest,
 } from '../core/index.ts';
 import type { Endpoint } from './common/endpoint.ts';
+import type { Gap, GapReason } from './common/gaps.ts';
 import type { Implementation } from './common/implementation.ts';
 import type { Packet } from './common/packet.ts';
 import type { PropertyId } from './common/properties.ts';
@@ -160,7 +161,9 @@ export interface WorldView {
   leader(): RunningServer | undefined;
   readonly reportViolation: ReportViolation;
   /** Stops checking a property, and says why in the report. */
-  suspend(property: PropertyId, why: string): void;
+  suspend(property: PropertyId, why: string, reason?: GapReason): void;
+  /** Notes something that is not tested. */
+  noteGap(gap: Gap): void;
   /** Adds a remark to the report, unless it has one about the same thing. */
   note(what: string, why: string): void;
 }

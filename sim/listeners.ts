@@ -19,7 +19,6 @@ import type { World } from './world.ts';
 
 /** The listeners of a new world. Each event reaches them in this order, which decides what is reported first. */
 export function createListeners(world: World, { coverage, trace, off = [] }: WorldSetup) {
-  const isOurs = world.raft.about.isAlwaysCurrent;
   return {
     coverage: coverage === true ? new CoverageWatch(world) : null,
     evidence: new Evidence(world),
@@ -31,9 +30,9 @@ export function createListeners(world: World, { coverage, trace, off = [] }: Wor
     leadership: new LeadershipWatch(world),
     promotions: new PromotionWatch(world),
     snapshots: new SnapshotWatch(world),
-    catchUps: isOurs ? new CatchUpWatch(world) : null,
-    requests: isOurs ? new RequestWatch(world) : null,
-    commits: isOurs ? new CommitWatch(world) : null,
+    catchUps: world.raft.about.can.has('automatic-promotion') ? new CatchUpWatch(world) : null,
+    requests: new RequestWatch(world),
+    commits: new CommitWatch(world),
   };
 }
 

@@ -19,6 +19,7 @@ import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { designOf } from './common/design.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
 import type { Tolerated } from './common/finding.ts';
+import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
 import type { Packet } from './common/packet.ts';
@@ -47,7 +48,7 @@ import { runTick, runTimer } from './tick.ts';
 /** Sees an event before it happens. Returning false suppresses it; only deliveries can be suppressed. */
 export type BeforeEvent = (ordinal: number, packet: Packet | null) => boolean;
 
-/** Properties that depend on what only the implementation that ships reports or promises. */
+/** @deprecated Most of these are checked on any implementation. Use `uncheckedOn`. */
 export const ONLY_OURS: readonly PropertyId[] = [
   'no-disruption',
   'replication-progress',
@@ -102,6 +103,8 @@ export class World implements WorldView {
   passedOver: string[] = [];
   /** Remarks for the report, such as properties that a fault voided. */
   notes: string[] = [];
+  /** What the run has left untested so far. Replaced, never changed. */
+  gaps: readonly Gap[] = [];
   /** The last tick in which the scenario or a lost message interfered. */
   lastFaultAt = 0;
   /** Why the implementation did not start the nodes; null if it did. */
@@ -163,7 +166,8 @@ export class World implements WorldView {
 
   private begin(): void {
     formatDisks(this.nodes, this.setup.logs ?? []);
-    if (!this.raft.about.isAlwaysCurrent) for (const id of ONLY_OURS) this.checker.suspend(id);
+    for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
+    for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
     try {
       this.guarded(() => {
         for (const server of this.nodes) startNode(this, server);
@@ -335,10 +339,16 @@ export class World implements WorldView {
   };
 
   /** Stops checking a property and says why, once. */
-  suspend(property: PropertyId, why: string): void {
+  suspend(property: PropertyId, why: string, reason: GapReason = 'turned-off'): void {
     this.checker.suspend(property);
+    this.noteGap(checkGap(property, reason, why));
     const note = `${propertyOf(property).name} is not checked: ${why}`;
     if (!this.notes.includes(note)) this.notes.push(note);
+  }
+
+  /** Notes something that is not tested, unless a gap with its code is known. */
+  noteGap(gap: Gap): void {
+    if (this.gaps.every(({ code }) => code !== gap.code)) this.gaps = [...this.gaps, gap];
   }
 
   /** A remark for the report, of which the first of its kind is enough. */
@@ -366,6 +376,7 @@ export class World implements WorldView {
     copy.violations = this.violations.slice();
     copy.tolerated = this.tolerated;
     copy.passedOver = this.passedOver.slice();
+    copy.gaps = this.gaps;
     copy.notes = this.notes.slice();
     copy.lastFaultAt = this.lastFaultAt;
     copy.cause = this.cause;

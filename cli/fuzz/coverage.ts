@@ -1,7 +1,8 @@
 // Whether a campaign came across everything it should have.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
-import { Coverage, type SituationId } from '../../sim/index.ts';
+import { canDoFault } from '../../fuzz/index.ts';
+import { CORE, Coverage, situationsOn, type SituationId } from '../../sim/index.ts';
 import { grouped } from '../../view/index.ts';
 import type { Campaign } from './campaign.ts';
 import type { Totals } from './totals.ts';
@@ -19,14 +20,23 @@ export interface MissingCoverage {
 }
 
 /**
- * A campaign must see all situations, faults and operations if it uses the profile `everything`, no option restricts its
- * runs, and there are enough of them. A planted bug may make some of it impossible.
+ * A campaign must see all situations, faults and operations that its implementation can show, if it uses the profile
+ * `everything`, no option restricts its runs, and there are enough of them.
+ * A planted bug may make some of it impossible.
  */
-export function missingIn(campaign: Campaign, totals: Totals): MissingCoverage {
+export function missingIn(campaign: Campaign, totals: Totals, about = CORE.about): MissingCoverage {
   const { coverage, faults, runs } = totals;
+  const possible = situationsOn(about);
   return {
-    missing: coverage === null ? [] : Coverage.fromJSON(coverage).missing(),
-    missingFaults: RANDOM_FAULTS.filter((fault) => faults[fault] === undefined),
+    missing:
+      coverage === null
+        ? []
+        : Coverage.fromJSON(coverage)
+            .missing()
+            .filter((id) => possible.includes(id)),
+    missingFaults: RANDOM_FAULTS.filter(
+      (fault) => faults[fault] === undefined && canDoFault(about, fault),
+    ),
     reason: reasonOf(campaign, runs),
   };
 }

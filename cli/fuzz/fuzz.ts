@@ -131,7 +131,7 @@ class Fuzz {
     const milliseconds = Math.round(host.now() - started);
     const bugs = await this.shownBugs();
     const { totals, different } = this.progress;
-    const uncovered = missingIn(campaign, totals);
+    const uncovered = missingIn(campaign, totals, this.tools.modules.raft?.about);
     const isUncovered = campaign.coverage && uncovered.reason === null && isMissing(uncovered);
     if (campaign.coverage) reporter.coverage(totals, uncovered);
     const status = this.statusOf(isUncovered);

@@ -1,6 +1,6 @@
 // `check … recover alone`: whether some nodes can elect a leader and commit while all other nodes are frozen.
 
-import { endpointNames, checkIsolatedQuorum, type World } from '../../sim/index.ts';
+import { checkGap, endpointNames, checkIsolatedQuorum, type World } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
@@ -13,11 +13,12 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const ids = nodesOf(nodes, run);
   if (ids.length === 0) return noMatch(nodes, run);
   if (!world.checker.checks('convergence')) return undefined;
-  const { state, world: copy, ticks, reason, why } = checkIsolatedQuorum(world, ids);
+  const { state, world: copy, ticks, reason, why, excuse, cause } = checkIsolatedQuorum(world, ids);
   outcome.noteTolerated(copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
+  if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
   if (state === 'impossible' && !outcome.doubts.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);
@@ -25,7 +26,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   if (state === 'stalled') {
     const message = `${names} cannot recover alone within ${ticks} ticks${frozenText(world, ids)}`;
     const expected = `one leader, and a new write that ${names} ${isOne ? 'applies' : 'apply'}`;
-    const problem = { message, expected, observed: reason, why };
+    const problem = { message, expected, observed: reason, why, ...cause };
     outcome.violate('stalled', 'convergence', problem, { place, world: copy });
   }
   const { violation } = copy;

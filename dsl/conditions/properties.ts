@@ -168,7 +168,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     name: 'staleness',
     reads: 'number',
     help: 'ticks since a leader confirmed that its data was up to date',
-    needs: 'progress',
+    needs: 'inner-state',
     read: ({ core }) => (core === null ? undefined : staleTicks(core)),
   },
   {
@@ -182,7 +182,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     reads: 'number',
     sets: 'ticks',
     help: 'ticks until it campaigns, only this once',
-    needs: 'progress',
+    needs: 'inner-state',
     topic: 'role',
     read: ({ core }) => ((core?.electionTimeout ?? -1) < 0 ? undefined : core?.electionTimeout),
   },

@@ -2,14 +2,20 @@
 // of the test, so that it is skipped before it begins.
 
 import { DEFAULT_OPTIONS, type Options } from '../../core/index.ts';
-import { CAPABILITIES, type Capability, type Implementation } from '../../sim/index.ts';
+import {
+  type Capability,
+  type Gap,
+  type Implementation,
+  type Lack,
+  lackOf,
+  skipGap,
+} from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
 import type { Action, Term } from '../syntax/ast.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import type { TestResult } from './result.ts';
-import { clusterSetup } from './setup.ts';
+import { type ClusterSetup, clusterSetup } from './setup.ts';
 
 /**
  * The first thing that an implementation lacks for a test. A plan goes on without what cannot be
@@ -19,36 +25,27 @@ export function lackFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
-): TestResult['skipped'] {
+): (Lack & { readonly line: number }) | undefined {
   for (const { text, span } of test.needs) {
     const lack = lackOf([text.toLowerCase() as Capability], about);
-    if (lack !== undefined) return { reason: lack, line: span.line };
+    if (lack !== undefined) return { ...lack, line: span.line };
   }
   if (isPlan) return undefined;
-  const { learners = 0, options = {}, unsafeRejoin } = clusterSetup(test);
-  const reason =
-    lackOf(learners > 0 ? ['learners'] : [], about) ??
-    lackOfOption(options, about) ??
-    (unsafeRejoin === true ? lackOf(['recovery'], about) : undefined);
-  if (reason !== undefined) return { reason, line: test.clusterSpan.line };
+  const ofSetup = lackOfSetup(clusterSetup(test), about);
+  if (ofSetup !== undefined) return { ...ofSetup, line: test.clusterSpan.line };
   for (const { action, span } of reachable(test.statements, test.define)) {
     const lack =
       lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about) ?? lackOfTerms(action, about);
-    if (lack !== undefined) return { reason: lack, line: span.line };
+    if (lack !== undefined) return { ...lack, line: span.line };
   }
   return undefined;
 }
 
 /** A test without the options and statements that an implementation cannot carry out. */
 export function withoutLacks(test: TestCase, about: Implementation): TestCase {
-  const { cluster, statements, variables } = test;
-  const options = cluster.options.filter(
-    (option) =>
-      lackOfOption(
-        clusterSetup({ cluster: { ...cluster, options: [option] }, variables }).options ?? {},
-        about,
-      ) === undefined,
-  );
+  const { cluster, statements } = test;
+  const lacks = optionLacks(test, about);
+  const options = cluster.options.filter((_, offset) => lacks[offset] === undefined);
   return {
     ...test,
     cluster: { ...cluster, options },
@@ -56,34 +53,58 @@ export function withoutLacks(test: TestCase, about: Implementation): TestCase {
   };
 }
 
+/** What `withoutLacks` leaves out. */
+export function gapsWithoutLacks(test: TestCase, about: Implementation): readonly Gap[] {
+  const statements = test.statements.flatMap(({ action }) => lackForStatement(action, about) ?? []);
+  return [
+    ...optionLacks(test, about).flatMap((lack) => (lack ? skipGap('options', lack) : [])),
+    ...statements.map((lack) => skipGap('statements', lack)),
+  ];
+}
+
+/** By option of the `cluster of` line. */
+function optionLacks({ cluster, variables }: TestCase, about: Implementation) {
+  return cluster.options.map((option) =>
+    lackOfSetup(clusterSetup({ cluster: { ...cluster, options: [option] }, variables }), about),
+  );
+}
+
 /** What an implementation lacks for a statement. */
-export function lackForStatement(action: Action, about: Implementation): string | undefined {
+export function lackForStatement(action: Action, about: Implementation): Lack | undefined {
   return lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about);
 }
 
-function lackOf(needs: readonly Capability[], { can }: Implementation): string | undefined {
-  const missing = needs.find((capability) => !can.has(capability));
-  return missing === undefined ? undefined : `it cannot ${CAPABILITIES[missing]}`;
+function lackOfSetup(setup: ClusterSetup, about: Implementation): Lack | undefined {
+  const { learners = 0, options = {}, logs = [], unsafeRejoin } = setup;
+  return (
+    lackOf(learners > 0 ? ['learners'] : [], about) ??
+    lackOfOption(options, about) ??
+    lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
+    lackOf(unsafeRejoin === true ? ['recovery'] : [], about)
+  );
 }
 
-function lackOfOption(options: Partial<Options>, about: Implementation): string | undefined {
+function lackOfOption(options: Partial<Options>, about: Implementation): Lack | undefined {
   for (const [name, value] of Object.entries(options)) {
     const option = name as keyof Options;
     if (about.options === null || about.options.has(option)) continue;
     if (value !== (about.fixed[option] ?? DEFAULT_OPTIONS[option])) {
-      return `its \`${name}\` cannot be ${typeof value === 'boolean' ? (value ? 'on' : 'off') : value}`;
+      const reason = `its \`${name}\` cannot be ${typeof value === 'boolean' ? (value ? 'on' : 'off') : value}`;
+      return { code: `option-${name}`, reason, general: `its \`${name}\` cannot be chosen` };
     }
   }
   return undefined;
 }
 
 /** What an implementation does not report of the events and properties in conditions. */
-function lackOfTerms(action: Action, about: Implementation): string | undefined {
+function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
   for (const leaf of leavesOf(action)) {
     const term = 'value' in leaf ? (leaf.value as Term) : undefined;
     if (term?.kind === 'event') {
       const event = term.name.text.toLowerCase();
-      if (about.unreported.has(event)) return `it does not report the event \`${event}\``;
+      if (about.unreported.has(event)) {
+        return { code: `event-${event}`, reason: `it does not report the event \`${event}\`` };
+      }
     } else if (term?.kind === 'compare' || term?.kind === 'among') {
       const needs = nodeProperty(term.names[0]?.text ?? '')?.needs;
       if (needs !== undefined && !about.can.has(needs)) return lackOf([needs], about);

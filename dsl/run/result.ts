@@ -4,6 +4,7 @@ import type { RequestId } from '../../core/index.ts';
 import type {
   CoverageData,
   Divergence,
+  Gap,
   Finding,
   Level,
   StateRow,
@@ -146,6 +147,8 @@ export interface TestResult {
   readonly tolerated?: readonly Tolerated[];
   /** What the implementation cannot do, and the line that needs it. */
   readonly skipped?: { readonly reason: string; readonly line: number };
+  /** What was skipped, excused or unchecked. Absent if everything was tested. */
+  readonly gaps?: readonly Gap[];
   /** All events; present only if the run kept its trace. */
   readonly trace?: readonly TraceEvent[];
   /** The situations that occurred; present only if the run recorded them. */

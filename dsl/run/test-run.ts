@@ -3,6 +3,8 @@
 
 import type { Trial } from '../../explore/index.ts';
 import {
+  checkGap,
+  lackIn,
   Convergence,
   IS_PLANTED,
   nameOf,
@@ -369,7 +371,7 @@ export class TestRun {
       mayBeSkipped === true && state.options.raft !== undefined
         ? lackForStatement(action, state.world.raft.about)
         : undefined;
-    if (lack !== undefined) return void outcome.lack(place, lack);
+    if (lack !== undefined) return void outcome.lack(place, lack.reason);
     if (kind?.changes !== undefined) {
       const duration = 'duration' in action ? action.duration : null;
       watcher.schedule.note(() => kind.changes?.(action, run) ?? [], duration, run);
@@ -380,7 +382,7 @@ export class TestRun {
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
-      outcome.lack(place, error.message);
+      outcome.lack(place, lackIn(error).reason);
       return undefined;
     }
   }
@@ -418,6 +420,7 @@ export class TestRun {
     this.outcome.doubts.end();
     this.watcher.end();
     if (this.hasEnded) return;
+    if (!test.convergence) world.noteGap(checkGap('convergence', 'turned-off'));
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();
     if (world.trace !== null) world.trace.line = 0;
     this.convergence = new Convergence(world);
@@ -437,6 +440,7 @@ export class TestRun {
       expected: propertyOf('convergence').statement,
       observed: convergence.missing(),
       why: convergence.why(),
+      ...convergence.cause(),
     });
   }
 }

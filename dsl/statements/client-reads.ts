@@ -47,7 +47,7 @@ export const clientReads = statement({
     by.accept('not-after-colon', expecting.span, message, hint);
   },
   needs: ({ how }) => {
-    if (how?.kind === 'stale') return ['progress'];
+    if (how?.kind === 'stale') return ['inner-state'];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
   act: (said, run) => {

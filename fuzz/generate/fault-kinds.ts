@@ -3,6 +3,7 @@
 // the language names them.
 
 import type { RandomFault, RandomProfile } from '../../dsl/index.ts';
+import { type Capability, type Implementation, lacking } from '../../sim/index.ts';
 import { cas, commands, reads, retriedReads, retries, writes } from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
@@ -95,6 +96,34 @@ const TABLE: Readonly<Record<RandomFault, Row>> = {
   'busy-phases': ['operators', 6, 1, sequences.busyPhases],
   'degraded-leaders': ['disks', 12, 2, sequences.degradedLeaders],
 };
+
+/** What an implementation must be able to do for a kind to have its effect. */
+const NEEDS: Readonly<Partial<Record<RandomFault, readonly Capability[]>>> = {
+  'step-downs': ['step-down'],
+  campaigns: ['campaign'],
+  'forced-campaigns': ['campaign', 'forced-campaigns'],
+  'forgotten-leaders': ['forget-leader'],
+  corruptions: ['damaged-memory'],
+  reconfigurations: ['changes'],
+  transfers: ['transfer'],
+  snapshots: ['snapshots'],
+  compactions: ['snapshots'],
+  'read-only-peers': ['read-only-peers'],
+  recoveries: ['recovery'],
+  reads: ['reads'],
+  'lease-reads': ['reads', 'lease-reads'],
+  'stale-reads': ['inner-state'],
+  'disturbed-transfers': ['transfer'],
+  'returning-members': ['changes', 'reused-ids'],
+  'split-reconfigurations': ['changes'],
+  'retried-reads': ['reads'],
+  'sole-voters': ['changes'],
+};
+
+/** Whether an implementation can do a kind of fault or operation. */
+export function canDoFault(about: Implementation, fault: RandomFault): boolean {
+  return lacking(NEEDS[fault] ?? [], about) === undefined;
+}
 
 /** All kinds. */
 export const FAULT_KINDS: readonly FaultKind[] = Object.entries(TABLE).map(

@@ -1,12 +1,13 @@
 // The generator of random runs. It chooses one step after another, with the current state of the
 // cluster in view. It never learns whether a bug is planted, or which.
 
-import { parseStatement, type RandomFault } from '../../dsl/index.ts';
+import { lackForStatement, parseStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
-import { drawIsolatedQuorum, saltOf, SITUATIONS, type World } from '../../sim/index.ts';
+import { checkGap, drawIsolatedQuorum, saltOf, SITUATIONS, type World } from '../../sim/index.ts';
 import { NOWHERE } from '../language.ts';
 import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
+import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
@@ -19,7 +20,7 @@ const COVERED_TICKS_MAX = 20_000;
 /** It also ends after this many ticks without a new situation, because more will hardly follow. */
 const NOTHING_NEW_TICKS = 2_000;
 
-/** Called with the kind of every fault and operation that a random run chooses. */
+/** Called with the kind of every fault and operation that a random run carries out. */
 export type FaultListener = (fault: RandomFault) => void;
 
 /** A generator for `run random`. `overrides` take precedence over what the seed decides. */
@@ -118,7 +119,8 @@ export class Generator implements RandomStream {
       this.hasEnded = true;
       if (this.order.until === null) noteCoverage(world);
       const majority = drawIsolatedQuorum(world, saltOf(this.seed, 'isolated quorum'), 0);
-      if (majority !== null) this.queue.push(`check {${majority.join(' ')}} recover alone`);
+      if (majority === null) world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
+      else this.queue.push(`check {${majority.join(' ')}} recover alone`);
     }
   }
 
@@ -167,7 +169,7 @@ export class Generator implements RandomStream {
       const { name, choose } = choice.weighted(profile.faults);
       const steps = choose(context);
       if (steps === null || steps === false) continue;
-      this.onFault(name);
+      if (isCarriedOut(world, name, steps)) this.onFault(name);
       return steps;
     }
     return null;
@@ -190,6 +192,14 @@ export class Generator implements RandomStream {
     }
     return Math.min(to, until);
   }
+}
+
+/** What an implementation cannot do is drawn all the same, so that the other draws stay as they are. */
+function isCarriedOut({ raft: { about } }: World, fault: RandomFault, steps: Step): boolean {
+  if (!canDoFault(about, fault)) return false;
+  return (
+    typeof steps !== 'string' || lackForStatement(statementOf(steps).action, about) === undefined
+  );
 }
 
 /** `tick to TIME`. It is a third of all statements, and rarely the same twice in a long run. */

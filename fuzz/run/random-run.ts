@@ -2,6 +2,7 @@
 // scenario that comes to the same hash.
 
 import {
+  gapsWithoutLacks,
   parseFile,
   type RandomFault,
   recordingText,
@@ -29,6 +30,10 @@ export class RandomRun {
     this.test = options.raft === undefined ? test : withoutLacks(test, options.raft.about);
     const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
     this.run = new TestRun(this.test, { ...options, random, record: true });
+    const { world } = this.run.scope;
+    if (this.test !== test) {
+      for (const gap of gapsWithoutLacks(test, world.raft.about)) world.noteGap(gap);
+    }
   }
 
   get ticks(): number {

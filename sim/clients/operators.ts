@@ -9,7 +9,8 @@ import {
   type NodeId,
   type Output,
 } from '../../core/index.ts';
-import { activeConfigurations } from '../server/active-configurations.ts';
+import { Unsupported } from '../common/implementation.ts';
+import { activeConfigurations, hasLeft } from '../server/active-configurations.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import {
   clientEndpoint,
@@ -42,9 +43,23 @@ export interface Route {
  * operator's number.
  */
 export function changeMembers(world: World, change: MemberChange, route: Route): number {
+  if (!world.raft.about.can.has('reused-ids') && reusesId(world, change)) {
+    throw Unsupported.of('reused-ids');
+  }
   const operator = freeOperator(world);
   begin(world, operator, change, route);
   return operator;
+}
+
+/**
+ * Whether a change may bring back a node that has left. Requests are repeated and may overtake each
+ * other, so the servers ask again when one arrives.
+ */
+function reusesId(world: World, change: MemberChange): boolean {
+  const { configuration } = world.checker.committedConfiguration;
+  return newcomersOf(change).some(
+    (id) => world.nodes.at(id)?.condition === 'wiped' || hasLeft(world, configuration, id),
+  );
 }
 
 /** Prepares the nodes that a change brings in, one wiped one after the other, and asks for it. */

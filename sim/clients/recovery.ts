@@ -40,7 +40,7 @@ export function recover(
   world.notes.push([`unsafe: ${what}${copied}`, ...facts].join('; '));
   beginGeneration(world, survivors, source);
   for (const property of VOIDED_BY_RECOVERY) {
-    if (world.checker.checks(property)) world.suspend(property, what);
+    if (world.checker.checks(property)) world.suspend(property, what, 'recovery');
   }
   for (const server of survivors) {
     world.noteFault(server.id, 'recover', 'is made a voter of a new generation');

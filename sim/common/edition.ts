@@ -7,16 +7,19 @@ export type EditionName = '0.1' | '0.5' | '0.6';
 /** Everything that differs between editions. */
 export interface Edition {
   readonly name: EditionName;
+  /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
+  readonly prefersSettledQuorums: boolean;
 }
 
 const EDITION_0_5: Edition = {
   name: '0.5',
+  prefersSettledQuorums: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1' },
   '0.5': EDITION_0_5,
-  '0.6': { ...EDITION_0_5, name: '0.6' },
+  '0.6': { ...EDITION_0_5, name: '0.6', prefersSettledQuorums: false },
 };
 
 /** Oldest first. */

@@ -40,6 +40,7 @@ export const CAPABILITIES = {
   'reused-ids': 'add a node again that was removed',
   'telling-removed': 'tell a node that it was removed',
   'exact-snapshots': 'take snapshots and compact its log exactly as told',
+  'inner-state': 'show its timers, pipelines and other inner state',
 } as const;
 
 /** Something that an implementation may be able to do. */
@@ -69,13 +70,28 @@ export interface Implementation {
   readonly design?: Design;
 }
 
+/** The first of `needs` that an implementation cannot do. */
+export function lacking(
+  needs: readonly Capability[],
+  { can }: Implementation,
+): Capability | undefined {
+  return needs.find((capability) => !can.has(capability));
+}
+
 /** `etcd raft 3.7.0`. */
 export function nameOf({ name, version }: Pick<Implementation, 'name' | 'version'>): string {
   return `${name} ${version}`;
 }
 
 /** Something that the implementation under test cannot do. Ends a test as skipped. */
-export class Unsupported extends Error {}
+export class Unsupported extends Error {
+  /** What it lacks, if that is a capability. */
+  capability?: Capability;
+
+  static of(capability: Capability): Unsupported {
+    return Object.assign(new Unsupported(`it cannot ${CAPABILITIES[capability]}`), { capability });
+  }
+}
 
 /** The implementation under test crashed, or did not answer as it must. Ends a test. */
 export class ImplementationFailure extends Error {

@@ -2,6 +2,7 @@
 // violations it answers to.
 
 import type { Level } from './finding.ts';
+import type { Capability } from './implementation.ts';
 
 /** A property in words. */
 interface PropertyText {
@@ -12,6 +13,8 @@ interface PropertyText {
   readonly source: string;
   /** Default: `rule`. */
   readonly level?: Level;
+  /** What an implementation must do or show. Without it, the property is reported as unchecked. */
+  readonly needs?: readonly Capability[];
   /**
    * The properties that this one guards: a scenario that expects one of those to break also passes
    * when this one breaks first.
@@ -93,6 +96,7 @@ const TEXTS = {
     guards: safety,
   },
   'replication-progress': {
+    needs: ['progress'],
     level: 'expectation',
     statement:
       'During a leader’s term, matchIndex never decreases, and nextIndex is always higher.',
@@ -100,6 +104,7 @@ const TEXTS = {
     guards: [...safety, 'convergence'],
   },
   'no-disruption': {
+    needs: ['inner-state'],
     level: 'expectation',
     statement:
       'With pre-vote and check-quorum, a leader in contact with a quorum keeps its term. With check-quorum, nodes in contact with a leader ignore candidates.',
@@ -145,6 +150,7 @@ const TEXTS = {
     guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
   },
   'learner-catch-up': {
+    needs: ['automatic-promotion'],
     level: 'expectation',
     name: 'learner catch-up',
     statement:
@@ -226,6 +232,7 @@ export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(TEXT
     name: id.replaceAll('-', ' '),
     level: 'rule',
     guards: [],
+    needs: [],
     ...text,
   }),
 );

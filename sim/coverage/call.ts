@@ -1,24 +1,17 @@
 // What the detectors are given: the run so far, or one call of the core, seen before anything of it
 // is carried out.
 
-import type {
-  LogIndex,
-  Message,
-  Node,
-  NodeId,
-  Output,
-  PeerProgress,
-  Term,
-} from '../../core/index.ts';
+import type { LogIndex, Message, NodeId, Output, PeerProgress, Term } from '../../core/index.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
 import type { Server } from '../server/server.ts';
-import type { WorldView } from '../listener.ts';
+import type { World } from '../world.ts';
 import type { SituationId } from './catalogue.ts';
 
 /** A run, and what is known of it. */
 export interface Watched {
-  readonly world: WorldView;
+  readonly world: World;
   readonly memory: Memory;
   /** Notes that a situation came up. */
   readonly reach: (id: SituationId) => void;
@@ -27,7 +20,7 @@ export interface Watched {
 /** A call of the core. Valid until the next one. */
 export interface Call extends Watched {
   readonly server: Server;
-  readonly core: Node;
+  readonly core: NodeView;
   /** The node as it was. */
   readonly before: Before;
   /** What the core asks for, not carried out yet. */
@@ -47,7 +40,7 @@ export class Memory {
   /** The last leader, and all nodes that ever led. */
   lastLeader: NodeId = -1;
   led = new Set<NodeId>();
-  /** By node: the term in which it campaigned by order of its leader. */
+  /** By node: the last term whose leader ordered it to campaign. */
   orderedTerm: (Term | undefined)[] = [];
   /** By node: the term in which it restarted with a vote it had given. */
   votedBeforeRestart: (Term | undefined)[] = [];

@@ -2,7 +2,8 @@
 // Source: paper section 8; thesis chapter 6.
 
 import type { Ended, Refusal } from '../../client/index.ts';
-import type { Entry, Node, Output } from '../../core/index.ts';
+import type { Entry, Output } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { clientNumber } from '../common/endpoint.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
@@ -10,7 +11,7 @@ import type { Call, Watched } from './call.ts';
 import type { SituationId } from './catalogue.ts';
 
 /** Before a node is asked by another one for a read. */
-export function seeReadRequest({ reach }: Watched, core: Node): void {
+export function seeReadRequest({ reach }: Watched, core: NodeView): void {
   reach(core.role.kind === 'leader' ? 'read-through-follower' : 'read-asked-of-former-leader');
 }
 
@@ -20,14 +21,16 @@ export function seeReads(call: Call): void {
   if (out.reads.count > 0) seeOutcomes(call, out);
   if (request?.ask.kind === 'read') seeOwnRead(call, request.ask.manner);
   const isAsked = request?.ask.kind === 'read' || message?.kind === 'read-request';
-  if (!isAsked || core.role.kind !== 'leader') return;
+  const role = insideOf(core)?.role;
+  if (!isAsked || role?.kind !== 'leader') return;
   // Unknown is below every index.
-  if ((core.role.reads.at(-1)?.readIndex ?? 0) < 0) reach('read-waits-for-first-commit');
+  if ((role.reads.at(-1)?.readIndex ?? 0) < 0) reach('read-waits-for-first-commit');
 }
 
 function seeOutcomes({ core, before, reach }: Call, { reads }: Output): void {
   for (const outcome of reads) {
-    if (outcome.ok && outcome.readIndex > core.handedOutIndex) reach('read-waits-for-apply');
+    if (outcome.ok && outcome.readIndex > (insideOf(core)?.handedOutIndex ?? core.commitIndex))
+      reach('read-waits-for-apply');
     if (!outcome.ok && before.role === 'leader' && core.role.kind !== 'leader') {
       reach('read-fails-with-its-leader');
     }

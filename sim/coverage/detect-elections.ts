@@ -1,12 +1,17 @@
 // Situations of elections and of handing over. Source: paper sections 5.1 and 5.2; thesis chapters
 // 3, 4, 6, 9.
 
-import type { CoreEvent, Message, Node } from '../../core/index.ts';
-import { isJoint, isMember } from '../common/majority.ts';
+import type { CoreEvent, Message, StepDownReason } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import { isJoint, isMember, mayVote } from '../common/majority.ts';
 import { type Call, isElected, type Watched } from './call.ts';
 
 /** Before a message is taken: copies and late ones, which the node will ignore. */
-export function seeLateElection({ reach }: Watched, core: Node, message: Message): void {
+export function seeLateElection(
+  { world, memory, reach }: Watched,
+  core: NodeView,
+  message: Message,
+): void {
   const { role, currentTerm } = core;
   switch (message.kind) {
     case 'vote-request':
@@ -15,17 +20,21 @@ export function seeLateElection({ reach }: Watched, core: Node, message: Message
     case 'vote-response':
       if (message.granted && message.term < currentTerm) reach('late-vote-ignored');
       else if (role.kind === 'candidate' && message.term === currentTerm) {
-        if (role.ballots[message.from] !== undefined) reach('vote-counted-once');
+        const campaign = world.evidence.campaignOf(core.id);
+        if (campaign?.received[message.from] !== undefined) reach('vote-counted-once');
       }
       return;
-    case 'pre-vote-response':
-      if (role.kind === 'pre-candidate' && message.round !== role.round) {
+    case 'pre-vote-response': {
+      const inside = insideOf(core)?.role;
+      if (inside?.kind === 'pre-candidate' && message.round !== inside.round) {
         reach('late-pre-vote-ignored');
       }
       return;
+    }
     case 'timeout-now': {
-      const isOurs = message.term === currentTerm && core.leaderId === message.from;
-      if (role.kind !== 'follower' || !isOurs) reach('late-order-ignored');
+      const isCurrent = message.term === currentTerm && core.leaderId === message.from;
+      if (role.kind !== 'follower' || !isCurrent) reach('late-order-ignored');
+      else memory.orderedTerm[core.id] = currentTerm;
       return;
     }
     default:
@@ -41,9 +50,8 @@ export function seeRole(call: Call): void {
   else if (before.role === 'pre-candidate') seeLostPreCandidacy(call);
   else if (before.role === 'leader' && core.role.kind !== 'leader') seeLostLeadership(call);
   if (core.role.kind === 'candidate') {
-    const { currentTerm: term, id } = core;
+    const { currentTerm: term } = core;
     memory.candidatesOf.set(term, (memory.candidatesOf.get(term) ?? 0) + 1);
-    memory.orderedTerm[id] = core.role.force ? term : undefined;
   }
   if (isElected(call)) seeElection(call);
 }
@@ -80,7 +88,9 @@ function seeElection({ world, server, core, memory, reach }: Call): void {
     if (rival.currentTerm < term) reach('two-leaders');
   }
   if (memory.led.has(id) && memory.lastLeader !== id) reach('leader-returns');
-  if (memory.orderedTerm[id] === term) reach('transfer-succeeds');
+  const ordered = memory.orderedTerm[id];
+  if (ordered !== undefined && ordered === [...memory.leaderOf.keys()].at(-1))
+    reach('transfer-succeeds');
   if (core.commitIndex < world.checker.committedIndex && server.generation === world.generation) {
     reach('commit-unknown-to-new-leader');
   }
@@ -98,8 +108,7 @@ export function seeElectionEvent(call: Call, event: CoreEvent): void {
       seeRefusal(call, event);
       return;
     case 'stepped-down':
-      if (event.reason === 'lost-quorum') reach('leader-loses-quorum');
-      else if (event.reason === 'removed') reach('leader-removed');
+      seeStepDown(call, insideOf(core) === undefined ? undefined : event.reason);
       return;
     case 'campaign-started': {
       const leader = world.leader()?.core;
@@ -108,13 +117,22 @@ export function seeElectionEvent(call: Call, event: CoreEvent): void {
       return;
     }
     case 'transfer-started':
-      if (core.role.kind === 'leader' && core.role.transfer?.isOrdered === false) {
+      if (world.evidence.acknowledged(core, event.target) < core.log.lastIndex) {
         reach('transfer-waits-for-log');
       }
       if (message === null && request === null) reach('leader-hands-over-by-itself');
       return;
     default:
   }
+}
+
+/** Without a reason, a voter that steps down in its term has lost its quorum. */
+function seeStepDown({ core, reach }: Call, reason: StepDownReason | undefined): void {
+  const { configuration, configurationIndex, commitIndex, id } = core;
+  const isRemoved = !mayVote(configuration, id) && configurationIndex <= commitIndex;
+  if (reason === undefined) reach(isRemoved ? 'leader-removed' : 'leader-loses-quorum');
+  else if (reason === 'lost-quorum') reach('leader-loses-quorum');
+  else if (reason === 'removed') reach('leader-removed');
 }
 
 function seeRefusal(

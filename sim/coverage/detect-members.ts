@@ -1,7 +1,7 @@
 // Situations of changing the members. Source: paper section 6; thesis chapter 4.
 
 import { type Ballot, type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
-import { areSameNodes, isJoint } from '../common/majority.ts';
+import { areSameNodes, isJoint, isMember } from '../common/majority.ts';
 import type { Call } from './call.ts';
 
 /** A configuration came into force. */
@@ -9,7 +9,8 @@ export function seeAdoption(call: Call, configuration: Configuration): void {
   const { core, before, reach } = call;
   const earlier = before.configuration;
   const { learners } = configuration;
-  if (earlier.voters.length === 0) reach('newcomer-fed');
+  const isNew = call.server.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
+  if (earlier.voters.length === 0 || isNew) reach('newcomer-fed');
   if (earlier.voters.some((id) => learners.includes(id))) reach('voter-demoted');
   if (core.role.kind === 'leader') seeOwnChange(call, earlier, configuration);
 }
@@ -31,12 +32,14 @@ function seeOwnChange(call: Call, earlier: Configuration, configuration: Configu
 }
 
 /** After a vote: whether it is the other half that a candidate waits for. */
-export function seeHalfVotes({ core, message, reach }: Call): void {
+export function seeHalfVotes({ world, core, message, reach }: Call): void {
   if (message?.kind !== 'vote-response' || core.role.kind !== 'candidate') return;
-  const { configuration, role } = core;
+  const { configuration } = core;
   if (!isJoint(configuration)) return;
-  const byNew = isGranted(configuration.voters, role.ballots);
-  const byOld = isGranted(configuration.outgoing, role.ballots);
+  const ballots = [...(world.evidence.campaignOf(core.id)?.received ?? [])];
+  ballots[core.id] = 'granted';
+  const byNew = isGranted(configuration.voters, ballots);
+  const byOld = isGranted(configuration.outgoing, ballots);
   if (byNew !== byOld) reach('votes-of-one-half');
 }
 

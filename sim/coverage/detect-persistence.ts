@@ -1,7 +1,8 @@
 // Situations of crashes, restarts and disks, and what the network does. Source: paper Figure 2,
 // section 5.5.
 
-import { type Node, NOBODY } from '../../core/index.ts';
+import { NOBODY } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
@@ -13,7 +14,7 @@ export function seeCrash({ world, reach }: Watched, server: Server): void {
   const { core, disk } = server;
   if (core === null) return;
   if (core.role.kind === 'leader') reach('leader-crashes');
-  if (core.receiving !== null) reach('crash-while-receiving-snapshot');
+  if (insideOf(core)?.receiving) reach('crash-while-receiving-snapshot');
   for (const { entries, term, votedFor } of disk.pending) {
     if (entries.length > 0) reach('crash-loses-entries');
     if (term !== disk.term || votedFor !== disk.votedFor) reach('crash-loses-term-or-vote');
@@ -23,7 +24,7 @@ export function seeCrash({ world, reach }: Watched, server: Server): void {
 }
 
 /** A node has started from its disk. */
-export function seeStart({ memory, reach }: Watched, server: Server, core: Node): void {
+export function seeStart({ memory, reach }: Watched, server: Server, core: NodeView): void {
   if (server.incarnation <= 1) return;
   const { id, currentTerm, votedFor } = core;
   memory.idAtRestart[id] = memory.newestId;
@@ -41,7 +42,7 @@ export function seeDamage({ reach }: Watched, { disk }: Server): void {
 }
 
 /** A write has become durable, and what waited for it may leave. */
-export function seeWritten({ reach }: Watched, core: Node, write: PendingWrite): void {
+export function seeWritten({ reach }: Watched, core: NodeView, write: PendingWrite): void {
   if (write.waiting.length > 0) reach('answer-waits-for-disk');
   const isCurrent =
     write.term === core.currentTerm && core.log.holds(write.lastIndex, write.lastTerm);

@@ -7,10 +7,10 @@ import {
   type Configuration,
   type Leader,
   type LogIndex,
-  type Node,
   type NodeId,
   quorumIndex,
 } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isJoint } from '../common/majority.ts';
 import type { Call, Watched } from './call.ts';
 
@@ -18,15 +18,18 @@ import type { Call, Watched } from './call.ts';
 const NODES = 8192;
 
 /** Before an answer is taken: copies, and answers that come too late. Remembers where its sender stands. */
-export function seeAnswer({ memory, reach }: Watched, core: Node, message: AppendResponse): void {
+export function seeAnswer(
+  { memory, reach }: Watched,
+  core: NodeView,
+  message: AppendResponse,
+): void {
   memory.flow = null;
-  const { role } = core;
-  if (role.kind !== 'leader') {
+  if (core.role.kind !== 'leader') {
     if (memory.led.has(core.id)) reach('answer-to-former-leader');
     return;
   }
-  memory.flow = role.peers[message.from]?.flow ?? null;
-  memory.nextIndex = role.nextIndex[message.from] ?? 0;
+  memory.flow = leaderIn(core)?.peers[message.from]?.flow ?? null;
+  memory.nextIndex = core.role.nextIndex[message.from] ?? 0;
   if (!message.success || message.term !== core.currentTerm) return;
   const pair = core.id * NODES + message.from;
   const newest = memory.acknowledged.get(pair) ?? -1;
@@ -40,9 +43,20 @@ export function seeReplication(call: Call): void {
   const { core, message, request } = call;
   if (message?.kind === 'append-request') seeAppend(call, message);
   if (core.role.kind !== 'leader') return;
-  if (message?.kind === 'append-response') seeAcknowledged(call, core.role, message);
-  else if (request !== null) for (const peer of core.role.targets) seeFlow(call, core.role, peer);
+  const leader = leaderIn(core);
+  if (message?.kind === 'append-response') {
+    if (leader !== undefined) seeAcknowledged(call, leader, message);
+    if (message.term === core.currentTerm && message.matchIndex > core.commitIndex) seeQuorum(call);
+  } else if (request !== null && leader !== undefined) {
+    for (const peer of leader.targets) seeFlow(call, leader, peer);
+  }
   if (core.commitIndex > call.before.commitIndex) seeCommit(call);
+}
+
+/** The pipelines of a leader, if it shows them. */
+function leaderIn(node: NodeView): Leader | undefined {
+  const role = insideOf(node)?.role;
+  return role?.kind === 'leader' ? role : undefined;
 }
 
 function seeAppend(call: Call, message: AppendRequest): void {
@@ -55,7 +69,7 @@ function seeAppend(call: Call, message: AppendRequest): void {
   }
   if (out.events.count > 0 && seeRefusal(call)) return;
   const matched = prevLogIndex + entries.length;
-  if (entries.length > 0 && fromIndex === 0) {
+  if (entries.length > 0 && fromIndex === 0 && matched <= before.lastIndex) {
     reach('entries-repeated');
     if (matched < before.lastIndex) reach('late-append-cuts-nothing');
   }
@@ -93,13 +107,14 @@ function seeAcknowledged(call: Call, leader: Leader, message: AppendResponse): v
     else if (memory.flow === flow && next === memory.nextIndex) reach('late-refusal-ignored');
     else if (memory.flow === 'probe' && next < memory.nextIndex - 1)
       reach('index-falls-by-several');
-  } else if ((leader.matchIndex[from] ?? 0) > before.matchIndex) {
-    seeQuorum(call, leader);
   }
 }
 
 /** A quorum, or a half of one, holds what is not committed all the same. */
-function seeQuorum({ core, reach }: Call, { matchIndex }: Leader): void {
+function seeQuorum({ world, core, reach }: Call): void {
+  const matchIndex = world.nodes.map(({ id }) =>
+    id === core.id ? core.stableIndex : world.evidence.acknowledged(core, id),
+  );
   const { configuration, commitIndex, log, currentTerm } = core;
   const held = quorumIndex(configuration, matchIndex);
   if (held > commitIndex && (log.termAt(held) ?? 0) < currentTerm) reach('older-entry-waits');

@@ -1,12 +1,13 @@
 // Situations of snapshots, and of read-only peers, which are fed like that as well. Source: paper
 // section 7.
 
-import type { AppendRequest, Node, Snapshot, SnapshotRequest } from '../../core/index.ts';
+import type { AppendRequest, Snapshot, SnapshotRequest } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { Call, Watched } from './call.ts';
 
 /** Before a piece is taken: what it is to a node that has something already. */
-export function seePiece({ reach }: Watched, core: Node, message: SnapshotRequest): void {
+export function seePiece({ reach }: Watched, core: NodeView, message: SnapshotRequest): void {
   const { index, indexTerm, term } = message;
   if (term < core.currentTerm) reach('old-snapshot-refused');
   else if (index <= core.commitIndex) reach('snapshot-no-news');
@@ -14,7 +15,8 @@ export function seePiece({ reach }: Watched, core: Node, message: SnapshotReques
   else seeArrival(reach, core, message);
 }
 
-function seeArrival(reach: Watched['reach'], { receiving }: Node, message: SnapshotRequest): void {
+function seeArrival(reach: Watched['reach'], core: NodeView, message: SnapshotRequest): void {
+  const receiving = insideOf(core)?.receiving ?? null;
   if (receiving === null) return;
   const { index, indexTerm, dataChecksum, offset } = message;
   const isSame =
@@ -72,7 +74,7 @@ export function seeCompaction({ world, core, memory, reach }: Call): void {
 }
 
 /** Before entries are taken: whether they start before the log does. */
-export function seeEntries({ reach }: Watched, core: Node, request: AppendRequest): void {
+export function seeEntries({ reach }: Watched, core: NodeView, request: AppendRequest): void {
   if (request.term !== core.currentTerm || request.entries.length === 0) return;
   if (request.prevLogIndex < core.log.baseIndex) reach('compacted-entries-repeated');
 }

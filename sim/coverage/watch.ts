@@ -2,7 +2,8 @@
 // about the run.
 
 import type { Ended } from '../../client/index.ts';
-import type { CoreEvent, Entry, Message, Node } from '../../core/index.ts';
+import type { CoreEvent, Entry, Message } from '../../core/index.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import { type Endpoint, isClient } from '../common/endpoint.ts';
@@ -10,7 +11,8 @@ import type { LossReason, Sending } from '../network/network.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
 import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import type { Listener } from '../listener.ts';
+import type { World } from '../world.ts';
 import { type Call, Memory, type Watched } from './call.ts';
 import type { SituationId } from './catalogue.ts';
 import { Coverage } from './coverage.ts';
@@ -47,7 +49,7 @@ type Changing<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** What came up in one run. A copied world has a copy: what led there came up in both. */
 export class CoverageWatch implements Listener, Watched {
-  readonly world: WorldView;
+  readonly world: World;
   readonly coverage: Coverage;
   readonly memory: Memory;
   /** What the next call of the core is about. */
@@ -56,7 +58,7 @@ export class CoverageWatch implements Listener, Watched {
   private call: Changing<Call> | null = null;
   readonly reach = (id: SituationId): void => this.coverage.reach(id);
 
-  constructor(world: WorldView, coverage = new Coverage(1), memory = new Memory()) {
+  constructor(world: World, coverage = new Coverage(1), memory = new Memory()) {
     this.world = world;
     this.coverage = coverage;
     this.memory = memory;
@@ -99,6 +101,7 @@ export class CoverageWatch implements Listener, Watched {
   delivered(packet: Packet): void {
     const { world } = this;
     const { to } = packet;
+    if (packet.kind === 'other') return;
     seeDelivery(this, packet);
     seeArrival(this, packet);
     const core = isClient(to) ? null : world.nodes[to].core;
@@ -112,7 +115,7 @@ export class CoverageWatch implements Listener, Watched {
     if (packet.kind === 'client-response') seeClientAnswer(this, packet);
   }
 
-  private takeMessage(core: Node, message: Message): void {
+  private takeMessage(core: NodeView, message: Message): void {
     this.message = message;
     switch (message.kind) {
       case 'append-request':
@@ -129,7 +132,7 @@ export class CoverageWatch implements Listener, Watched {
     }
   }
 
-  called(server: Server, core: Node, before: Before): void {
+  called(server: Server, core: NodeView, before: Before): void {
     const { out } = this.world;
     const { message, request } = this;
     this.message = null;
@@ -151,7 +154,7 @@ export class CoverageWatch implements Listener, Watched {
   }
 
   /** One object for all calls: there is one for every message of a run. */
-  private callOf(server: Server, core: Node): Changing<Call> {
+  private callOf(server: Server, core: NodeView): Changing<Call> {
     const { call } = this;
     if (call === null) {
       const { world, memory, reach } = this;
@@ -169,12 +172,12 @@ export class CoverageWatch implements Listener, Watched {
     seeCrash(this, server);
   }
 
-  started(server: Server, core: Node): void {
+  started(server: Server, core: NodeView): void {
     seeDamage(this, server);
     seeStart(this, server, core);
   }
 
-  written(_server: Server, core: Node, write: PendingWrite): void {
+  written(_server: Server, core: NodeView, write: PendingWrite): void {
     seeWritten(this, core, write);
   }
 
@@ -186,12 +189,12 @@ export class CoverageWatch implements Listener, Watched {
     seeEnd(this, ended);
   }
 
-  copy(world: WorldView): CoverageWatch {
+  copy(world: World): CoverageWatch {
     return new CoverageWatch(world, this.coverage.copy(), this.memory.copy());
   }
 }
 
-function isUnchanged(before: Before, core: Node): boolean {
+function isUnchanged(before: Before, core: NodeView): boolean {
   return (
     before.role === core.role.kind &&
     before.term === core.currentTerm &&

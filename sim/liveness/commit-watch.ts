@@ -2,12 +2,16 @@
 // check counts round trips that did happen, so it needs no assumptions about latency or loss.
 // Source: thesis sections 6.2 and 10.2.1.
 
-import type { Configuration, LogIndex, Node, NodeId, Term } from '../../core/index.ts';
+import type { Configuration, LogIndex, NodeId, Term } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { endpointNames, positionName } from '../common/endpoint.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Listener, PeerResponse } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { clearTicks, INTERVAL, isClear } from './clear-link.ts';
+import { rpcTicksOf, waitsForDisk } from './pace.ts';
+import { commitFacts } from './stall-facts.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 interface Stall {
@@ -18,9 +22,15 @@ interface Stall {
   readonly lastIndex: LogIndex;
   /** By peer. */
   readonly trips: (Trips | undefined)[];
+  /** By peer: the last tick in which it refused entries, or took some that are not enough. */
+  readonly busyAt: (number | undefined)[];
   /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
   readySince: number | null;
-  /** The same for entries that wait for room on its disk. */
+  /** The same for the world's clock, and a quorum whose links are clear. */
+  clearSince: number | null;
+  /** The id of the last message that was sent before the last look. */
+  sent: number;
+  /** The same as `readySince` for entries that wait for room on its disk. */
   blockedSince: number | null;
 }
 
@@ -32,8 +42,7 @@ interface Trips {
   readonly after: number;
 }
 
-/** Ticks between two looks at the leaders. Most entries are committed before the first. */
-const INTERVAL = 4;
+const NO_TRIPS: Trips = { count: 0, matchIndex: 0, after: 0 };
 /** After so many such round trips, a peer has the entries, or the leader does not send them. */
 const IDLE_TRIPS = 3;
 /** How long a leader with a full disk may block the others, in longest election timeouts. */
@@ -49,12 +58,18 @@ export class CommitWatch implements Listener {
     this.world = world;
   }
 
-  answered(server: Server, core: Node, from: NodeId, term: Term, response: PeerResponse): void {
+  answered(server: Server, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
     const stall = this.stalls[server.id];
     if (stall?.term !== term || stall.commitIndex !== core.commitIndex) return;
-    if (response.kind !== 'append-response' || !response.success) return;
+    if (response.kind !== 'append-response' || !response.success) {
+      // The leader is still looking for the last common entry, or sending a snapshot.
+      stall.busyAt[from] = this.world.now;
+      return;
+    }
     const { id, matchIndex } = response;
     const known = stall.trips[from];
+    if (matchIndex > (known?.matchIndex ?? 0) && matchIndex < stall.lastIndex)
+      stall.busyAt[from] = this.world.now;
     if (known !== undefined && id <= known.after) return;
     const { nodes, lastMessageId: after } = this.world;
     const isIdle = known?.matchIndex === matchIndex && nodes[from].disk.pending.length === 0;
@@ -87,6 +102,7 @@ export class CommitWatch implements Listener {
         stall.configuration === configuration;
       if (isSame) {
         this.checkPeers(server, core, stall);
+        if (insideOf(core) === undefined) this.checkClearPeers(server, stall);
         this.checkDisk(server, core, stall);
         continue;
       }
@@ -96,18 +112,26 @@ export class CommitWatch implements Listener {
         configuration,
         lastIndex: log.lastIndex,
         trips: [],
+        busyAt: [],
         readySince: null,
+        clearSince: null,
+        sent: this.world.lastMessageId,
         blockedSince: null,
       };
     }
   }
 
   /** A leader commits with any quorum that takes its entries, with or without its own disk. */
-  private checkPeers(server: Server, { options }: Node, stall: Stall): void {
-    const { id, ownTicks, disk } = server;
+  private checkPeers(server: Server, node: NodeView, stall: Stall): void {
+    const { id, ownTicks, disk, options } = server;
+    // A response that comes after its timeout is ignored.
+    if (rpcTicksOf(this.world, options) > 0) return;
+    // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
+    const takesEntries = ({ count, matchIndex }: Trips): boolean =>
+      insideOf(node) === undefined ? matchIndex >= stall.lastIndex : count >= IDLE_TRIPS;
     const isReady = (other: NodeId): boolean =>
-      other === id ? disk.pending.length === 0 : (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS;
-    if (!hasMajority(stall.configuration, isReady)) {
+      other === id ? disk.pending.length === 0 : takesEntries(stall.trips[other] ?? NO_TRIPS);
+    if (waitsForDisk(this.world, server) || !hasMajority(stall.configuration, isReady)) {
       stall.readySince = null;
       return;
     }
@@ -115,14 +139,43 @@ export class CommitWatch implements Listener {
     const bound = options.electionTimeoutTicksMin;
     if (ownTicks - stall.readySince <= bound) return;
     const quorum = this.votersText(stall, isReady);
-    this.report(server, stall, bound, `a quorum (${quorum}) has it or is ready to store it`);
+    this.report(
+      server,
+      stall,
+      'quorum-is-ready',
+      bound,
+      `a quorum (${quorum}) has it or is ready to store it`,
+    );
+  }
+
+  /** Whatever its design, a leader commits with a quorum that is idle and gets all its messages. */
+  private checkClearPeers(server: Server, stall: Stall): void {
+    const { world } = this;
+    const { now } = world;
+    const { sent } = stall;
+    stall.sent = world.lastMessageId;
+    const isIdle = (id: NodeId): boolean =>
+      (stall.trips[id]?.count ?? 0) >= IDLE_TRIPS && (stall.busyAt[id] ?? 0) < now - INTERVAL;
+    const isReady = (id: NodeId): boolean =>
+      (id === server.id || isIdle(id)) && isClear(world, server, id, now - INTERVAL, sent);
+    stall.clearSince = hasMajority(stall.configuration, isReady) ? (stall.clearSince ?? now) : null;
+    const bound = clearTicks(world, server);
+    if (stall.clearSince === null || now - stall.clearSince <= bound) return;
+    const quorum = this.votersText(stall, isReady);
+    this.report(
+      server,
+      stall,
+      'quorum-is-ready',
+      bound,
+      `a quorum (${quorum}) is idle and gets all its messages`,
+    );
   }
 
   /** With check-quorum, followers protect their leader, so one that cannot write must make way. */
-  private checkDisk(server: Server, { options }: Node, stall: Stall): void {
+  private checkDisk(server: Server, { options }: NodeView, stall: Stall): void {
     const { ownTicks, disk } = server;
     const isBlocked = disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
-    if (!isBlocked || !options.checkQuorum) {
+    if (!isBlocked || !options.checkQuorum || !this.world.raft.about.can.has('stalled-disks')) {
       stall.blockedSince = null;
       return;
     }
@@ -135,7 +188,7 @@ export class CommitWatch implements Listener {
     };
     if (!hasMajority(stall.configuration, canWrite)) return;
     const quorum = this.votersText(stall, canWrite);
-    this.report(server, stall, bound, `a quorum (${quorum}) is running and can write`);
+    this.report(server, stall, 'full-disk', bound, `a quorum (${quorum}) is running and can write`);
   }
 
   /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
@@ -149,10 +202,20 @@ export class CommitWatch implements Listener {
     return endpointNames(ids.filter((id) => mayVote(configuration, id) && counts(id)));
   }
 
-  private report({ id, name, disk }: Server, stall: Stall, bound: number, although: string): void {
+  private report(
+    server: Server,
+    stall: Stall,
+    rule: string,
+    bound: number,
+    although: string,
+  ): void {
+    const { id, name, disk } = server;
+    this.stalls[id] = undefined;
     const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
     this.world.reportViolation({
       property: 'commit-progress',
+      rule,
+      facts: commitFacts(this.world, server, stall.lastIndex),
       node: id,
       message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although ${although}`,
       expected: `it commits or steps down within ${bound} ticks`,
@@ -162,12 +225,14 @@ export class CommitWatch implements Listener {
 
   copy(world: World): CommitWatch {
     const copy = new CommitWatch(world);
-    copy.stalls = this.stalls.map((stall) => stall && { ...stall, trips: stall.trips.slice() });
+    copy.stalls = this.stalls.map(
+      (stall) => stall && { ...stall, trips: stall.trips.slice(), busyAt: stall.busyAt.slice() },
+    );
     return copy;
   }
 }
 
 /** Entries of earlier terms do not count, because a leader may not commit them alone (5.4.2). */
-function hasUncommitted({ role, log, commitIndex, currentTerm }: Node): boolean {
+function hasUncommitted({ role, log, commitIndex, currentTerm }: NodeView): boolean {
   return role.kind === 'leader' && commitIndex < log.lastIndex && log.lastTerm === currentTerm;
 }

@@ -4,11 +4,13 @@
 // impossible, the result is not a stall. This is checked at the start and at the end, because
 // damage may be discovered in between.
 
-import type { Node, NodeId } from '../../core/index.ts';
+import type { NodeId } from '../../core/index.ts';
 import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
 import { endpointNames, isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import { checkGap, type Excuse } from '../common/gaps.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
 import { explainStall, missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
@@ -23,6 +25,9 @@ import {
   tripTicks,
   usualTicks,
 } from './recovery-time.ts';
+import { liveServers } from './electable.ts';
+import { freezeOthers, silenceOthers } from './freeze.ts';
+import { stallFacts } from './stall-facts.ts';
 import { unrecoverable } from './unrecoverable.ts';
 
 /**
@@ -55,6 +60,8 @@ export class Convergence {
   private state: ConvergenceState = 'running';
   /** Why it is impossible; empty otherwise. */
   reason = '';
+  /** The same as a code. */
+  excuse: Excuse['code'] | undefined;
   /** The client that makes the new write, and the number of its request. */
   private probe = PROBE;
   private sequence = 0;
@@ -80,8 +87,16 @@ export class Convergence {
     // instance after a recovery. A quorum of either is enough.
     const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
     if (missing !== undefined && missingQuorum(world, newestConfiguration(world)) !== undefined) {
-      this.endAsImpossible(missing);
+      this.endAsImpossible({ code: 'no-majority', detail: missing });
     }
+  }
+
+  /** Lets the nodes `ids` of a world recover, while all others stay silent for good. */
+  static alone(world: World, ids: readonly NodeId[]): Convergence {
+    freezeOthers(world, ids);
+    const convergence = new Convergence(world, ids);
+    silenceOthers(world, ids);
+    return convergence;
   }
 
   private get servers(): readonly Server[] {
@@ -97,14 +112,18 @@ export class Convergence {
 
   private endAsConverged(): void {
     const { world } = this;
+    const isBehind = ({ state, core }: Server): boolean =>
+      state === 'read-only' && (core?.commitIndex ?? 0) < this.target;
+    if (this.servers.some(isBehind)) world.noteGap(checkGap('read-only-peers', 'no-source'));
     if (world.generation > 0) probeOldClusters(world, usualTicks(world, world.nodes));
     this.state = world.halted ? 'stalled' : 'converged';
   }
 
-  private endAsImpossible(reason: string): void {
+  private endAsImpossible({ code, detail }: Excuse): void {
     this.state = 'impossible';
-    this.reason = reason;
-    this.world.suspend('convergence', reason);
+    this.reason = detail;
+    this.excuse = code;
+    this.world.suspend('convergence', detail, code);
   }
 
   /** Moves the world by one tick and checks it. */
@@ -117,6 +136,13 @@ export class Convergence {
     else if (this.world.now >= this.deadline) this.checkStall();
     else if (this.world.now % this.longestTimeout === 0) this.noteBacklog();
     return this.state;
+  }
+
+  /** Moves the world until the check has ended. */
+  finish(): Exclude<ConvergenceState, 'running'> {
+    let state = this.advance();
+    while (state === 'running') state = this.advance();
+    return state;
   }
 
   /** Notes whether the members have much left to copy, and whether clients are adding to it. */
@@ -151,21 +177,47 @@ export class Convergence {
       this.deadline = from + usual;
       return;
     }
-    const reason = unrecoverable(world);
-    if (reason === undefined) this.state = 'stalled';
-    else this.endAsImpossible(reason);
+    const excuse = unrecoverable(world);
+    if (excuse === undefined || this.stallsWithout(excuse.culprit)) this.state = 'stalled';
+    else this.endAsImpossible(excuse);
+  }
+
+  /** Whether the other nodes stall even without the one that an excuse blames. Tried in a copy. */
+  private stallsWithout(culprit: NodeId | undefined): boolean {
+    if (culprit === undefined) return false;
+    const others = liveServers(this.world).flatMap(({ id }) => (id === culprit ? [] : id));
+    return others.length > 0 && Convergence.alone(this.world.copy(), others).finish() === 'stalled';
   }
 
   /** What is missing after a stall, in one sentence. */
   missing(): string {
+    return this.lack().missing;
+  }
+
+  /** The same as a stable code, with the facts that tell its causes apart. */
+  cause(): { readonly rule: string; readonly facts: readonly string[] } {
+    return { rule: this.lack().rule, facts: stallFacts(this.world, this.target) };
+  }
+
+  private lack(): { readonly rule: string; readonly missing: string } {
     const leader = this.world.currentLeader();
-    if (leader === undefined) return 'there is no leader';
-    if (this.target === 0) return 'a new write did not succeed';
+    if (leader === undefined) return { rule: 'no-leader', missing: 'there is no leader' };
+    if (this.target === 0) return { rule: 'no-write', missing: 'a new write did not succeed' };
     const waiting = this.stagedMembers(leader);
-    if (waiting.length > 0) return `${endpointNames(waiting)} did not become a voter`;
-    if (!this.arePeersUpToDate()) return 'a read-only peer does not get what is committed';
-    if (this.unread !== undefined && this.hasEqualLogs()) return this.unread.missing;
-    return 'the logs of the members are not equal and committed';
+    if (waiting.length > 0) {
+      return { rule: 'no-promotion', missing: `${endpointNames(waiting)} did not become a voter` };
+    }
+    if (!this.arePeersUpToDate()) {
+      return { rule: 'peer-behind', missing: 'a read-only peer does not get what is committed' };
+    }
+    if (this.unread !== undefined && this.hasEqualLogs()) return this.unread;
+    if (isJoint(leader.core.configuration)) {
+      return { rule: 'stays-joint', missing: 'a change of the members stays joint' };
+    }
+    return {
+      rule: 'member-behind',
+      missing: 'the logs of the members are not equal and committed',
+    };
   }
 
   /** The reasons for a stall. */
@@ -192,7 +244,7 @@ export class Convergence {
    * Whether a leader elected after the new write needs a write of its own. Without a no-op, it
    * commits no older entries and changes no members until then (thesis 4.1, paper section 8).
    */
-  private needsOtherWrite(leader: Node): boolean {
+  private needsOtherWrite(leader: NodeView): boolean {
     const { commitIndex, log, currentTerm, options, configuration } = leader;
     if (options.noOp || this.target === 0) return false;
     const hasWork = commitIndex < log.lastIndex || configuration.staged.length > 0;
@@ -265,7 +317,7 @@ export class Convergence {
   /** Whether every read-only peer that can get the new write has it. */
   private arePeersUpToDate(): boolean {
     return this.servers.every((server) => {
-      const { core } = server;
+      const core = insideOf(server.core);
       if (core?.role.kind !== 'read-only' || core.commitIndex >= this.target) return true;
       const { source, members } = core.role;
       if (this.world.nodes.at(source)?.condition === 'up') return !this.hasSource(server);
@@ -277,14 +329,14 @@ export class Convergence {
 
   /** Whether a peer gets undamaged entries from a member, directly or through other peers. */
   private hasSource(peer: Server): boolean {
-    let role = peer.core?.role;
+    let role = insideOf(peer.core)?.role;
     for (let steps = 0; role?.kind === 'read-only' && steps < this.world.nodes.length; steps++) {
       const { source } = role;
       const server = this.world.nodes.at(source);
       // Damaged entries fail the peer's checksums, and it asks no other node for them.
       if (server?.generation !== peer.generation || server.damagedIndex > 0) return false;
       if (isServing(this.world, source)) return true;
-      role = server.core?.role;
+      role = insideOf(server.core)?.role;
     }
     return false;
   }

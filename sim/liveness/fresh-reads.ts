@@ -5,6 +5,7 @@ import { NOBODY, type NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
 import { endpointName, PROBES_FIRST } from '../common/endpoint.ts';
+import { checkGap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { Server } from '../server/server.ts';
@@ -15,6 +16,8 @@ const MEMBERS_MAX = 4;
 
 /** A read that was not served, and why: one sentence each. */
 export interface MissingRead {
+  /** A stable code for `missing`. */
+  readonly rule: string;
   readonly missing: string;
   readonly why: string;
 }
@@ -45,8 +48,16 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   }
   const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
-  // After a violation or an election, even of the same node, missing answers say nothing about reads.
-  if (copy.halted || copy.leader()?.core.currentTerm !== currentTerm) return undefined;
+  if (copy.violation !== undefined) {
+    const message = `when new reads are tried in a copy of the world, ${copy.violation.message}`;
+    world.reportViolation({ ...copy.violation, message });
+    return undefined;
+  }
+  // After an election, even of the same node, missing answers say nothing about reads.
+  if (copy.leader()?.core.currentTerm !== currentTerm) {
+    world.noteGap(checkGap('final-reads', 'leader-changed'));
+    return undefined;
+  }
   // A node that was removed in the meantime no longer learns what is committed.
   const silent = asked.findIndex(
     (id, offset) => isServing(copy, id) && reads[offset]() === undefined,
@@ -55,12 +66,14 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
     const server = copy.node(asked[silent]);
     const why = whySilent(server, PROBES_FIRST + 1 + silent);
     return {
+      rule: server.id === leader.id ? 'leader-ignores-read' : 'member-ignores-read',
       missing: `${server.name} does not answer a new read`,
       why: `${why}: tried in a copy of the world, for ${copy.now - world.now} ticks`,
     };
   }
   if (reads[0]() === 'ok') return undefined;
   return {
+    rule: 'leader-refuses-read',
     missing: `${leader.name} leads and refuses a new read`,
     why: `${leader.name} leads term ${currentTerm}`,
   };

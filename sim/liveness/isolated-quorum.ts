@@ -7,11 +7,9 @@ import { activeConfigurations, unreached } from '../server/active-configurations
 import { Convergence } from './convergence.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { nodeProblem } from '../explain/links.ts';
-import { endpointCodes, endpointName, endpointNames, WORLD } from '../common/endpoint.ts';
+import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { isMember, mayVote } from '../common/majority.ts';
-import { crashNode } from '../server/server-lifecycle.ts';
-import { silenceOperators } from '../clients/operators.ts';
-import { dropInFlight } from '../faults/messages.ts';
+import type { Excuse } from '../common/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -31,6 +29,10 @@ export interface IsolatedQuorumResult {
   readonly ticks: number;
   /** Why it is impossible, or what is missing after a stall; empty otherwise. */
   readonly reason: string;
+  /** Why it is impossible, as a code. */
+  readonly excuse?: Excuse['code'];
+  /** What kind of stall it is. */
+  readonly cause?: ReturnType<Convergence['cause']>;
   /** The reasons for a stall. */
   readonly why: readonly string[];
 }
@@ -43,39 +45,30 @@ export interface IsolatedQuorumResult {
 export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): IsolatedQuorumResult {
   const obstacle = reasonAgainstAll(world, ids);
   const result = { world, ticks: 0, reason: '', why: [] };
-  if (obstacle !== undefined) return { ...result, state: 'impossible', reason: obstacle };
+  const impossible = ({ code: excuse, detail: reason }: Excuse) =>
+    ({ ...result, state: 'impossible', excuse, reason }) as const;
+  if (obstacle !== undefined) return impossible(obstacle);
   const copy = world.copy();
-  freezeOthers(copy, ids);
-  const convergence = new Convergence(copy, ids);
-  // Messages from frozen nodes must not arrive, and operators must not add frozen nodes.
-  dropInFlight(copy, { from: copy.nodes.map(({ id }) => id).filter((id) => !ids.includes(id)) });
-  silenceOperators(copy);
+  const convergence = Convergence.alone(copy, ids);
   const broken = copy.nodes.find((server) => ids.includes(server.id) && server.core === null);
-  if (broken !== undefined) {
-    return { ...result, world: copy, state: 'impossible', reason: reasonAgainst(broken) };
+  if (broken !== undefined && !copy.halted) {
+    return { ...impossible({ code: 'lost-data', detail: reasonAgainst(broken) }), world: copy };
   }
-  let state = convergence.advance();
-  while (state === 'running') state = convergence.advance();
+  const state = convergence.finish();
   const end = { ...result, world: copy, ticks: copy.now - world.now };
   if (copy.halted) return { ...end, state: 'violated' };
   if (state === 'converged') return { ...end, state: 'recovered' };
-  if (state === 'impossible') return { ...end, state, reason: convergence.reason };
-  return { ...end, state: 'stalled', reason: convergence.missing(), why: convergence.why() };
+  const { reason, excuse } = convergence;
+  if (excuse !== undefined) return { ...end, state, reason, excuse };
+  const cause = convergence.cause();
+  return { ...end, state, reason: convergence.missing(), why: convergence.why(), cause };
 }
 
 /** Why some nodes cannot be expected to recover alone; undefined when they can. */
-function reasonAgainstAll(world: World, ids: readonly NodeId[]): string | undefined {
+function reasonAgainstAll(world: World, ids: readonly NodeId[]): Excuse | undefined {
   const servers = ids.map((id) => world.node(id));
-  for (const server of servers) {
-    if (hasUnknownChange(world, server)) {
-      return `${server.name} has yet to apply a change of the members`;
-    }
-    if (!canServe(world, server)) return reasonAgainst(server);
-    const { preVote, checkQuorum } = server.options;
-    if (!preVote || !checkQuorum) {
-      return `${server.name} runs without ${preVote ? 'check-quorum' : 'pre-vote'}, so other nodes can disrupt it`;
-    }
-  }
+  const unable = servers.find((server) => !canServe(world, server));
+  if (unable !== undefined) return { code: 'lost-data', detail: reasonAgainst(unable) };
   const [missed] = unreached(activeConfigurations(world, servers), ids);
   if (missed === undefined) return undefined;
   const { configuration, index, holder } = missed;
@@ -83,15 +76,15 @@ function reasonAgainstAll(world: World, ids: readonly NodeId[]): string | undefi
     holder === null
       ? 'the newest that were committed'
       : `from entry ${index} of ${endpointName(holder)}`;
-  return `${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} no majority of the members ${configurationText(configuration)}, ${source}`;
+  const detail = `${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} no majority of the members ${configurationText(configuration)}, ${source}`;
+  return { code: holder === null ? 'no-majority' : 'open-change', detail };
 }
 
 /** Whether a node runs or can be restarted, and has an undamaged disk. */
 function canServe(world: World, server: Server): boolean {
   const { condition, generation, disk } = server;
   const canRun = condition === 'up' || condition === 'down';
-  const isWhole = canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
-  return isWhole && !hasUnknownChange(world, server);
+  return canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
 }
 
 /**
@@ -116,20 +109,6 @@ function reasonAgainst(server: Server): string {
   return `${name} ${nodeProblem(server) ?? 'does not run'}`;
 }
 
-/** Crashes all other nodes for good: to the rest, a frozen node looks like a crashed one. */
-function freezeOthers(world: World, ids: readonly NodeId[]): void {
-  world.rejoining.clear();
-  for (const server of world.nodes) {
-    if (ids.includes(server.id)) continue;
-    if (server.core !== null) {
-      crashNode(world, server, 'frozen, because another majority must recover alone');
-    }
-    server.restartAt = 0;
-  }
-  const text = `${endpointNames(ids)} must recover alone`;
-  world.noteFault(WORLD, `alone ${endpointCodes(ids)}`, text);
-}
-
 /**
  * Draws nodes for `checkIsolatedQuorum`: a random majority of every active configuration, from
  * nodes that run or can be restarted. It may include the leader, and more nodes than necessary.
@@ -140,7 +119,20 @@ export function drawIsolatedQuorum(
   salt: Salt,
   ordinal: number,
 ): readonly NodeId[] | null {
-  const servers = candidatesOf(world);
+  const draw = (fits: (server: Server) => boolean) =>
+    drawAmong(world, candidatesOf(world, fits), salt, ordinal);
+  // Edition 0.5 chooses other nodes only if these are no majority.
+  const isSettled = (server: Server): boolean =>
+    server.options.preVote && server.options.checkQuorum && !hasUnknownChange(world, server);
+  return (world.edition.prefersSettledQuorums ? draw(isSettled) : null) ?? draw(() => true);
+}
+
+function drawAmong(
+  world: World,
+  servers: readonly Server[],
+  salt: Salt,
+  ordinal: number,
+): readonly NodeId[] | null {
   const ids = servers.map(({ id }) => id);
   const active = activeConfigurations(world, servers);
   if (unreached(active, ids).length > 0) return null;
@@ -160,7 +152,7 @@ export function drawIsolatedQuorum(
 const EXTRA_PERCENT = 25;
 
 /** The nodes that can serve among the members of all configurations active in their logs. */
-function candidatesOf(world: World): readonly Server[] {
+function candidatesOf(world: World, fits: (server: Server) => boolean): readonly Server[] {
   let count = -1;
   let servers: readonly Server[] = [];
   for (;;) {
@@ -170,8 +162,6 @@ function candidatesOf(world: World): readonly Server[] {
     );
     if (members.length === count) return servers;
     count = members.length;
-    servers = members.filter(
-      (server) => canServe(world, server) && server.options.preVote && server.options.checkQuorum,
-    );
+    servers = members.filter((server) => canServe(world, server) && fits(server));
   }
 }

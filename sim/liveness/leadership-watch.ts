@@ -6,11 +6,11 @@ import type {
   Configuration,
   CoreEvent,
   LogIndex,
-  Node,
   NodeId,
   Term,
   TimeoutNow,
 } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
@@ -19,6 +19,7 @@ import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { hasUnknownChange } from './isolated-quorum.ts';
+import { rpcTicksOf, waitsForDisk } from './pace.ts';
 
 /** What a leader's quorum check depends on. Any change gives the leader its full time again. */
 interface Leadership {
@@ -62,15 +63,15 @@ export class LeadershipWatch implements Listener {
     this.world = world;
   }
 
-  answered({ id, ownTicks }: Server, core: Node, by: NodeId, term: Term): void {
+  answered({ id, ownTicks }: Server, core: NodeView, by: NodeId, term: Term): void {
     if (term === core.currentTerm) (this.answeredAt[id] ??= [])[by] = ownTicks;
   }
 
   coreEvent(server: Server, event: CoreEvent): void {
     if (event.kind === 'transfer-aborted') this.abortedAt = this.world.now;
     if (event.kind !== 'transfer-started' || !isRunning(server)) return;
-    // In other implementations, the quorum check may begin again with a transfer.
-    if (!this.world.raft.about.isAlwaysCurrent) this.leaderships[server.id] = undefined;
+    // The quorum check may share its timer with the transfer.
+    this.leaderships[server.id] = undefined;
     const { target } = event;
     const transfer = { target, term: server.core.currentTerm, startedAt: this.world.now };
     // The order may have left in the same call.
@@ -99,7 +100,7 @@ export class LeadershipWatch implements Listener {
   }
 
   /** A leader that is being removed stays until the members without it are committed. */
-  changed(server: Server, core: Node, before: Before): void {
+  changed(server: Server, core: NodeView, before: Before): void {
     if (before.role !== 'leader' || core.role.kind === 'leader') return;
     if (core.currentTerm !== before.term || server.generation !== this.world.generation) return;
     const newest = server.configurations.at(-1);
@@ -109,6 +110,7 @@ export class LeadershipWatch implements Listener {
     if (isRemoved || this.hasOtherReason(server, core)) return;
     this.world.reportViolation({
       property: 'orderly-removal',
+      rule: 'steps-down-early',
       node: server.id,
       message: `${server.name} steps down in term ${before.term} before its removal is committed`,
       expected: 'it leads until it has committed members in which it has no vote',
@@ -117,7 +119,8 @@ export class LeadershipWatch implements Listener {
   }
 
   /** Whether a leader that steps down gives another reason than its removal, and that can be true. */
-  private hasOtherReason({ id, disk, ownTicks }: Server, core: Node): boolean {
+  private hasOtherReason({ id, disk, ownTicks }: Server, core: NodeView): boolean {
+    if (insideOf(core) === undefined) return this.mayLackQuorum(this.world.nodes[id], core);
     const { out, now, lastFaultAt } = this.world;
     const reason = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
     if (reason === 'requested') return lastFaultAt === now;
@@ -128,6 +131,20 @@ export class LeadershipWatch implements Listener {
     const from = Math.max(known.since, ownTicks - core.options.electionTimeoutTicksMin);
     const answeredAt = this.answeredAt.at(id) ?? [];
     return !hasMajority(core.configuration, (other) => other === id || answeredAt[other] > from);
+  }
+
+  /** Whether a leader that gives no reason may have missed answers, even by a short lease. */
+  private mayLackQuorum({ id, ownTicks, options }: Server, { configuration }: NodeView): boolean {
+    if (!options.checkQuorum) return false;
+    const { world } = this;
+    const timeout = options.electionTimeoutTicksMin;
+    // It has just waited for its disk, so it may have decided earlier.
+    if (this.leaderships[id] === undefined) return true;
+    const mayIgnoreLate = rpcTicksOf(world, options) > 0;
+    if (mayIgnoreLate && !isUndisturbedSince(world, world.now - timeout)) return true;
+    const answeredAt = this.answeredAt.at(id) ?? [];
+    const from = ownTicks - (timeout >> 1);
+    return !hasMajority(configuration, (other) => other === id || answeredAt[other] > from);
   }
 
   tickEnded(): void {
@@ -142,8 +159,8 @@ export class LeadershipWatch implements Listener {
   }
 
   /** While it writes, an implementation may not say that it stepped down. */
-  private isCurrent({ isLive, disk }: Server): boolean {
-    return isLive && (this.world.raft.about.isAlwaysCurrent || disk.pending.length === 0);
+  private isCurrent(server: Server): boolean {
+    return server.isLive && !waitsForDisk(this.world, server);
   }
 
   /** The old leader ends a transfer after the shortest election timeout. */
@@ -157,10 +174,13 @@ export class LeadershipWatch implements Listener {
     if (!hasLed && world.now - startedAt <= span) return;
     this.transfers[server.id] = undefined;
     // Messages lost shortly before the transfer may be missing at the target.
-    if (hasLed || !isUndisturbedSince(world, startedAt - longest)) return;
+    const since = startedAt - longest - rpcTicksOf(world, server.options);
+    if (hasLed || !isUndisturbedSince(world, since)) return;
     if (lastIndex !== undefined && mayHaveAppended(world, lastIndex + 1, term)) return;
     world.reportViolation({
       property: 'convergence',
+      rule: 'transfer-fails',
+      facts: [this.order?.term === term ? 'target-was-ordered' : 'no-order'],
       node: target,
       message: `${server.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,
       expected: `${name} leads a term above ${term}`,
@@ -172,7 +192,7 @@ export class LeadershipWatch implements Listener {
    * A leader checks its quorum once per shortest election timeout, and steps down at the first
    * check that fails. So it leads for at most two timeouts after the last answers.
    */
-  private checkQuorum(server: Server, core: Node): void {
+  private checkQuorum(server: Server, core: NodeView): void {
     const { id, ownTicks } = server;
     const { configuration, currentTerm: term } = core;
     const timeout = core.options.electionTimeoutTicksMin;
@@ -209,9 +229,18 @@ export class LeadershipWatch implements Listener {
     const isRecent = since(ownTicks - span);
     if (hasMajority(configuration, isRecent)) return;
     const others = this.world.nodes.filter((other) => other.id !== id && isRecent(other.id));
+    this.leaderships[id] = undefined;
     const names = others.length === 0 ? 'no node' : endpointNames(others.map((other) => other.id));
     this.world.reportViolation({
       property: 'convergence',
+      rule: 'leads-without-quorum',
+      facts: [
+        others.length === 0
+          ? 'no-answers'
+          : others.some((other) => !mayVote(configuration, other.id))
+            ? 'non-voter-answers'
+            : 'minority-answers',
+      ],
       node: id,
       message: `${name} still leads term ${term}, although no quorum answered it for ${span} ticks`,
       expected: 'a leader that no quorum answers steps down',
@@ -234,17 +263,29 @@ export class LeadershipWatch implements Listener {
  * Whether a transfer that begins now must succeed if nothing fails: the target was sent the whole
  * log, will not refuse a part of it, and there is time for all messages.
  */
-function mustSucceed(world: World, leader: Node, target: NodeId): boolean {
-  const { id, role, log, options } = leader;
-  if (role.kind !== 'leader') return false;
+function mustSucceed(world: World, leader: NodeView, target: NodeId): boolean {
+  const { id, log, options } = leader;
   const { network, settings, nodes } = world;
   const { min, max } = network.latencyOf(id, target);
   return (
-    role.peers[target]?.flow === 'replicate' &&
-    role.nextIndex[target] === log.lastIndex + 1 &&
+    hasSentAll(world, leader, target) &&
     (min === max || nodes[target].core?.log.lastIndex === log.lastIndex) &&
     5 * network.latencyMax + 3 * settings.diskLatency.max < options.electionTimeoutTicksMin &&
     isUnopposed(world, leader, target)
+  );
+}
+
+function hasSentAll({ evidence, nodes }: World, leader: NodeView, target: NodeId): boolean {
+  const { id, log } = leader;
+  const role = insideOf(leader)?.role;
+  if (role?.kind === 'leader') {
+    return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
+  }
+  // During a write, a leader may have entries that it has not shown yet.
+  return (
+    leader.role.kind === 'leader' &&
+    nodes[id].disk.pending.length === 0 &&
+    evidence.acknowledged(leader, target) === log.lastIndex
   );
 }
 
@@ -252,11 +293,12 @@ function mustSucceed(world: World, leader: Node, target: NodeId): boolean {
  * Whether a target with the whole log must win if nothing fails: all nodes follow the leader, both
  * can vote, no membership change is in progress, and an election takes less than any timeout.
  */
-function isUnopposed(world: World, leader: Node, target: NodeId): boolean {
+function isUnopposed(world: World, leader: NodeView, target: NodeId): boolean {
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { network, settings, raft } = world;
-  // An implementation that waits for its disk may have to finish another write first.
-  const writes = raft.about.isAlwaysCurrent ? 2 : 4;
+  // An implementation that waits for its disk may have to finish another write first, and may
+  // write its term and its vote one after the other.
+  const writes = raft.about.can.has('concurrent-writes') ? 2 : 8;
   const needed =
     2 * network.latencyMax + Math.max(options.heartbeatTicks, writes * settings.diskLatency.max);
   // Any other node could campaign at any time.

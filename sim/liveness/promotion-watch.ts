@@ -4,6 +4,7 @@
 import type { Configuration, Leader, LogIndex, Node, NodeId } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { isJoint } from '../common/majority.ts';
+import { insideOf } from '../common/node-view.ts';
 import type { Listener, WorldView } from '../listener.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted a learner. */
@@ -31,7 +32,7 @@ export class PromotionWatch implements Listener {
   tickEnded(): void {
     const { world, chance } = this;
     this.chance = null;
-    const core = world.leader()?.core;
+    const core = insideOf(world.leader()?.core ?? null);
     if (core?.role.kind !== 'leader' || core.configuration.staged.length === 0) return;
     const { configuration, currentTerm: term, log, options, role } = core;
     const [learner] = configuration.staged;
@@ -48,6 +49,8 @@ export class PromotionWatch implements Listener {
     const name = endpointName(learner);
     world.reportViolation({
       property: 'convergence',
+      rule: 'no-promotion',
+      facts: ['learner-keeps-up'],
       node: core.id,
       message: `${endpointName(core.id)} does not promote ${name}, although ${name} has kept up for ${2 * timeout} ticks`,
       expected: `a configuration in which ${name} votes`,

@@ -1,7 +1,9 @@
 // How long a cluster without faults may take to recover. The bound follows from every setting that
 // costs time.
 
-import { entrySize, majorityOf, type Node } from '../../core/index.ts';
+import { entrySize, majorityOf } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import { rpcTicksOf } from './pace.ts';
 import { drawBetween } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -11,6 +13,9 @@ const BOUND_TIMEOUTS = 20;
 
 /** More messages and writes in sequence than an election, a write and a read need. */
 const TRIPS = 24;
+
+/** A request for a vote, entries and a snapshot may each wait for one that a fault has lost. */
+const RPC_WAITS = 3;
 
 /** Elections drawn to see how often they tie. */
 const ELECTIONS_DRAWN = 400;
@@ -34,7 +39,8 @@ export function tripTicks({ network, settings }: World): number {
 
 /** Ticks in which a healthy cluster usually recovers, elections and requests included. */
 export function usualTicks(world: World, servers: readonly Server[]): number {
-  return Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
+  const waits = RPC_WAITS * Math.max(...servers.map(({ options }) => rpcTicksOf(world, options)));
+  return waits + Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
 }
 
 /** The longest election timeout that a node may draw. */
@@ -94,9 +100,16 @@ export function pendingTicks(world: World, servers: readonly Server[]): number {
 
 function pendingTicksOf(world: World, { core, disk, options, timeoutGiven }: Server): number {
   const write = (disk.pending.at(-1)?.due ?? 0) - world.now - world.settings.diskLatency.max;
-  const isLong = timeoutGiven > options.electionTimeoutTicksMax;
-  const isWaiting = isLong && core?.electionTimeout === timeoutGiven && !world.currentLeader();
-  return Math.max(0, write, isWaiting ? timeoutGiven - core.electionElapsed : 0);
+  const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
+  const isWaiting = isLong && !world.currentLeader();
+  return Math.max(0, write, isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
+}
+
+/** What is left of a timeout that a node was given. All of it, if the node does not show its timer. */
+function timeoutLeft(node: NodeView, given: number): number {
+  const inside = insideOf(node);
+  if (inside === undefined) return given;
+  return inside.electionTimeout === given ? given - inside.electionElapsed : 0;
 }
 
 /** A round trip for each window of entries, piece of a snapshot, and conflicting term. */
@@ -112,9 +125,13 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
   const { latency } = world.network;
   // A read-only peer asks for one batch after the other. Batches that overtake others are refused.
   const isPipelined = readOnly === 0 && latency.min === latency.max;
-  const together = Math.min(
-    ...cores.map((core) => batchEntries(core) * (isPipelined ? core.options.inflightMax : 1)),
-  );
+  // A node that waits for each response may also look for the last common entry one by one.
+  const waits = rpcTicksOf(world, leader.options) > 0;
+  const together = waits
+    ? 1
+    : Math.min(
+        ...cores.map((core) => batchEntries(core) * (isPipelined ? core.options.inflightMax : 1)),
+      );
   // Any node may be the source of a read-only peer, or the next leader.
   const size = Math.max(
     ...cores.map(({ log, snapshot }) =>
@@ -129,12 +146,15 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
     Math.trunc(lag / together) +
     SNAPSHOTS * Math.trunc(size / piece) +
     (terms > TERMS_MAX ? terms : 0);
+  const pause = waits ? leader.options.heartbeatTicks : 0;
   // Read-only peers may form a chain, in which each waits for its source.
-  return turns * (1 + readOnly) * (2 * Math.max(1, latency.max) + world.settings.diskLatency.max);
+  return (
+    turns * (1 + readOnly) * (pause + 2 * Math.max(1, latency.max) + world.settings.diskLatency.max)
+  );
 }
 
 /** The number of entries that always fit in one batch. */
-function batchEntries({ log, options }: Node): number {
+function batchEntries({ log, options }: NodeView): number {
   const { batchEntriesMax, batchSizeMax } = options;
   const largest = log
     .entriesFrom(log.baseIndex + 1)

@@ -4,7 +4,8 @@
 // from them. Source: thesis sections 6.2 and 6.4.
 
 import { type Ask, isDone, type MemberChange } from '../../client/index.ts';
-import type { Configuration, LogIndex, Node, RequestId, Term } from '../../core/index.ts';
+import type { Configuration, LogIndex, RequestId, Term } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import {
   clientEndpoint,
   type Endpoint,
@@ -15,9 +16,12 @@ import {
 import { NEVER } from '../common/latency.ts';
 import { hasMajority, isJoint } from '../common/majority.ts';
 import { isSameRequest, type Packet } from '../common/packet.ts';
+import { UNPLACED } from '../common/raft.ts';
 import type { Listener, PeerResponse, Request } from '../listener.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { clearTicks, INTERVAL, isClear } from './clear-link.ts';
+import { waitsForDisk } from './pace.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
@@ -32,23 +36,40 @@ type Wait =
       readonly configuration: Configuration;
       readonly after: number;
     }
+  /** The same, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
+  | {
+      readonly for: 'clear-links';
+      readonly term: Term;
+      readonly configuration: Configuration;
+      readonly since: number;
+      readonly sent: number;
+    }
+  /** Something that cannot be seen. A library may drop such a request, and its client repeats it. */
+  | { readonly for: 'unknown' }
   /** The leader responds to a forwarded read. */
   | { readonly for: 'leader' }
   /** The requested members are committed, at `index` or later. */
   | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
-  /** `since`: the node's own clock when the wait ended. */
-  | { readonly for: 'nothing'; readonly since: number; readonly because: string };
+  /** `since`: the node's own clock when the wait ended. `after`: what it had waited for. */
+  | {
+      readonly for: 'nothing';
+      readonly since: number;
+      readonly after: string;
+      readonly because: string;
+    };
 
 /** A request without an answer. */
 interface Open {
   readonly packet: Request;
   readonly arrivedAt: number;
+  /** The term that the node led then, or 0, and the end of its log. */
+  readonly ledTerm: Term;
+  readonly lastIndex: LogIndex;
   wait: Wait;
 }
 
+const UNKNOWN: Wait = { for: 'unknown' };
 const FOR_LEADER: Wait = { for: 'leader' };
-/** Ticks between two looks at the open requests. Most are answered before the first. */
-const INTERVAL = 4;
 
 /** Remembers the requests that each node has not answered. */
 export class RequestWatch implements Listener {
@@ -64,25 +85,44 @@ export class RequestWatch implements Listener {
     this.world = world;
   }
 
-  requested({ ownTicks: since }: Server, core: Node, packet: Request): void {
+  requested({ ownTicks: since }: Server, core: NodeView, packet: Request): void {
     const { now, lastMessageId: after } = this.world;
     const { role, currentTerm: term, configuration, log } = core;
     const kind = kindOf(packet);
     let wait: Wait;
-    if (role.kind !== 'leader') {
-      wait = { for: 'nothing', since, because: 'it was not the leader, and did not ask one' };
+    if (kind === 'read' && insideOf(core) === undefined) {
+      // Its messages do not say which read they are about.
+      if (packet.kind === 'read-request') return;
+      wait =
+        role.kind === 'leader'
+          ? { for: 'clear-links', term, configuration, since: now, sent: after }
+          : UNKNOWN;
+    } else if (role.kind !== 'leader') {
+      wait = {
+        for: 'nothing',
+        since,
+        after: 'arrival',
+        because: 'it was not the leader, and did not ask one',
+      };
     } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
-    else wait = { for: 'nothing', since, because: 'a leader accepts or refuses it by itself' };
+    else
+      wait = {
+        for: 'nothing',
+        since,
+        after: 'arrival',
+        because: 'a leader accepts or refuses it by itself',
+      };
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
     this.mayHaveOpen[core.id] = true;
-    const open = { packet, arrivedAt: now, wait };
+    const ledTerm = role.kind === 'leader' ? term : 0;
+    const open = { packet, arrivedAt: now, ledTerm, lastIndex: log.lastIndex, wait };
     const requests = bySender.get(packet.from);
     if (requests === undefined) bySender.set(packet.from, [open]);
     else requests.push(open);
   }
 
-  answered(server: Server, _core: Node, by: Endpoint, _term: Term, { id }: PeerResponse): void {
+  answered(server: Server, _core: NodeView, by: Endpoint, _term: Term, { id }: PeerResponse): void {
     const answered = (this.newestAnswered[server.id] ??= []);
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }
@@ -90,7 +130,7 @@ export class RequestWatch implements Listener {
   readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
     const because = `${endpointName(by)} has responded to the forwarded read`;
     for (const open of this.readsOf(id, request)) {
-      if (open.wait === FOR_LEADER) open.wait = { for: 'nothing', since, because };
+      if (open.wait === FOR_LEADER) open.wait = { for: 'nothing', since, after: 'leader', because };
     }
   }
 
@@ -138,7 +178,7 @@ export class RequestWatch implements Listener {
       const { packet } = open;
       if (!answers(response, packet)) requests[kept++] = open;
       else if (answer?.ok === true && answer.kind === 'accepted' && 'ask' in packet) {
-        if (packet.ask.kind !== 'change') continue;
+        if (packet.ask.kind !== 'change' || answer.index === UNPLACED) continue;
         open.wait = { for: 'members', index: answer.index, change: packet.ask.change };
         requests[kept++] = open;
       }
@@ -152,19 +192,30 @@ export class RequestWatch implements Listener {
     return requests.filter(({ packet }) => isSameRequest(packet.request, request));
   }
 
-  private check(server: Server, core: Node, open: Open): void {
+  private check(server: Server, core: NodeView, open: Open): void {
+    if (insideOf(core) === undefined && kindOf(open.packet) === 'command')
+      locate(server, core, open);
     const { wait, packet, arrivedAt } = open;
     const { id, name, ownTicks } = server;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
-      if (because !== undefined) open.wait = { for: 'nothing', since: ownTicks, because };
+      if (because !== undefined)
+        open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
+      return;
+    }
+    const isApplying = server.disk.pending.length > 0 && core.lastApplied < core.commitIndex;
+    if (isApplying || waitsForDisk(this.world, server)) {
+      open.wait = { ...wait, since: ownTicks };
       return;
     }
     const bound = core.options.electionTimeoutTicksMin;
     if (ownTicks - wait.since <= bound || this.world.halted) return;
     const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
+    open.wait = UNKNOWN;
     this.world.reportViolation({
       property: 'responsiveness',
+      rule: `unanswered-${kindOf(packet)}`,
+      facts: [`after-${wait.after}`],
       node: id,
       message: `${name} neither answers nor refuses the ${kindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
       expected: `an answer or a refusal within ${bound} ticks, because ${wait.because}`,
@@ -174,7 +225,7 @@ export class RequestWatch implements Listener {
   }
 
   /** Why a node has nothing to wait for any more; undefined while it has. */
-  private endOf(server: Server, core: Node, open: Open): string | undefined {
+  private endOf(server: Server, core: NodeView, open: Open): string | undefined {
     const { wait } = open;
     const { commitIndex, configuration } = core;
     const committedTerm = core.log.termAt(commitIndex) ?? 0;
@@ -198,9 +249,32 @@ export class RequestWatch implements Listener {
         const isConfirmed = committedTerm === wait.term && hasMajority(configuration, confirms);
         return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
       }
+      case 'clear-links':
+        return this.endOfClearLinks(server, core, open, wait);
       default:
         return undefined;
     }
+  }
+
+  private endOfClearLinks(
+    server: Server,
+    node: NodeView,
+    open: Open,
+    wait: Extract<Wait, { for: 'clear-links' }>,
+  ): string | undefined {
+    const { world } = this;
+    const { term, configuration, since, sent } = wait;
+    if (!leads(node, term) || node.configuration !== configuration) {
+      open.wait = UNKNOWN;
+      return undefined;
+    }
+    const couldConfirm =
+      node.log.termAt(node.commitIndex) === term &&
+      hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
+    open.wait = { ...wait, since: couldConfirm ? since : world.now, sent: world.lastMessageId };
+    return couldConfirm && world.now - since > clearTicks(world, server)
+      ? 'no message between it and a quorum was lost or late'
+      : undefined;
   }
 
   copy(world: World): RequestWatch {
@@ -208,15 +282,37 @@ export class RequestWatch implements Listener {
     copy.open = this.open.map(
       (bySender) =>
         new Map(
-          [...(bySender ?? [])].map(([from, all]) => [
-            from,
-            all.map(({ packet, arrivedAt, wait }) => ({ packet, arrivedAt, wait })),
-          ]),
+          [...(bySender ?? [])].map(([from, all]) => [from, all.map((open) => ({ ...open }))]),
         ),
     );
     copy.mayHaveOpen = this.mayHaveOpen.slice();
     copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
     return copy;
+  }
+}
+
+/**
+ * A library may append a command later than it takes it, or after other entries. Until its host knows
+ * the index, all that it owes is to append the command while it leads.
+ */
+function locate(server: Server, node: NodeView, open: Open): void {
+  const { packet, wait, ledTerm, lastIndex } = open;
+  if (wait === UNKNOWN || (wait.for === 'nothing' && wait.after === 'commit')) return;
+  const proposal = server.proposals.findLast((each) => each.packet === packet);
+  if (proposal !== undefined) {
+    open.wait = { for: 'commit', index: proposal.index, term: proposal.term };
+    return;
+  }
+  const { log } = node;
+  const isOwed =
+    leads(node, ledTerm) &&
+    log.baseIndex <= lastIndex &&
+    !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
+  if (!isOwed) open.wait = UNKNOWN;
+  // It may hold commands back until earlier ones are committed.
+  else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex) {
+    const because = 'it leads, and did not append the command';
+    open.wait = { for: 'nothing', since: server.ownTicks, after: 'arrival', because };
   }
 }
 
@@ -233,13 +329,13 @@ function answers(response: Response, packet: Request): boolean {
   return kindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
 }
 
-function leads({ role, currentTerm }: Node, term: Term): boolean {
+function leads({ role, currentTerm }: NodeView, term: Term): boolean {
   return role.kind === 'leader' && currentTerm === term;
 }
 
 function hasCommitted(
   { configurations }: Server,
-  { commitIndex }: Node,
+  { commitIndex }: NodeView,
   { index, change }: Extract<Wait, { for: 'members' }>,
 ): boolean {
   const newest = configurations.findLast((known) => known.index <= commitIndex);

@@ -1,7 +1,8 @@
 // The timing requirement of paper section 5.6: messages and writes must be much faster than
 // election timeouts. With other settings, a correct cluster may never make progress.
 
-import type { Node } from '../../core/index.ts';
+import { type Excuse, excuseOf } from '../common/gaps.ts';
+import type { NodeView } from '../common/node-view.ts';
 import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -10,22 +11,24 @@ import type { World } from '../world.ts';
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.
  * `candidates`: the nodes among `servers` that may disturb each other's elections.
  */
-export function timingReason(
+export function timingExcuse(
   world: World,
   servers: readonly Server[],
   candidates: readonly Server[],
-): string | undefined {
+): Excuse | undefined {
   if (isIdle(world, servers)) return undefined;
   return (
-    latencyReason(world, servers) ??
-    tieReason(world, servers, candidates) ??
-    transferReason(world, servers) ??
-    snapshotReason(servers, world.network.latency.max)
+    excuseOf('slow-messages', latencyReason(world, servers)) ??
+    excuseOf('equal-timeouts', tieReason(world, servers, candidates)) ??
+    excuseOf(
+      'short-terms',
+      transferReason(world, servers) ?? snapshotReason(servers, world.network.latency.max),
+    )
   );
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-function isIdle({ now }: World, servers: readonly Server[]): boolean {
+export function isIdle({ now }: World, servers: readonly Server[]): boolean {
   const since = now - RECENT_TIMEOUTS * longestTimeout(servers);
   return servers.every(
     ({ state, roleSince, disk }) =>
@@ -120,7 +123,7 @@ function snapshotReason(servers: readonly Server[], message: number): string | u
     const size = snapshot?.data.length ?? 0;
     const ticks = Math.ceil(size / piece) * 2 * message;
     if (maxLeaderTicks === 0 || ticks < maxLeaderTicks) continue;
-    const needsIt = (other: Node): boolean =>
+    const needsIt = (other: NodeView): boolean =>
       other.commitIndex < log.baseIndex && other.log.termAt(log.baseIndex) !== log.baseTerm;
     if (!cores.some(needsIt)) continue;
     return `a snapshot of ${size} characters may take ${ticks} ticks in pieces of ${piece}, but no node leads for more than ${maxLeaderTicks} (maxLeaderTicks)`;

@@ -12,20 +12,33 @@ import { missingQuorum } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
-import { timingReason } from './timing-requirement.ts';
+import { type Excuse, excuseOf } from '../common/gaps.ts';
+import { couldLead, isAhead, isReplaced, liveServers, wouldSupport } from './electable.ts';
+import { timingExcuse } from './timing-requirement.ts';
 import type { World } from '../world.ts';
 
-/**
- * Why this cluster may stay stuck: no possible leader has a running quorum, an entry that the
- * leader must send is damaged, or the settings leave too little time. Undefined when none of these
- * apply.
- */
-export function unrecoverable(world: World): string | undefined {
-  const live = world.nodes.filter(
-    ({ isLive, generation }) => isLive && generation === world.generation,
-  );
+/** An excuse for a stall. With a `culprit`, it holds only if the others recover without that node. */
+export interface StallExcuse extends Excuse {
+  readonly culprit?: NodeId;
+}
+
+/** Why no correct implementation could be sure to recover here; undefined if one could. */
+export function unrecoverable(world: World): StallExcuse | undefined {
+  const live = liveServers(world);
   const able = live.filter((server) => couldLead(server, live));
   const isStuck = able.length === 0;
+  const countsOnApply = world.raft.about.membersCountOn === 'apply';
+  // With members that count once applied, a node may lead with earlier ones until it has caught up.
+  if (isStuck || countsOnApply) {
+    const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
+    if (missing !== undefined) return { code: 'no-majority', detail: missing };
+  }
+  // Timing and disturbers explain nothing if no node could win anyway.
+  if (isStuck) {
+    return countsOnApply
+      ? excuseOf('no-known-majority', knownQuorumReason(world, live))
+      : excuseOf('open-change', openQuorumReason(world, live) ?? openChangeReason(world, live));
+  }
   // Without pre-vote, nodes that cannot win campaign as well. After an election, all other nodes
   // could have won it.
   const isDecided = world.currentLeader() !== undefined;
@@ -33,104 +46,40 @@ export function unrecoverable(world: World): string | undefined {
     (server) => isDecided || able.includes(server) || !server.options.preVote,
   );
   return (
-    (isStuck ? missingQuorumReason(world, live) : undefined) ??
-    committedQuorumReason(world) ??
-    (isStuck ? openChangeReason(world, live) : undefined) ??
-    damageReason(world, live) ??
-    timingReason(world, live, candidates) ??
-    disturbanceReason(world, live, able)
+    damageExcuse(world, live) ??
+    timingExcuse(world, live, candidates) ??
+    disturbanceExcuse(world, live, able)
   );
 }
 
 /**
- * Whether a node can win an election, or has won one, and can commit: a quorum of its newest
- * configuration is running and, unless the node already leads, would vote for it.
+ * That the newest members that any running node knows to be committed have no running quorum. If one
+ * node knows of later members, it could tell the others, so that is no excuse.
  */
-function couldLead(server: Server, live: readonly Server[]): boolean {
-  const { core, configurations } = server;
-  const newest = configurations.at(-1);
-  if (core === null || newest === undefined) return false;
-  const leads = core.role.kind === 'leader';
-  // Until its removal is committed, a node may have to finish the change itself (thesis 4.2.2).
-  const isOpen = newest.index > core.commitIndex;
-  const candidacies = isOpen ? configurations.slice(-2) : [newest];
-  const mayCampaign = candidacies.some(({ configuration }) => mayVote(configuration, server.id));
-  // To a node that was wiped, its number in earlier members means the server that it replaced.
-  const { memberAfterIndex } = server.options;
-  const isNewcomer = memberAfterIndex > 0 && newest.index <= memberAfterIndex;
-  if (!leads && (!mayCampaign || isNewcomer)) return false;
-  return hasMajority(newest.configuration, (id) => wouldSupport(id, server, live));
+function knownQuorumReason(world: World, live: readonly Server[]): string | undefined {
+  const commitIndex = Math.max(...live.map(({ core }) => core?.commitIndex ?? 0));
+  const known = world.checker.configurationAt(commitIndex);
+  if (known === undefined) return undefined;
+  const { configuration, index } = known;
+  const members = `the last members that a running node knows to be committed, ${configurationText(configuration)}`;
+  const missing = missingQuorum(world, configuration);
+  if (missing !== undefined) return `${missing} (${members})`;
+  const voters = live.filter(({ id }) => mayVote(configuration, id));
+  const replaced = voters.filter((server) => isReplaced(server, index)).map(({ id }) => id);
+  const isIntact = (id: NodeId): boolean =>
+    voters.some((server) => server.id === id) && !replaced.includes(id);
+  if (hasMajority(configuration, isIntact)) return undefined;
+  return `${endpointName(replaced[0])} lost its disk and was added again, but no running node knows it yet (${members})`;
 }
 
-/** Whether a running node would vote for another, or follows it if it leads. */
-function wouldSupport(id: NodeId, candidate: Server, live: readonly Server[]): boolean {
-  const voter = live.find((server) => server.id === id);
-  if (voter === undefined || isReplaced(id, candidate, live)) return false;
-  return candidate.core?.role.kind === 'leader' || !isAhead(voter, candidate);
-}
-
-/** Whether another node knows only the earlier server with this number. */
-function isReplaced(id: NodeId, knownTo: Server, live: readonly Server[]): boolean {
-  const voter = live.find((server) => server.id === id);
-  if (voter === undefined || voter === knownTo) return false;
-  const { memberAfterIndex } = voter.options;
-  const newest = knownTo.configurations.at(-1)?.index ?? 0;
-  return memberAfterIndex > 0 && newest <= memberAfterIndex;
-}
-
-/**
- * Whether a node would not vote for another, because its own log is newer, and cannot lead either,
- * because it has applied its removal or demotion.
- */
-function isFormerVoterAhead(id: NodeId, candidate: Server, live: readonly Server[]): boolean {
-  const voter = live.find((server) => server.id === id);
-  const { configuration = NO_CONFIGURATION } = voter?.configurations.at(-1) ?? {};
-  return voter !== undefined && isAhead(voter, candidate) && !mayVote(configuration, id);
-}
-
-/** Whether a log is more up to date than another: its node would refuse to vote (5.4.1). */
-function isAhead(one: Server, other: Server): boolean {
-  if (one.core === null || other.core === null) return false;
-  const [a, b] = [one.core.log, other.core.log];
-  return a.lastTerm > b.lastTerm || (a.lastTerm === b.lastTerm && a.lastIndex > b.lastIndex);
-}
-
-/** The active configuration that has no running quorum. */
-function missingQuorumReason(world: World, live: readonly Server[]): string | undefined {
+/** That members which are in some log, and not committed, have no running quorum. */
+function openQuorumReason(world: World, live: readonly Server[]): string | undefined {
   for (const { configuration, index, holder } of activeConfigurations(world, live)) {
     const missing = missingQuorum(world, configuration);
-    if (missing === undefined) continue;
-    return holder === null
-      ? missing
-      : `${missing} (the members ${configurationText(configuration)} of entry ${index} of ${endpointName(holder)})`;
-  }
-  if (world.raft.about.membersCountOn === 'append') return undefined;
-  // Nodes that have not applied the newest members need a quorum of earlier ones, who may be gone.
-  for (const server of live) {
-    const { configuration = NO_CONFIGURATION } = server.configurations.at(-1) ?? {};
-    if (hasMajority(configuration, (id) => wouldSupport(id, server, live))) continue;
-    const members = `the last members that ${server.name} has applied, ${configurationText(configuration)}`;
-    const missing = missingQuorum(world, configuration);
-    if (missing !== undefined) return `${missing} (${members})`;
-    const replaced = configuration.voters.find((id) => isReplaced(id, server, live));
-    if (replaced !== undefined) {
-      return `${endpointName(replaced)} lost its disk and was added again, but ${server.name} does not know it yet (${members})`;
-    }
-    const former = configuration.voters.find((id) => isFormerVoterAhead(id, server, live));
-    if (former !== undefined) {
-      return `${endpointName(former)} refuses to vote for ${server.name}, whose log is older, and is no longer a voter itself, which ${server.name} does not know yet (${members})`;
-    }
+    if (missing === undefined || holder === null) continue;
+    return `${missing} (the members ${configurationText(configuration)} of entry ${index} of ${endpointName(holder)})`;
   }
   return undefined;
-}
-
-/**
- * That the committed members have no running quorum. Where members count only once they are applied,
- * a node that is behind may still lead with earlier ones, until it has caught up.
- */
-function committedQuorumReason(world: World): string | undefined {
-  if (world.raft.about.membersCountOn === 'append') return undefined;
-  return missingQuorum(world, world.checker.committedConfiguration.configuration);
 }
 
 /**
@@ -162,11 +111,11 @@ function openChangeReason(world: World, live: readonly Server[]): string | undef
  * That a removed node campaigns without pre-vote. It cannot win, but each campaign starts a new
  * term, so other elections may fail (thesis 4.2.3). `able`: the nodes that could lead.
  */
-function disturbanceReason(
+function disturbanceExcuse(
   world: World,
   live: readonly Server[],
   able: readonly Server[],
-): string | undefined {
+): StallExcuse | undefined {
   for (const { id, campaigned, configurations, options } of live) {
     if (options.preVote || campaigned === null || campaigned.isOrdered) continue;
     if (world.now - campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
@@ -177,7 +126,8 @@ function disturbanceReason(
       newest?.index === departure.index
         ? `does not know whether the members ${configurationText(departure.configuration)} of entry ${departure.index}, without it, are committed`
         : `knows only the earlier members ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
-    return `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${campaigned.tick} (thesis 4.2.3)`;
+    const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${campaigned.tick} (thesis 4.2.3)`;
+    return { code: 'removed-disturber', detail, culprit: id };
   }
   return undefined;
 }
@@ -194,16 +144,21 @@ function departureOf(
   able: readonly Server[],
 ): ConfigurationAt | undefined {
   const { committedConfiguration: committed } = world.checker;
-  if (known < committed.index) return committed;
+  if (known < committed.index && !mayVote(committed.configuration, id)) return committed;
   return able
     .flatMap(({ configurations }) => configurations.slice(-1))
     .find(({ configuration, index }) => index >= known && !isMember(configuration, id));
 }
 
 /** That a fault damaged an entry of the leader, so that a follower refuses it. */
-function damageReason(world: World, live: readonly Server[]): string | undefined {
+function damageExcuse(world: World, live: readonly Server[]): StallExcuse | undefined {
   const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
+  const excuse = excuseOf('damaged-leader', damageReason(leader, live));
+  return excuse && { ...excuse, culprit: leader.id };
+}
+
+function damageReason(leader: Server, live: readonly Server[]): string | undefined {
   for (const { name, appendRefused } of live) {
     if (appendRefused?.leader !== leader.id || appendRefused.reason !== 'checksum-mismatch')
       continue;

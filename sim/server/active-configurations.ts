@@ -2,7 +2,7 @@
 // follow it in some log, where they are in force although they may be rolled back.
 
 import type { Configuration, ConfigurationAt, NodeId } from '../../core/index.ts';
-import { hasMajority } from '../common/majority.ts';
+import { hasMajority, isMember } from '../common/majority.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 
@@ -37,6 +37,14 @@ export function unreached(
 ): readonly ActiveConfiguration[] {
   return configurations.filter(
     ({ configuration }) => !hasMajority(configuration, (id) => ids.includes(id)),
+  );
+}
+
+/** Whether a node has been one of the committed members, and is not one of `members`. */
+export function hasLeft({ checker }: World, members: Configuration, id: NodeId): boolean {
+  return (
+    !isMember(members, id) &&
+    checker.configurations.some(({ configuration }) => isMember(configuration, id))
   );
 }
 

@@ -8,7 +8,7 @@ import { oddScenario } from './odd-settings.ts';
 /** How one run ended. */
 export interface OddRun {
   readonly number: number;
-  /** The checks that the run's notes report as off. */
+  /** The codes of what the run did not test. */
   readonly unchecked: readonly string[];
   /** The failure, and a scenario that reproduces it; null if the run passed. */
   readonly alarm: { readonly message: string; readonly plan: string } | null;
@@ -22,15 +22,9 @@ export function oddRun(number: number): OddRun {
   if (test === undefined) throw new Error(`run ${number}: ${diagnostics[0].message}\n${text}`);
   const run = new TestRun(test, { random: createRandomPort(overrides), record: true });
   while (!run.advance(1000));
-  const { verdict, failure, notes } = run.result();
-  const unchecked = [...new Set(notes.flatMap(uncheckedBy))];
+  const { verdict, failure, gaps = [] } = run.result();
+  const unchecked = gaps.map(({ code }) => code);
   if (failure === undefined) return { number, unchecked, alarm: null };
   const message = `${verdict}: ${failure.message} (${failure.observed})`;
   return { number, unchecked, alarm: { message, plan: recordingText(test, run.recording, {}) } };
-}
-
-function uncheckedBy(note: string): string[] {
-  if (/^cannot check whether|recover alone` cannot fail/.test(note))
-    return ['recovery of a majority alone'];
-  return /^(.*?) is not checked/.exec(note)?.slice(1) ?? [];
 }

@@ -1,0 +1,141 @@
+// What a run did not test. A run that passes says nothing about its gaps, so every report counts them.
+
+import {
+  CAPABILITIES,
+  type Capability,
+  type Implementation,
+  lacking,
+  type Unsupported,
+} from './implementation.ts';
+import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
+
+/** Something that a run did not test. */
+export interface Gap {
+  /**
+   * `skipped`: the implementation cannot do it. `excused`: no correct implementation could have done
+   * better. `unchecked`: a check was off, or could not see enough.
+   */
+  readonly kind: 'skipped' | 'excused' | 'unchecked';
+  /** What and why, such as `convergence/no-majority`. It never changes, and occurs once in a run. */
+  readonly code: string;
+  /** The code in words. */
+  readonly text: string;
+  /** The circumstances in this run, the first time. */
+  readonly detail?: string;
+}
+
+/**
+ * Why a check may demand nothing. An excuse is valid only if no correct implementation could have
+ * done better with the same design, faults and options.
+ */
+export const EXCUSES = {
+  'no-majority': 'a majority of the committed members is gone',
+  'no-known-majority':
+    'a majority of the earlier members is gone, and no running node knows that later ones are committed',
+  'open-change':
+    'voters are gone during a change of the members, and the rules for votes let no other node win',
+  'damaged-leader': 'an entry is damaged in the memory of the leader',
+  'removed-disturber': 'a former voter campaigns without pre-vote',
+  'slow-messages': 'messages and writes are too slow for the election timeout',
+  'equal-timeouts': 'election timeouts vary too little to decide an election',
+  'short-terms': '`maxLeaderTicks` leaves a leader too little time',
+  'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
+  'no-intact-majority': 'too few nodes are intact for a majority of all members that may count',
+  'no-source': 'a read-only peer has no intact source within reach',
+  'leader-changed': 'the leader changed while they were tried',
+  recovery: 'an operator restarted survivors as a new cluster',
+  'broken-lease': 'the test broke what leases assume about clocks and timers',
+} as const;
+
+/** Why a check did not look, although an implementation could have failed it. */
+export const OMISSIONS = {
+  'turned-off': 'the test turned it off',
+  'no-model': 'the check has no model of these requests',
+  'too-long': 'the search would take too long',
+} as const;
+
+export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
+
+/** Parts of properties that can be left out on their own. */
+const PARTS = {
+  'recover-alone': 'recovery of a majority alone',
+  'final-reads': 'reads after the recovery',
+  'read-only-peers': 'recovery of read-only peers',
+  'lease-reads': 'some lease reads',
+} as const;
+
+export type GapSubject = PropertyId | keyof typeof PARTS;
+
+/** A reason with its circumstances. */
+export interface Excuse {
+  readonly code: keyof typeof EXCUSES;
+  readonly detail: string;
+}
+
+export function excuseOf(code: Excuse['code'], detail: string | undefined): Excuse | undefined {
+  return detail === undefined ? undefined : { code, detail };
+}
+
+const REASONS = { ...EXCUSES, ...OMISSIONS };
+
+/** That a property, or a part of one, was not checked. */
+export function checkGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
+  const name = isPart(subject) ? PARTS[subject] : propertyOf(subject).name;
+  return {
+    kind: reason in EXCUSES ? 'excused' : 'unchecked',
+    code: `${subject}/${reason}`,
+    text: `${name}: ${REASONS[reason]}`,
+    ...(detail === undefined ? {} : { detail }),
+  };
+}
+
+function isPart(subject: GapSubject): subject is keyof typeof PARTS {
+  return subject in PARTS;
+}
+
+/** Something that an implementation cannot do: a stable code, and a sentence that starts with "it". */
+export interface Lack {
+  readonly code: string;
+  readonly reason: string;
+  /** The same for every lack with this code, if `reason` is not. */
+  readonly general?: string;
+}
+
+/** The first of `needs` that an implementation cannot do. */
+export function lackOf(needs: readonly Capability[], about: Implementation): Lack | undefined {
+  const missing = lacking(needs, about);
+  return missing && { code: `needs-${missing}`, reason: `it cannot ${CAPABILITIES[missing]}` };
+}
+
+/** What an implementation turned out to lack while it ran. */
+export function lackIn({ message: reason, capability }: Unsupported): Lack {
+  if (capability !== undefined) return { code: `needs-${capability}`, reason };
+  return { code: 'refused', reason, general: 'it refused to do what was asked' };
+}
+
+/** That a whole test, some of its statements or some of its options were left out. */
+export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack): Gap {
+  const { code, reason, general = reason } = lack;
+  const gap = {
+    kind: 'skipped',
+    code: `${subject}/${code}`,
+    text: `${subject}: ${general}`,
+  } as const;
+  return general === reason ? gap : { ...gap, detail: reason };
+}
+
+/** The properties that cannot be checked on an implementation. */
+export function uncheckedOn(about: Implementation): readonly Property[] {
+  return PROPERTIES.filter(({ needs }) => lacking(needs, about) !== undefined);
+}
+
+/** All gaps of a run: those that every run on its implementation has, then those that it `met`. */
+export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
+  const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
+    const lack = lackOf(needs, about);
+    if (lack === undefined) return [];
+    return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
+  });
+  const all = [...always, ...met];
+  return all.filter(({ code }, offset) => all.findIndex((gap) => gap.code === code) === offset);
+}

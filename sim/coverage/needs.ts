@@ -1,0 +1,72 @@
+// What an implementation must do or show for a situation to occur and be seen.
+
+import { type Capability, type Implementation, lacking } from '../common/implementation.ts';
+import { type Family, type Situation, type SituationId, SITUATIONS } from './catalogue.ts';
+
+const FAMILY_NEEDS: Readonly<Partial<Record<Family, Capability>>> = {
+  snapshots: 'snapshots',
+  members: 'changes',
+  transfer: 'transfer',
+  reads: 'reads',
+  'read-only peers': 'read-only-peers',
+};
+
+/** By capability: the situations that need it, besides those of its family. */
+const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> = {
+  'automatic-promotion': ['learner-caught-up', 'learner-promotes-itself', 'promotion-refused'],
+  'check-quorum': [
+    'leader-loses-quorum',
+    'vote-refused-hears-leader',
+    'pre-vote-refused-hears-leader',
+  ],
+  'concurrent-writes': ['commit-before-own-disk', 'overtaken-write', 'answer-waits-for-disk'],
+  'damaged-memory': ['damaged-entry-not-applied', 'damaged-entry-not-taken'],
+  'inner-state': [
+    'batch-full',
+    'crash-while-receiving-snapshot',
+    'index-falls-by-several',
+    'late-refusal-ignored',
+    'leader-hands-over-by-itself',
+    'pipeline-falls-back',
+    'pipelined',
+    'read-waits-for-first-commit',
+    'snapshot-in-pieces',
+    'snapshot-piece-repeated',
+    'snapshot-replaces-another',
+    'stale-read-behind',
+    'transfer-aborted',
+    'window-full',
+  ],
+  'joint-consensus': [
+    'joint-configuration',
+    'leader-leaves-while-joint',
+    'new-leader-in-joint-configuration',
+    'one-half-is-not-enough',
+    'snapshot-of-joint-configuration',
+    'votes-of-one-half',
+  ],
+  'late-pre-votes': ['late-pre-vote-ignored'],
+  learners: ['voter-demoted', 'promotion-under-load'],
+  changes: ['promotion-under-load'],
+  'lease-reads': ['lease-read-at-once', 'lease-run-out'],
+  'members-on-append': ['configuration-rolled-back'],
+  'pre-vote': ['pre-vote-refused-hears-leader', 'pre-vote-refused-log-behind', 'pre-vote-lost'],
+  reads: ['read-under-load'],
+  recovery: ['cluster-recovered', 'server-fenced-off'],
+  'reused-ids': ['wiped-server-comes-back'],
+  transfer: ['transfer-under-load'],
+};
+
+function needsOf({ id, family }: Situation): readonly Capability[] {
+  const own = (Object.keys(NEEDED_BY) as Capability[]).filter((capability) =>
+    NEEDED_BY[capability]?.includes(id),
+  );
+  return own.concat(FAMILY_NEEDS[family] ?? []);
+}
+
+/** The situations that can occur on an implementation and be seen, in the order of the catalogue. */
+export function situationsOn(about: Implementation): readonly SituationId[] {
+  return SITUATIONS.filter((situation) => lacking(needsOf(situation), about) === undefined).map(
+    ({ id }) => id,
+  );
+}

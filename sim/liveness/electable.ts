@@ -1,0 +1,49 @@
+// Which running nodes the rules for votes allow to lead. Source: paper section 5.4.1, thesis chapter 4.
+
+import type { LogIndex, NodeId } from '../../core/index.ts';
+import { hasMajority, mayVote } from '../common/majority.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** The nodes of the newest generation that run and are not paused. */
+export function liveServers(world: World): readonly Server[] {
+  return world.nodes.filter(({ isLive, generation }) => isLive && generation === world.generation);
+}
+
+/**
+ * Whether a node can win an election, or has won one, and can commit: a quorum of its newest
+ * configuration is running and, unless the node already leads, would vote for it.
+ */
+export function couldLead(server: Server, live: readonly Server[]): boolean {
+  const { core, configurations } = server;
+  const newest = configurations.at(-1);
+  if (core === null || newest === undefined) return false;
+  const leads = core.role.kind === 'leader';
+  // Until its removal is committed, a node may have to finish the change itself (thesis 4.2.2).
+  const isOpen = newest.index > core.commitIndex;
+  const candidacies = isOpen ? configurations.slice(-2) : [newest];
+  const mayCampaign = candidacies.some(({ configuration }) => mayVote(configuration, server.id));
+  if (!leads && (!mayCampaign || isReplaced(server, newest.index))) return false;
+  return hasMajority(newest.configuration, (id) => wouldSupport(id, server, live));
+}
+
+/** Whether a running node would vote for another, or follows it if it leads. */
+export function wouldSupport(id: NodeId, candidate: Server, live: readonly Server[]): boolean {
+  const voter = live.find((server) => server.id === id);
+  if (voter === undefined) return false;
+  const known = candidate.configurations.at(-1)?.index ?? 0;
+  if (voter !== candidate && isReplaced(voter, known)) return false;
+  return candidate.core?.role.kind === 'leader' || !isAhead(voter, candidate);
+}
+
+/** Whether the members of an entry mean an earlier server with this number, which was wiped. */
+export function isReplaced({ options: { memberAfterIndex } }: Server, index: LogIndex): boolean {
+  return memberAfterIndex > 0 && index <= memberAfterIndex;
+}
+
+/** Whether a log is more up to date than another: its node would refuse to vote (5.4.1). */
+export function isAhead(one: Server, other: Server): boolean {
+  if (one.core === null || other.core === null) return false;
+  const [a, b] = [one.core.log, other.core.log];
+  return a.lastTerm > b.lastTerm || (a.lastTerm === b.lastTerm && a.lastIndex > b.lastIndex);
+}
