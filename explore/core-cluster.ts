@@ -229,6 +229,7 @@ export class CoreCluster implements Cluster {
     else if (core.snapshot !== null && core.snapshot.index !== old.snapshot?.index)
       checker.snapshotTaken(server, core, core.snapshot);
     checker.changed(server, core, before, changedFrom, call.peer);
+    server.disk = call.next.disk;
     if (call.writes) checker.synced(server, core);
     for (let at = 0; at < committed.length; at++) {
       server.machine.lastApplied = (install?.index ?? old.lastApplied) + at;

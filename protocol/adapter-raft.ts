@@ -75,6 +75,7 @@ export class AdapterRaft implements Raft {
     const { remote, mirror } = mirrored(original);
     return Object.assign(copyNode(original), {
       isMirror: true,
+      waitingCommit: (original as MirroredNode).waitingCommit ?? 0,
       remote: remote.copy(),
       mirror: mirror.copy(),
     });

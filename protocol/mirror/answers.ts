@@ -55,6 +55,7 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
   if (awaited <= mirror.writesDurable) takeCommit(node, status?.commit, committed, out);
   else if (status !== undefined || committed.length > 0) {
     mirror.waiting = [...mirror.waiting, { write: awaited, commit: status?.commit, committed }];
+    if (status !== undefined) node.waitingCommit = status.commit;
   }
   takeOutcomes(node, output, node.leaderId !== leaderId, out);
   if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;

@@ -10,6 +10,7 @@ import type { RemoteNode } from '../remote-node.ts';
 export interface MirroredNode extends Node {
   readonly remote: RemoteNode;
   readonly mirror: Mirror;
+  waitingCommit?: LogIndex;
 }
 
 /** A commit that counts only once a write is durable. */

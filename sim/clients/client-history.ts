@@ -1,7 +1,7 @@
 // What clients asked for and what they were answered, as a history that can be checked.
 
 import type { Ask, Ended } from '../../client/index.ts';
-import { NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
+import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
 import { decodeCommand, itemText } from '../common/command.ts';
 import { clientName, endpointName, requestName } from '../common/endpoint.ts';
 import { checkHistory, windowLines, windowSentence } from '../../linearizability/index.ts';
@@ -14,7 +14,9 @@ import type {
   ViolationWindow,
 } from '../../linearizability/index.ts';
 import type { Listener } from '../listener.ts';
+import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { staleReadFacts } from './stale-reads.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;
@@ -24,6 +26,8 @@ interface FirstSending {
   readonly tick: number;
   /** Its place in the order of all sendings and endings of requests. */
   readonly order: number;
+  /** How much was committed then. */
+  readonly committedIndex?: LogIndex;
 }
 
 /** A request that has ended. */
@@ -42,6 +46,8 @@ export class ClientHistory implements Listener {
   records: HistoryRecord[] = [];
   /** By client: when the request under way was first sent. */
   sendings = new Map<number, FirstSending>();
+  /** By the name of a read that was allowed before all that it must see: the circumstances. */
+  staleReads = new Map<string, readonly string[]>();
   /** Sendings and endings so far. */
   private count = 0;
   private readonly world: World;
@@ -52,7 +58,20 @@ export class ClientHistory implements Listener {
 
   requestSent(client: number): void {
     this.count += 1;
-    this.sendings.set(client, { tick: this.world.now, order: this.count });
+    const { now: tick, checker } = this.world;
+    this.sendings.set(client, { tick, order: this.count, committedIndex: checker.committedIndex });
+  }
+
+  readAllowed(server: Server, read: PendingRead): void {
+    const { request } = read.packet;
+    const sending = this.sendings.get(request.client);
+    if (sending === undefined || read.readIndex >= (sending.committedIndex ?? 0)) return;
+    if (this.world.clients.get(request.client)?.outstanding?.request.sequence !== request.sequence)
+      return;
+    this.staleReads.set(
+      requestName(request),
+      staleReadFacts(this.world, server, read, sending.tick),
+    );
   }
 
   requestEnded(ended: Ended): void {
@@ -68,6 +87,7 @@ export class ClientHistory implements Listener {
     const copy = new ClientHistory(world);
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
+    copy.staleReads = new Map(this.staleReads);
     copy.count = this.count;
     return copy;
   }
@@ -227,8 +247,13 @@ export function checkClientHistory(world: World): void {
     time: (operation) => timesOf(known.get(operation)),
   };
   const blamed = known.get(window.culprit);
+  const facts = [window.culprit, ...window.operations]
+    .map((operation) => world.history.staleReads.get(words.name(operation)))
+    .find((found) => found !== undefined);
   world.reportViolation({
     property: 'linearizability',
+    // Without facts the cause is unknown, so the finding is like no other.
+    ...(facts === undefined ? { rule: 'unexplained-answer' } : { rule: 'stale-read', facts }),
     node: -1,
     message: windowSentence(window, words),
     expected: 'an order of all requests that explains every answer',

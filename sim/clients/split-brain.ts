@@ -62,6 +62,9 @@ export class SplitBrainWatch implements Listener {
     this.world.reportViolation({
       property: 'no-split-brain',
       node: second.node,
+      rule: 'two-clusters-serve',
+      facts: ['old-cluster-runs'],
+      about: { nodes: old },
       message: `two clusters serve clients: ${endpointNames(old)} kept running beside the recovered cluster of ${endpointNames([newer.node])}`,
       expected: 'only the recovered cluster serves clients',
       observed: `${first.text}, and ${second.text}`,

@@ -26,6 +26,7 @@ export const CAPABILITIES = {
   'changing-options': 'change options while it runs',
   'damaged-memory': 'get damaged entries in its memory',
   'forget-leader': 'forget its leader when told to',
+  'exact-leader': 'forget the name of its leader as soon as a new term begins',
   'late-pre-votes': 'tell late pre-votes from those that it asked for last',
   'lease-reads': 'serve reads by a lease',
   progress: 'say how far it has replicated to each peer',

@@ -15,6 +15,11 @@ export function mayVote({ voters, outgoing }: Configuration, id: NodeId): boolea
   return voters.includes(id) || outgoing.includes(id);
 }
 
+/** Whether a node is a quorum by itself. */
+export function isSoleVoter(configuration: Configuration, id: NodeId): boolean {
+  return hasMajority(configuration, (voter) => voter === id);
+}
+
 /** Whether a node must get the log: a voter of either half, or a learner. */
 export function isMember(configuration: Configuration, id: NodeId): boolean {
   return mayVote(configuration, id) || configuration.learners.includes(id);

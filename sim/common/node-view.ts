@@ -34,6 +34,8 @@ export interface NodeView {
   readonly log: Log;
   readonly snapshot: Snapshot | null;
   readonly commitIndex: LogIndex;
+  /** The last commitIndex that it reported for the time when its writes are durable, if any. */
+  readonly waitingCommit?: LogIndex;
   readonly lastApplied: LogIndex;
   /** The last index and the term whose writes the host has confirmed. */
   readonly stableIndex: LogIndex;

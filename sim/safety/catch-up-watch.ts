@@ -2,12 +2,14 @@
 // than an election timeout, and ended less than one ago. So the learner has at least what the leader
 // had two timeouts before. Source: thesis section 4.2.1.
 
-import type { LogIndex, Node, NodeId } from '../../core/index.ts';
+import type { LogIndex, NodeId } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { mayVote } from '../common/majority.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import type { NodeView } from '../common/node-view.ts';
+import type { Listener } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
 
 /** The end of a leader's log at a tick of its own clock. */
 interface Mark {
@@ -17,15 +19,15 @@ interface Mark {
 
 /** Remembers how the logs of leaders with learners grew. */
 export class CatchUpWatch implements Listener {
-  private readonly world: WorldView;
+  private readonly world: World;
   /** By leader, oldest first. A learner needs the first to be promoted. */
   private marks: Mark[][] = [];
 
-  constructor(world: WorldView) {
+  constructor(world: World) {
     this.world = world;
   }
 
-  changed(server: Server, core: Node, before: Before, changedFrom: LogIndex): void {
+  changed(server: Server, core: NodeView, before: Before, changedFrom: LogIndex): void {
     if (core.role.kind !== 'leader') return;
     const { id, ownTicks: tick } = server;
     if (before.role !== 'leader') this.marks[id] = [{ tick, lastIndex: before.lastIndex }];
@@ -40,12 +42,14 @@ export class CatchUpWatch implements Listener {
       if (mayVote(before.configuration, learner) || !mayVote(newest.configuration, learner))
         continue;
       const needed = Math.max(marks[0].lastIndex, learnerSince(server, learner));
-      const has = core.role.matchIndex[learner] ?? 0;
+      const has = this.world.evidence.acknowledged(core, learner);
       if (has >= needed) continue;
       const name = endpointName(learner);
       this.world.reportViolation({
         property: 'learner-catch-up',
         node: id,
+        rule: 'promoted-too-early',
+        about: { nodes: [learner], index: newest.index },
         message: `${server.name} makes the learner ${name} a voter in entry ${newest.index}, although ${name} has not caught up`,
         expected: `${name} has confirmed the log at least up to entry ${needed}`,
         observed: has === 0 ? 'it has confirmed nothing' : `it has confirmed it up to entry ${has}`,
@@ -58,7 +62,7 @@ export class CatchUpWatch implements Listener {
     this.marks[id] = [{ tick: 0, lastIndex: 0 }];
   }
 
-  copy(world: WorldView): CatchUpWatch {
+  copy(world: World): CatchUpWatch {
     const copy = new CatchUpWatch(world);
     copy.marks = this.marks.map((marks) => marks.slice());
     return copy;

@@ -5,11 +5,14 @@ import type {
   AppendResponse,
   Entry,
   LogIndex,
-  Node,
   NodeId,
   Snapshot,
+  Term,
+  VoteResponse,
 } from '../../core/index.ts';
+import { designOf } from '../common/design.ts';
 import type { Endpoint } from '../common/endpoint.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { PropertyId } from '../common/properties.ts';
 import type { Listener, WorldView } from '../listener.ts';
@@ -17,23 +20,35 @@ import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import { checkCommit, checkCompleteness, checkInstalled } from './commit-rules.ts';
+import { checkAnnounced, checkCommit, checkCompleteness, checkInstalled } from './commit-rules.ts';
 import { History, NO_VOTE } from './history.ts';
-import { checkEntries, checkLogChange, checkProgress } from './log-rules.ts';
+import { checkEntries, checkLogChange, checkProgress, forgetUnsent } from './log-rules.ts';
 import {
   adoptApplied,
   checkCampaign,
-  checkElectors,
   checkRemovedLeader,
   startConfigurations,
 } from './member-rules.ts';
-import { checkAcknowledged, checkDurable, checkTerm } from './promise-rules.ts';
-import { checkApplied, checkApplying, checkLogStart, checkSnapshot } from './state-rules.ts';
 import {
+  checkAcknowledged,
+  checkDurable,
   checkDurableVote,
+  checkOwnVote,
+  checkTerm,
+} from './promise-rules.ts';
+import { checkElectors } from './quorum-rules.ts';
+import {
+  checkApplied,
+  checkApplying,
+  checkLogStart,
+  checkRestoring,
+  checkSnapshot,
+} from './state-rules.ts';
+import {
   checkElection,
   checkLeader,
   checkRestart,
+  checkStored,
   checkTermAndVote,
   checkVote,
 } from './vote-rules.ts';
@@ -42,10 +57,13 @@ import {
 export class SafetyChecker extends History implements Listener {
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
+  /** Whether a removed leader may step down later. */
+  private readonly mayLinger: boolean;
 
   constructor(world: WorldView, off: Iterable<PropertyId>) {
     super(world);
     this.off = new Set(off);
+    this.mayLinger = designOf(world.raft.about).removedLeader === 'steps-down-later';
   }
 
   /** Whether a property is checked. */
@@ -72,7 +90,7 @@ export class SafetyChecker extends History implements Listener {
     this.durable[id] = NO_VOTE;
   }
 
-  started(server: Server, node: Node): void {
+  started(server: Server, node: NodeView): void {
     if (!this.isChecked(server)) return;
     const { snapshot, log } = node;
     server.chain = this.chainsUpTo(log.baseIndex);
@@ -83,9 +101,18 @@ export class SafetyChecker extends History implements Listener {
     checkRestart(this, server, node);
   }
 
+  crashing(server: Server): void {
+    if (this.isChecked(server)) forgetUnsent(this, server);
+  }
+
+  restoring(server: Server, snapshot: Snapshot): void {
+    if (this.isChecked(server) && snapshot === this.world.out.install)
+      checkRestoring(this, server, snapshot);
+  }
+
   installed(
     server: Server,
-    node: Node,
+    node: NodeView,
     snapshot: Snapshot,
     before: Pick<Before, 'lastIndex'>,
   ): void {
@@ -96,11 +123,11 @@ export class SafetyChecker extends History implements Listener {
     checkSnapshot(this, server, node, snapshot);
   }
 
-  snapshotTaken(server: Server, node: Node, snapshot: Snapshot): void {
+  snapshotTaken(server: Server, node: NodeView, snapshot: Snapshot): void {
     if (this.isChecked(server)) checkSnapshot(this, server, node, snapshot);
   }
 
-  applying(server: Server, node: Node, entry: Entry): void {
+  applying(server: Server, node: NodeView, entry: Entry): void {
     if (this.isChecked(server)) checkApplying(this, server, node, entry);
   }
 
@@ -108,12 +135,14 @@ export class SafetyChecker extends History implements Listener {
     if (this.isChecked(server)) checkApplied(this, server, entry, hadEffect);
   }
 
-  synced(server: Server, { currentTerm, votedFor }: Node): void {
-    if (this.isChecked(server)) checkDurableVote(this, server, currentTerm, votedFor);
+  synced(server: Server, _node: NodeView): void {
+    if (this.isChecked(server)) checkStored(this, server);
   }
 
-  written(server: Server, _node: Node, { term, votedFor }: PendingWrite): void {
-    if (this.isChecked(server)) checkDurableVote(this, server, term, votedFor);
+  written(server: Server, node: NodeView, _write: PendingWrite): void {
+    // The write may have kept a removed leader from stepping down.
+    if (this.mayLinger) this.lingering.delete(server.id);
+    this.synced(server, node);
   }
 
   sent(packet: Packet): void {
@@ -123,13 +152,14 @@ export class SafetyChecker extends History implements Listener {
     } else if (
       kind === 'vote-request' ||
       kind === 'vote-response' ||
+      kind === 'snapshot-request' ||
       kind === 'snapshot-response'
     ) {
-      const { from, to, term } = packet;
-      const sender = this.world.nodes[from];
+      const sender = this.world.nodes[packet.from];
       if (!this.isChecked(sender)) return;
-      if (kind === 'vote-response' && packet.granted) checkVote(this, from, term, to);
-      checkTerm(this, sender, term);
+      if (kind === 'vote-response' && packet.granted) this.sentVote(sender, packet);
+      checkTerm(this, sender, packet);
+      if (kind === 'snapshot-request') this.sentAsLeader(sender, packet.term, 0);
       if (kind === 'snapshot-response') checkDurable(this, sender, packet.matchIndex);
     }
   }
@@ -137,31 +167,70 @@ export class SafetyChecker extends History implements Listener {
   /** `sent`, for the two most frequent kinds. */
   sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
     if (!this.isChecked(sender)) return;
-    checkTerm(this, sender, message.term);
-    if (message.kind === 'append-response' && message.success)
-      checkAcknowledged(this, sender, message);
+    checkTerm(this, sender, message);
+    if (message.kind === 'append-request') {
+      this.sentAsLeader(sender, message.term, message.leaderCommit);
+      if (sender.disk.pending.length > 0) this.sentWhileWriting(message);
+    } else if (message.success) checkAcknowledged(this, sender, message);
+  }
+
+  private sentVote(sender: Server, { from, to, term }: VoteResponse): void {
+    const { core } = sender;
+    // As long as a node stands for election, it counts on its own vote.
+    if (core?.currentTerm === term && core.role.kind === 'candidate')
+      checkVote(this, from, term, from);
+    checkVote(this, from, term, to);
+    checkDurableVote(this, sender, term, to);
+  }
+
+  /** What only leaders send shows an election and a commit, even if no status has shown them. */
+  private sentAsLeader(sender: Server, term: Term, commitIndex: LogIndex): void {
+    const { id, core, disk } = sender;
+    if (core === null) return;
+    if (core.currentTerm !== term || core.role.kind !== 'leader')
+      this.checkVictory(sender, core, term);
+    if (disk.votedFor !== id) checkOwnVote(this, sender, term);
+    if (commitIndex > core.commitIndex && commitIndex > this.committedIndex)
+      checkAnnounced(this, sender, core, commitIndex);
+  }
+
+  private sentWhileWriting({ term, prevLogIndex, entries }: AppendRequest): void {
+    const index = prevLogIndex + entries.length;
+    if (entries.length > 0 && index > (this.sentEarly.get(term) ?? 0))
+      this.sentEarly.set(term, index);
   }
 
   /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
-  progressed(server: Server, node: Node, before: Before, peer: NodeId): void {
+  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
     if (before.matchIndex >= 0 && this.isChecked(server))
       checkProgress(this, server, node, before, peer);
   }
 
-  changed(server: Server, node: Node, before: Before, changedFrom: LogIndex, peer: NodeId): void {
+  changed(
+    server: Server,
+    node: NodeView,
+    before: Before,
+    changedFrom: LogIndex,
+    peer: NodeId,
+  ): void {
     if (!this.isChecked(server)) return;
     if (node.currentTerm !== before.term || node.votedFor !== before.votedFor) {
-      checkTermAndVote(this, server, node, before);
+      checkTermAndVote(this, server, before, { term: node.currentTerm, votedFor: node.votedFor });
     }
     if (changedFrom > 0) checkLogChange(this, server, node, before, changedFrom);
     if (node.role.kind !== 'follower') this.checkRole(server, node, before);
-    else if (node.leaderId !== before.leaderId || node.currentTerm !== before.term) {
-      checkLeader(this, server, node);
+    else if (
+      node.leaderId !== before.leaderId ||
+      node.currentTerm !== before.term ||
+      (node.leaderId !== node.votedFor && node.commitIndex !== before.commitIndex)
+    ) {
+      checkLeader(this, server, node, before);
     }
     if (node.commitIndex !== before.commitIndex) {
       checkCommit(this, server, node, before);
       if (node.role.kind === 'leader') checkRemovedLeader(this, server, node);
-    }
+    } else if (this.mayLinger && node.role.kind === 'leader')
+      checkRemovedLeader(this, server, node);
     if (before.matchIndex >= 0 && node.currentTerm === before.term) {
       checkProgress(this, server, node, before, peer);
     }
@@ -173,16 +242,20 @@ export class SafetyChecker extends History implements Listener {
     }
   }
 
-  private checkRole(server: Server, node: Node, before: Before): void {
+  private checkRole(server: Server, node: NodeView, before: Before): void {
     const { role, currentTerm } = node;
-    if (role.kind === 'candidate' && role.ballots[server.id] === 'granted') {
-      checkVote(this, server.id, currentTerm, server.id);
-    }
     if (role.kind !== before.role) checkCampaign(this, server, node);
     if (role.kind !== 'leader' || (before.role === 'leader' && before.term === currentTerm)) return;
-    checkElection(this, server, currentTerm);
-    checkElectors(this, server, currentTerm);
+    this.lingering.delete(server.id);
+    this.checkVictory(server, node, currentTerm);
     checkCompleteness(this, server, currentTerm);
+  }
+
+  /** A leader that resumes its term after a restart was elected before, perhaps by other members. */
+  private checkVictory(server: Server, node: NodeView, term: Term): void {
+    if (this.wasElected(server.id, term)) return;
+    checkElection(this, server, term);
+    checkElectors(this, server, node, term);
   }
 
   /** Whether a node belongs to the newest generation. */

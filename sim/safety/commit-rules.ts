@@ -1,13 +1,14 @@
 // The rules of commitment: only leaders commit, a quorum has what they commit, and it never
 // changes.
 
-import type { Configuration, Entry, LogIndex, Node, NodeId, Term } from '../../core/index.ts';
-import { configurationText } from '../common/describe-requests.ts';
+import type { Entry, LogIndex, Term } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
-import { hasMajority } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
-import { chainAfter, type History } from './history.ts';
+import type { History } from './history.ts';
+import { checkDurability } from './quorum-rules.ts';
+import { chainAfter } from './seen-entries.ts';
 
 /**
  * Committed entries may be replaced only by equal ones. That holds for entries that the node knew
@@ -17,7 +18,7 @@ import { chainAfter, type History } from './history.ts';
 export function checkRemoval(
   history: History,
   server: Server,
-  node: Node,
+  node: NodeView,
   before: Before,
   from: LogIndex,
 ): void {
@@ -26,8 +27,9 @@ export function checkRemoval(
     const entry = node.log.entryAt(index);
     if (entry !== undefined) chain = chainAfter(chain, entry);
     if (entry !== undefined && chain === server.chain[index]) continue;
-    if (index <= before.commitIndex || wasCommitted(history, server, node, index)) {
-      reportRemoval(history, server, entry, index);
+    const isKnown = index <= before.commitIndex;
+    if (isKnown || wasCommitted(history, server, node, index)) {
+      reportRemoval(history, server, entry, index, isKnown ? 'commit-known' : 'commit-unknown');
     }
     return;
   }
@@ -37,14 +39,15 @@ export function checkRemoval(
 export function checkInstalled(
   history: History,
   server: Server,
-  node: Node,
+  node: NodeView,
   from: LogIndex,
   to: LogIndex,
 ): void {
   for (let index = from; index <= to; index++) {
-    if (wasCommitted(history, server, node, index)) {
-      reportRemoval(history, server, undefined, index);
-    }
+    if (!wasCommitted(history, server, node, index)) return;
+    if (node.log.holds(index, history.committed.term[index])) continue;
+    reportRemoval(history, server, node.log.entryAt(index), index, 'by-snapshot');
+    return;
   }
 }
 
@@ -52,7 +55,7 @@ export function checkInstalled(
 function wasCommitted(
   { committed }: History,
   server: Server,
-  node: Node,
+  node: NodeView,
   index: LogIndex,
 ): boolean {
   const known = committed.at(index);
@@ -65,9 +68,13 @@ function reportRemoval(
   server: Server,
   entry: Entry | undefined,
   index: LogIndex,
+  fact: string,
 ): void {
   const removed = history.committedText(index);
   history.report('committed-never-changes', server.id, {
+    rule: entry === undefined ? 'entry-removed' : 'entry-replaced',
+    facts: [fact],
+    about: { index },
     message: `${server.name} removes entry ${removed} from its log, although it is committed`,
     expected: `the committed entry ${removed}`,
     observed: entry === undefined ? 'no entry there' : positionName(entry.index, entry.term),
@@ -78,7 +85,7 @@ function reportRemoval(
 export function checkCompleteness(history: History, server: Server, term: Term): void {
   const { committed } = history;
   const index = committed.inTerm.findLastIndex((inTerm) => inTerm < term);
-  if (server.chain[index] !== committed.chain[index])
+  if (index > 0 && server.chain[index] !== committed.chain[index])
     reportIncomplete(history, server, term, index);
 }
 
@@ -87,6 +94,9 @@ function reportIncomplete(history: History, server: Server, term: Term, upTo: Lo
   const { by, inTerm } = history.committed.get(index);
   const missing = history.committedText(index);
   history.report('leader-completeness', server.id, {
+    rule: 'leader-lacks-entry',
+    facts: by === server.id ? ['own-commit'] : [],
+    about: { nodes: [by], index, term },
     message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,
     expected: `entry ${missing} in its log`,
     observed: logText(server, index),
@@ -94,10 +104,17 @@ function reportIncomplete(history: History, server: Server, term: Term, upTo: Lo
 }
 
 /** A node commits the same entries as all others. */
-export function checkCommit(history: History, server: Server, node: Node, before: Before): void {
+export function checkCommit(
+  history: History,
+  server: Server,
+  node: NodeView,
+  before: Before,
+): void {
   const { committed } = history;
   if (node.commitIndex < before.commitIndex) {
     history.report('commit-and-applied-monotone', server.id, {
+      rule: 'commit-falls',
+      about: { index: before.commitIndex },
       message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${node.commitIndex}`,
       expected: `a commitIndex of at least ${before.commitIndex}`,
       observed: `commitIndex ${node.commitIndex}`,
@@ -109,6 +126,8 @@ export function checkCommit(history: History, server: Server, node: Node, before
     const index = firstDifference(history, server, known);
     const { by, tick } = committed.get(index);
     history.report('committed-never-changes', server.id, {
+      rule: 'other-entry-committed',
+      about: { nodes: [by], index },
       message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
       expected: `entry ${history.committedText(index)}`,
       observed: logText(server, index),
@@ -118,23 +137,54 @@ export function checkCommit(history: History, server: Server, node: Node, before
 }
 
 /** Only a leader commits what no node has committed before, and only what a quorum has on disk. */
-function checkNewCommit(history: History, server: Server, node: Node, before: Before): void {
+function checkNewCommit(history: History, server: Server, node: NodeView, before: Before): void {
   const { committedIndex } = history;
-  const { role, currentTerm, log } = node;
+  const { role, log } = node;
   const to = Math.min(node.commitIndex, log.lastIndex);
-  // A leader steps down in the same call in which it commits its own removal.
-  const led = before.role === 'leader' && before.term === currentTerm;
-  const { isAlwaysCurrent } = history.world.raft.about;
-  if (role.kind === 'leader' || led || !isAlwaysCurrent)
-    checkDurability(history, server, node, before, to);
-  else {
+  const entry = log.entryAt(to);
+  if (entry === undefined || to <= history.givenIndex) return record(history, server, node, to);
+  // A leader may have stepped down in the same call, or before its write let the commit show.
+  if (
+    role.kind === 'leader' ||
+    before.role === 'leader' ||
+    history.wasElected(server.id, entry.term)
+  ) {
+    checkDurability(history, server, node, entry, before.lastIndex);
+  } else {
     history.report('commit-durability', server.id, {
+      rule: 'no-leader-committed',
+      about: { index: to },
       message: `${server.name}, a ${role.kind}, commits entries up to ${node.commitIndex}, which no leader has committed`,
       expected: `a commitIndex of at most ${committedIndex}`,
       observed: `commitIndex ${node.commitIndex}`,
     });
   }
-  for (let index = committedIndex + 1; index <= to; index++) {
+  record(history, server, node, to);
+}
+
+/** A leader tells a peer of a commit that its status does not show yet. */
+export function checkAnnounced(
+  history: History,
+  server: Server,
+  node: NodeView,
+  index: LogIndex,
+): void {
+  const entry = node.log.entryAt(index);
+  const known = history.committedIndex;
+  // A log that differs from the committed one is reported when a status shows its commit.
+  if (entry === undefined || server.chain[known] !== history.committed.chain[known]) return;
+  if (index > history.givenIndex) checkDurability(history, server, node, entry, node.log.lastIndex);
+  record(history, server, node, index);
+}
+
+/** Adds a node's entries up to `to` to those that are committed. */
+function record(
+  history: History,
+  server: Server,
+  { log, currentTerm }: NodeView,
+  to: LogIndex,
+): void {
+  for (let index = history.committedIndex + 1; index <= to; index++) {
     const entry = log.entryAt(index);
     history.committed.push({
       term: entry?.term ?? 0,
@@ -147,38 +197,6 @@ function checkNewCommit(history: History, server: Server, node: Node, before: Be
     if (configuration !== null) history.configurations.push({ index, configuration });
   }
   checkNewerLeaders(history, currentTerm, to);
-}
-
-function checkDurability(
-  history: History,
-  server: Server,
-  node: Node,
-  before: Before,
-  index: LogIndex,
-): void {
-  const entry = node.log.entryAt(index);
-  if (entry === undefined) return;
-  const { nodes, raft } = history.world;
-  const isStored = (id: NodeId): boolean => {
-    if (id === server.id && raft.about.appliesDuringWrite) return true;
-    const disk = (nodes[id] as Server | undefined)?.disk;
-    // A disk may have been wiped after the node acknowledged the entry.
-    const stored = disk?.writtenAt(index) ?? disk?.lostEntryAt(index);
-    return stored !== undefined && isSameEntry(stored, entry);
-  };
-  // The commit may have created the next configuration, so the one from before the call counts.
-  const known = server.configurations.findLast((at) => at.index <= before.lastIndex);
-  const configuration: Configuration = known?.configuration ?? node.configuration;
-  if (hasMajority(configuration, isStored)) return;
-  // Applied in the same call, the next one may already have counted.
-  if (raft.about.membersCountOn === 'apply' && hasMajority(node.configuration, isStored)) return;
-  const holders = nodes.filter(({ id }) => isStored(id)).map(({ name }) => name);
-  const disks = `the disks of ${holders.join(', ')} only`;
-  history.report('commit-durability', server.id, {
-    message: `${server.name} commits ${positionName(index, entry.term)} in term ${node.currentTerm}, but no quorum has it on disk`,
-    expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,
-    observed: `it is on ${holders.length === 0 ? 'no disk' : disks}`,
-  });
 }
 
 /** Leaders of newer terms must already have what a late leader commits. */
@@ -207,11 +225,4 @@ function logText({ core }: Server, index: LogIndex): string {
   const entry = core?.log.entryAt(index);
   if (entry !== undefined) return `its log has ${positionName(index, entry.term)} there`;
   return `its log ends at index ${core?.log.lastIndex ?? 0}`;
-}
-
-/** Whether two entries are equal, or were before one of them was damaged on its disk. */
-function isSameEntry(one: Entry, other: Entry): boolean {
-  if (one === other) return true;
-  const hasSameContent = one.command === other.command || one.checksum === other.checksum;
-  return one.term === other.term && hasSameContent;
 }

@@ -2,11 +2,14 @@
 // its term: a candidate must first get pre-votes, and nodes refuse those while they are in contact
 // with the leader. Such a leader does not step down either.
 
-import { type Node, NOBODY, type NodeId, type Term, type VoteRequest } from '../../core/index.ts';
+import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../core/index.ts';
+import { designOf } from '../common/design.ts';
 import { type Endpoint, endpointName } from '../common/endpoint.ts';
 import { NEVER } from '../common/latency.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import type { Packet } from '../common/packet.ts';
+import type { Listener, PeerResponse, WorldView } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
 
@@ -24,8 +27,10 @@ interface Contact {
   heardAt: number;
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: number;
+  /** The leader's last request to the node, and its own clock then. Only where requests time out. */
+  request: { readonly id: number; readonly at: number } | null;
   asked: Asked | null;
-  /** The same from before its last restart, because late pre-votes may still count. */
+  /** An earlier request whose pre-votes may still count, such as one from before a restart. */
   askedEarlier: Asked | null;
   /** Whether its timer may run out earlier than its options allow. */
   hasShortTimer: boolean;
@@ -37,6 +42,7 @@ function contactLike(other?: Contact): Contact {
     since: other?.since ?? NEVER,
     heardAt: other?.heardAt ?? -1,
     answeredAt: other?.answeredAt ?? -1,
+    request: other?.request ?? null,
     asked: other?.asked ?? null,
     askedEarlier: other?.askedEarlier ?? null,
     hasShortTimer: other?.hasShortTimer ?? false,
@@ -57,9 +63,15 @@ export class DisruptionWatch implements Listener {
   private configuredAt = 0;
   /** Whether the node that is reading a vote request must ignore it. */
   private mustIgnore = false;
+  /** Whether nodes go on while they write. Otherwise, they may act and show it only afterwards. */
+  private readonly isConcurrent: boolean;
+  /** Whether a leader ignores responses to requests that have timed out. */
+  private readonly hasRpcs: boolean;
 
   constructor(world: WorldView) {
     this.world = world;
+    this.isConcurrent = world.raft.about.can.has('concurrent-writes');
+    this.hasRpcs = designOf(world.raft.about).rpcTimeout > 0;
     this.contacts = world.nodes.map(() => contactLike());
   }
 
@@ -67,7 +79,7 @@ export class DisruptionWatch implements Listener {
     this.contacts.push(contactLike());
   }
 
-  voteRequested(server: Server, node: Node, { from, term }: VoteRequest): void {
+  voteRequested(server: Server, node: NodeView, { from, term }: VoteRequest): void {
     // Voters accept a forced campaign even while they are in contact with their leader.
     const isForced = this.world.nodes[from].forcedTerms.includes(term);
     const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
@@ -75,7 +87,7 @@ export class DisruptionWatch implements Listener {
       !isForced && isFollowing && from !== this.leader && this.ignoresCandidates(server, node);
   }
 
-  voteConsidered(server: Server, node: Node, { from }: VoteRequest, before: Before): void {
+  voteConsidered(server: Server, node: NodeView, { from }: VoteRequest, before: Before): void {
     if (!this.mustIgnore || node.currentTerm <= before.term) return;
     const [name, leader] = [server.name, endpointName(this.leader)];
     const ago = server.ownTicks - this.contacts[server.id].heardAt;
@@ -84,6 +96,8 @@ export class DisruptionWatch implements Listener {
     this.world.reportViolation({
       property: 'no-disruption',
       node: server.id,
+      rule: leads ? 'leader-heeds-candidate' : 'follower-heeds-candidate',
+      about: { nodes: [from, this.leader], term: node.currentTerm },
       message: `${name} adopts term ${node.currentTerm} from the candidate ${endpointName(from)}, although it ${leads ? 'leads' : `is in contact with ${leader}, leader of`} term ${this.term}`,
       expected: `with check-quorum, ${name} ignores candidates while it ${leads ? 'leads' : 'is in contact with a leader'}`,
       observed: leads
@@ -92,12 +106,29 @@ export class DisruptionWatch implements Listener {
     });
   }
 
-  heardLeader({ id, ownTicks }: Server, { currentTerm }: Node, term: Term): void {
-    if (term === this.term && term === currentTerm) this.contacts[id].heardAt = ownTicks;
+  heardLeader(server: Server, { currentTerm }: NodeView, term: Term): void {
+    if (term !== this.term || term !== currentTerm || this.isBusy(server)) return;
+    this.contacts[server.id].heardAt = server.ownTicks;
   }
 
-  answered({ id, ownTicks }: Server, _node: Node, by: NodeId, term: Term): void {
-    if (term === this.term && id === this.leader) this.contacts[by].answeredAt = ownTicks;
+  answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
+    if (term !== this.term || server.id !== this.leader || this.isBusy(server)) return;
+    const contact = this.contacts[by];
+    if (!this.hasRpcs) contact.answeredAt = server.ownTicks;
+    else if (contact.request !== null && contact.request.id === response?.id)
+      contact.answeredAt = contact.request.at;
+  }
+
+  sent(packet: Packet): void {
+    if (packet.kind === 'pre-vote-request') {
+      // Not every status tells a pre-candidate from a follower or a candidate.
+      const { from, term } = packet;
+      if (this.contacts[from].asked?.term !== term) this.noteAsking(from, term);
+    } else if (this.hasRpcs && packet.kind === 'append-request' && packet.from === this.leader) {
+      const contact = this.contacts.at(packet.to);
+      if (contact !== undefined)
+        contact.request = { id: packet.id, at: this.world.nodes[packet.from].ownTicks };
+    }
   }
 
   /** The contact may end with this tick, and the node may vote in the same tick. */
@@ -112,7 +143,8 @@ export class DisruptionWatch implements Listener {
 
   started({ id }: Server): void {
     const contact = this.contacts[id];
-    contact.askedEarlier = contact.asked ?? contact.askedEarlier;
+    if (contact.asked !== null && contact.asked.term !== contact.askedEarlier?.term)
+      contact.askedEarlier = contact.asked;
     contact.asked = null;
     loseContact(contact);
     if (id === this.leader) this.forget();
@@ -125,8 +157,8 @@ export class DisruptionWatch implements Listener {
     else if (code.startsWith('leaderTimeout')) this.optionsChanged(this.world.nodes[endpoint]);
   }
 
-  optionsChanged({ id, core }: Server): void {
-    const timeout = core?.electionTimeout ?? -1;
+  optionsChanged({ id, core, timeoutGiven }: Server): void {
+    const timeout = insideOf(core)?.electionTimeout ?? timeoutGiven;
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
     }
@@ -158,7 +190,7 @@ export class DisruptionWatch implements Listener {
     this.leader = NOBODY;
   }
 
-  advanced(server: Server, node: Node, before: Before): void {
+  advanced(server: Server, node: NodeView, before: Before): void {
     if (server.generation !== this.world.generation) return;
     const { id, ownTicks } = server;
     const { role, currentTerm, configurationIndex } = node;
@@ -167,7 +199,7 @@ export class DisruptionWatch implements Listener {
       this.configuredAt = ownTicks;
     }
     if (role.kind === 'pre-candidate' && before.role !== 'pre-candidate') {
-      this.contacts[id].asked = { at: this.world.now, term: currentTerm + 1 };
+      this.noteAsking(id, currentTerm + 1);
       this.noteTimeout(id);
     }
     if (role.kind === 'leader' && currentTerm > this.term) {
@@ -179,13 +211,13 @@ export class DisruptionWatch implements Listener {
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // It may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
-      // A leader that was removed or cannot write steps down, so that another can be elected.
-      if (mayVote(node.configuration, id) && !isStalled(this.world, server))
+      // A leader that was removed steps down, so that another can be elected.
+      if (mayVote(node.configuration, id) && !makesWay(this.world, server))
         this.checkStepDown(server, node);
       else this.forgetLeader();
     }
     if (currentTerm <= before.term) return;
-    if (role.kind === 'candidate') {
+    if (role.kind === 'candidate' || this.hasCampaigned(server, node)) {
       // A node that needs only its own vote requests no pre-votes.
       if (before.role === 'follower') this.noteTimeout(id);
       this.checkCampaign(server, node);
@@ -193,8 +225,35 @@ export class DisruptionWatch implements Listener {
     } else if (currentTerm > this.campaignedTerm) {
       const { now } = this.world;
       const what = `enters term ${currentTerm} without any campaign for it,`;
-      this.checkNewTerm(server, node, now, what, `term ${currentTerm} in tick ${now}`);
+      this.checkNewTerm(server, node, now, {
+        rule: 'term-without-campaign',
+        what,
+        observed: `term ${currentTerm} in tick ${now}`,
+      });
     }
+  }
+
+  /** Where late pre-votes count, the first request for a term may be the one that was granted. */
+  private noteAsking(id: NodeId, term: Term): void {
+    const contact = this.contacts[id];
+    contact.asked = { at: this.world.now, term };
+    if (this.world.raft.about.can.has('late-pre-votes')) return;
+    if (contact.askedEarlier?.term !== term) contact.askedEarlier = contact.asked;
+  }
+
+  /** Whether a node has entered its term as a candidate, although no status has shown that. */
+  private hasCampaigned({ id }: Server, { votedFor, currentTerm }: NodeView): boolean {
+    return (
+      votedFor === id ||
+      (!this.isConcurrent &&
+        currentTerm > this.campaignedTerm &&
+        this.contacts[id].asked?.term === currentTerm)
+    );
+  }
+
+  /** Whether it is unknown what a node has done with the messages and ticks that it got. */
+  private isBusy({ disk }: Server): boolean {
+    return !this.isConcurrent && disk.pending.length > 0;
   }
 
   /** A node with a short timer may have given up its leader before others would. */
@@ -204,7 +263,7 @@ export class DisruptionWatch implements Listener {
     contact.hasShortTimer = false;
   }
 
-  private checkCampaign(server: Server, node: Node): void {
+  private checkCampaign(server: Server, node: NodeView): void {
     const { now } = this.world;
     const contact = this.contacts[server.id];
     const { asked, askedEarlier } = contact;
@@ -220,29 +279,34 @@ export class DisruptionWatch implements Listener {
       asked === null
         ? 'it requested no pre-votes'
         : `pre-votes requested in tick ${askedAt} were granted by tick ${now}`;
-    this.checkNewTerm(server, node, askedAt, `campaigns for term ${node.currentTerm}`, observed);
+    this.checkNewTerm(server, node, askedAt, {
+      rule: asked === null ? 'campaign-without-pre-votes' : 'pre-votes-against-leader',
+      what: `campaigns for term ${node.currentTerm}`,
+      observed,
+    });
   }
 
   /** A term lasts while a quorum is in contact with its leader, without a break since `tick`. */
   private checkNewTerm(
     server: Server,
-    { currentTerm, configuration }: Node,
+    { currentTerm, configuration }: NodeView,
     tick: number,
-    what: string,
-    observed: string,
+    { rule, what, observed }: Record<'rule' | 'what' | 'observed', string>,
   ): void {
     if (currentTerm !== this.term + 1) return;
     if (!hasMajority(configuration, (id) => (this.contacts.at(id)?.since ?? NEVER) < tick)) return;
     this.world.reportViolation({
       property: 'no-disruption',
       node: server.id,
+      rule,
+      about: { nodes: [this.leader], term: this.term },
       message: `${server.name} ${what} although a quorum is in contact with ${endpointName(this.leader)}, leader of term ${this.term}`,
       expected: `the term stays ${this.term} while a quorum is in contact with its leader`,
       observed,
     });
   }
 
-  private checkStepDown({ id, name, ownTicks }: Server, node: Node): void {
+  private checkStepDown({ id, name, ownTicks }: Server, node: NodeView): void {
     if (id !== this.leader || node.currentTerm !== this.term) return;
     const span = node.options.electionTimeoutTicksMin;
     // With a new configuration, other nodes count than at the leader's last check.
@@ -255,6 +319,8 @@ export class DisruptionWatch implements Listener {
     this.world.reportViolation({
       property: 'no-disruption',
       node: id,
+      rule: 'steps-down-with-quorum',
+      about: { term: this.term },
       message: `${name} steps down in term ${this.term} although a quorum answered it within ${span} ticks`,
       expected: 'a leader that a quorum answers continues to lead',
       observed: `${name} is a ${node.role.kind}`,
@@ -282,11 +348,9 @@ export class DisruptionWatch implements Listener {
   }
 
   /** Whether a node must ignore candidates, because it leads or is in contact with the leader. */
-  private ignoresCandidates(
-    { id, ownTicks, generation }: Server,
-    { currentTerm, options, role }: Node,
-  ): boolean {
-    if (generation !== this.world.generation) return false;
+  private ignoresCandidates(server: Server, { currentTerm, options, role }: NodeView): boolean {
+    const { id, ownTicks, generation } = server;
+    if (generation !== this.world.generation || this.isBusy(server)) return false;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY) return false;
     if (id === this.leader) return role.kind === 'leader';
     const { heardAt } = this.contacts[id];
@@ -304,12 +368,14 @@ function loseContact(contact: Contact): void {
   contact.heardAt = -1;
 }
 
-/** Whether a leader steps down because of its disk, which does have a write to finish. */
-function isStalled({ out }: WorldView, { disk }: Server): boolean {
-  return (
-    disk.pending.length > 0 &&
-    [...out.events].some(
-      (event) => event.kind === 'stepped-down' && event.reason === 'stalled-disk',
-    )
+/** Whether a leader steps down because it hands over, or because its disk has a write to finish. */
+function makesWay({ out, raft }: WorldView, { disk }: Server): boolean {
+  if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
+    return true;
+  if (disk.pending.length === 0) return false;
+  // Only an implementation that claims this says when its disk is the reason.
+  if (!raft.about.can.has('stalled-disks')) return true;
+  return [...out.events].some(
+    (event) => event.kind === 'stepped-down' && event.reason === 'stalled-disk',
   );
 }

@@ -4,19 +4,20 @@
 import {
   type ConfigurationAt,
   configurationOf,
-  type Entry,
   type LogIndex,
   NO_CONFIGURATION,
   NOBODY,
   type NodeId,
   type Term,
 } from '../../core/index.ts';
+import { designOf } from '../common/design.ts';
 import { positionName } from '../common/endpoint.ts';
-import { foldNumber, foldText } from '../common/hash.ts';
+import { foldNumber } from '../common/hash.ts';
 import type { PropertyId } from '../common/properties.ts';
 import type { Words } from '../common/violation.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
+import { chainAfter, SeenEntries } from './seen-entries.ts';
 
 /** An entry that was committed. */
 export interface Committed {
@@ -78,48 +79,6 @@ class CommittedLog {
   }
 }
 
-/** The entries of logs by index, one for each term, with the chained hashes before and up to each. */
-class SeenEntries {
-  private entry: (Entry | undefined)[] = [];
-  private previous: number[] = [];
-  private chain: number[] = [];
-  /** Entries at an index that had one of another term before: the hash of each, by index and term. */
-  private others = new Map<string, number>();
-
-  /** The chained hash of a log that ends with `entry`. Nodes share entries and hashes. */
-  chainOf(previous: number, entry: Entry): number {
-    const { index } = entry;
-    if (this.entry[index] === entry && this.previous[index] === previous) return this.chain[index];
-    return chainAfter(previous, entry);
-  }
-
-  /** The hash of the first log that had an entry at this position; undefined when this is it. */
-  chainFirstSeen(previous: number, entry: Entry, chain: number): number | undefined {
-    const { index, term } = entry;
-    const first = this.entry[index];
-    if (first?.term === term) return this.chain[index];
-    if (first === undefined) {
-      this.entry[index] = entry;
-      this.previous[index] = previous;
-      this.chain[index] = chain;
-      return undefined;
-    }
-    const position = positionName(index, term);
-    const known = this.others.get(position);
-    if (known === undefined) this.others.set(position, chain);
-    return known;
-  }
-
-  copy(): SeenEntries {
-    return Object.assign(new SeenEntries(), {
-      entry: this.entry.slice(),
-      previous: this.previous.slice(),
-      chain: this.chain.slice(),
-      others: new Map(this.others),
-    });
-  }
-}
-
 const NOT_CONFIGURED: ConfigurationAt = { index: 0, configuration: NO_CONFIGURATION };
 export const NO_VOTE = { term: 0, votedFor: NOBODY };
 
@@ -129,7 +88,13 @@ export class History {
   /** Only nodes of this generation are checked, because a recovery leaves out the others. */
   generation = 0;
   leaders = new Map<Term, NodeId>();
-  /** By node and term: the candidate that got its vote. */
+  /** Further leaders of a term, in a run that has gone on after that. Replaced, never changed. */
+  rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
+  /** By term: the last entry that its leader has sent while it was writing. */
+  sentEarly = new Map<Term, LogIndex>();
+  /** By leader that has committed its removal: since when, by its own clock, it could step down. */
+  lingering = new Map<NodeId, number>();
+  /** By node and term: the candidate that it sent its vote, or itself if that vote has counted. */
   votes: Map<Term, NodeId>[] = [];
   /** By node: the newest term and vote that its disk had. */
   durable: { readonly term: Term; readonly votedFor: NodeId }[] = [];
@@ -165,6 +130,18 @@ export class History {
   /** How many terms had a leader. */
   get elections(): number {
     return this.leaders.size;
+  }
+
+  wasElected(id: NodeId, term: Term): boolean {
+    return (
+      this.leaders.get(term) === id ||
+      this.rivals.some((rival) => rival.id === id && rival.term === term)
+    );
+  }
+
+  /** The end of the log that all first members begin with. It needs no leader to be committed. */
+  get givenIndex(): LogIndex {
+    return designOf(this.world.raft.about).firstEntry === 'none' ? 0 : 1;
   }
 
   /** Whether a node was elected in a term in (after, upTo]. */
@@ -261,6 +238,8 @@ export class History {
     this.survivor = { index: disk.lastIndex, configuration: configurationOf(voters) };
     this.generation = this.world.generation;
     this.leaders = new Map();
+    this.rivals = [];
+    this.sentEarly = new Map();
     this.seen = new SeenEntries();
     for (const node of this.world.nodes) this.forgetVotes(node.id);
   }
@@ -269,6 +248,9 @@ export class History {
   takeOver(other: History): void {
     this.generation = other.generation;
     this.leaders = new Map(other.leaders);
+    this.rivals = other.rivals;
+    this.sentEarly = new Map(other.sentEarly);
+    this.lingering = new Map(other.lingering);
     this.votes = other.votes.map((votes) => new Map(votes));
     this.durable = other.durable.slice();
     this.committed = other.committed.slice();
@@ -278,18 +260,4 @@ export class History {
     this.digests = other.digests.slice();
     this.effects = new Map([...other.effects].map(([client, places]) => [client, places.slice()]));
   }
-}
-
-/** The chained hash of a log that ends with `entry`; the core's own checksums are under test. */
-export function chainAfter(previous: number, entry: Entry): number {
-  let sum = foldNumber(previous, entry.term);
-  sum = foldNumber(sum, entry.kind === 'command' ? 1 : entry.kind === 'no-op' ? 2 : 3);
-  sum = foldText(sum, entry.command);
-  if (entry.configuration === null) return sum;
-  const { voters, outgoing, learners } = entry.configuration;
-  for (const members of [voters, outgoing, learners]) {
-    sum = foldNumber(sum, members.length);
-    for (const member of members) sum = foldNumber(sum, member);
-  }
-  return sum;
 }

@@ -4,14 +4,9 @@
 // `campaign` statement, lease reads are not checked until all present leases have ended. The report
 // says so.
 
-import {
-  type Node,
-  NOBODY,
-  type NodeId,
-  type Options,
-  type VoteRequest,
-} from '../../core/index.ts';
+import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
@@ -35,7 +30,7 @@ export class LeaseWatch implements Listener {
   }
 
   /** A node can also be elected while its clock is stopped. */
-  advanced(server: Server, _core: Node, before: Before): void {
+  advanced(server: Server, _core: NodeView, before: Before): void {
     const { stoppedUntil } = server.clock;
     // It is 0 for a clock that never stopped, also in tick 0.
     const isStopped = stoppedUntil > 0 && stoppedUntil >= this.world.now;
@@ -50,7 +45,8 @@ export class LeaseWatch implements Listener {
 
   optionsChanged({ id, name, core, options }: Server, before: Options): void {
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
-    const mayWait = core !== null && (core.leaderId !== NOBODY || core.promisedTicks > 0);
+    const mayWait =
+      core !== null && (core.leaderId !== NOBODY || (insideOf(core)?.promisedTicks ?? 0) > 0);
     if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
       this.voidLeases(
         `${name} got a shorter election timeout while it was in contact with a leader`,
@@ -64,8 +60,9 @@ export class LeaseWatch implements Listener {
    * second assumption if the node heard from its leader less than the shortest election timeout
    * ago.
    */
-  hurried({ id, name, core }: Server): void {
-    if (core === null || core.role.kind === 'leader') return;
+  hurried({ id, name, core: node }: Server): void {
+    const core = insideOf(node);
+    if (core === undefined || core.role.kind === 'leader') return;
     const isWaiting =
       core.leaderId !== NOBODY && core.electionElapsed < core.options.electionTimeoutTicksMin;
     if (!isWaiting && core.promisedTicks === 0) return;
@@ -86,7 +83,7 @@ export class LeaseWatch implements Listener {
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
-  voteRequested(server: Server, _core: Node, { from, term, force }: VoteRequest): void {
+  voteRequested(server: Server, _core: NodeView, { from, term, force }: VoteRequest): void {
     if (force && this.world.nodes[from].forcedTerms.includes(term)) this.hurried(server);
   }
 

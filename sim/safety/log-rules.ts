@@ -1,10 +1,12 @@
 // The rules of logs: equal positions mean equal logs, leaders only append, and progress never
 // decreases.
 
-import type { Entry, LogIndex, Node, NodeId } from '../../core/index.ts';
+import type { Entry, LogIndex, NodeId } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
+import { entryText } from '../trace/describe.ts';
 import { checkRemoval } from './commit-rules.ts';
 import type { History } from './history.ts';
 import { checkConfiguration } from './member-rules.ts';
@@ -13,16 +15,19 @@ import { checkConfiguration } from './member-rules.ts';
 export function checkLogChange(
   history: History,
   server: Server,
-  node: Node,
+  node: NodeView,
   before: Before,
   changedFrom: LogIndex,
 ): void {
   if (changedFrom <= before.lastIndex) {
     const ledBefore = before.role === 'leader' && before.term === node.currentTerm;
-    // Between two reports of other implementations, a follower may have replaced entries and won.
-    const leads = node.role.kind === 'leader' && history.world.raft.about.isAlwaysCurrent;
+    // While it wrote, a follower may have taken entries of an earlier term and then won.
+    const leads =
+      node.role.kind === 'leader' && (node.log.termAt(changedFrom) ?? Infinity) >= node.currentTerm;
     if (ledBefore || leads) {
       history.report('leader-append-only', server.id, {
+        rule: 'leader-replaces-entries',
+        about: { index: changedFrom, term: node.currentTerm },
         message: `${server.name}, leader of term ${node.currentTerm}, replaces its log from index ${changedFrom}`,
         expected: `nothing at or below index ${before.lastIndex} changes`,
         observed: `the log changes from index ${changedFrom}`,
@@ -34,41 +39,76 @@ export function checkLogChange(
 }
 
 /** Updates the hashes and configurations of a log, and compares it with all earlier logs. */
-export function checkEntries(history: History, server: Server, node: Node, from: LogIndex): void {
+export function checkEntries(
+  history: History,
+  server: Server,
+  node: NodeView,
+  from: LogIndex,
+): void {
   const { lastIndex } = node.log;
   const { configurations } = server;
   if (server.chain.length > lastIndex + 1) server.chain = server.chain.slice(0, lastIndex + 1);
   while (configurations.length > 1 && configurations[configurations.length - 1].index >= from) {
     configurations.pop();
   }
+  let differs = false;
   for (let index = from; index <= lastIndex; index++) {
     const entry = node.log.entryAt(index);
     if (entry === undefined) continue;
     const previous = server.chain[index - 1];
     const chain = history.seen.chainOf(previous, entry);
     server.chain[index] = chain;
-    const first = history.seen.chainFirstSeen(previous, entry, chain);
-    if (first !== undefined && first !== chain) reportMismatch(history, server, entry);
-    if (entry.configuration !== null) {
+    const first = history.seen.chainFirstSeen(previous, entry, chain, server.id);
+    if (first !== undefined && first !== chain && !differs) {
+      differs = true;
+      reportMismatch(history, server, node, entry);
+    }
+    if (entry.kind === 'configuration') {
       checkConfiguration(history, server, node, entry, first === undefined);
     }
   }
 }
 
-function reportMismatch(history: History, server: Server, { index, term }: Entry): void {
-  const position = positionName(index, term);
+function reportMismatch(history: History, server: Server, { log }: NodeView, entry: Entry): void {
+  const first = history.seen.at(entry.index, entry.term);
+  if (first === undefined) return;
+  // Go back to where the two logs part.
+  let [own, other] = [entry, first];
+  while (other.previous !== server.chain[own.index - 1]) {
+    const ownBefore = log.entryAt(own.index - 1);
+    const otherBefore = history.seen.withChain(own.index - 1, other.previous);
+    if (ownBefore === undefined || otherBefore === undefined) break;
+    [own, other] = [ownBefore, otherBefore];
+  }
+  const position = positionName(entry.index, entry.term);
+  const whose =
+    first.by === server.id ? 'its own earlier log' : `the log of ${endpointName(first.by)}`;
+  const [has, had] = [entryText(own), entryText(other.entry)];
   history.report('log-matching', server.id, {
-    message: `${server.name}’s log up to ${position} differs from another log that had ${position}`,
+    rule: own.term === other.entry.term ? 'position-reused' : 'earlier-entries-differ',
+    about: { nodes: [first.by], index: own.index },
+    message: `${server.name}’s log up to ${position} differs from ${whose}${has === had ? '' : `: it has \`${has}\` where that had \`${had}\``}`,
     expected: `the same entries in every log that holds ${position}`,
-    observed: 'a log that differs at or below it',
+    observed: `the logs differ at ${has === had ? 'or below ' : ''}index ${own.index}`,
   });
+}
+
+/**
+ * A node crashes. Its own entries that were not durable, sent or committed leave no trace, so it may
+ * use their positions again if it leads the same term once more.
+ */
+export function forgetUnsent({ seen, sentEarly, committed }: History, { id, disk }: Server): void {
+  for (const { index, term } of disk.pending.flatMap(({ entries }) => entries)) {
+    const hasLeft = index <= (sentEarly.get(term) ?? 0) || committed.at(index)?.term === term;
+    if (!hasLeft && seen.at(index, term)?.by === id) seen.forget(index, term);
+  }
 }
 
 /** Within a term, a leader's matchIndex of a peer never decreases, and nextIndex is higher. */
 export function checkProgress(
   history: History,
   server: Server,
-  { role }: Node,
+  { role }: NodeView,
   before: Before,
   peer: NodeId,
 ): void {
@@ -79,12 +119,16 @@ export function checkProgress(
   const next = role.nextIndex[peer] ?? 1;
   if (match < before.matchIndex) {
     history.report('replication-progress', server.id, {
+      rule: 'match-falls',
+      about: { nodes: [peer], index: before.matchIndex },
       message: `${server.name}’s matchIndex of ${endpointName(peer)} falls from ${before.matchIndex} to ${match}`,
       expected: `a matchIndex of at least ${before.matchIndex}`,
       observed: `matchIndex ${match}`,
     });
   } else if (next <= match) {
     history.report('replication-progress', server.id, {
+      rule: 'next-not-above-match',
+      about: { nodes: [peer], index: next },
       message: `${server.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
       expected: `a nextIndex above its matchIndex of ${match}`,
       observed: `nextIndex ${next}`,

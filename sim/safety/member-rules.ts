@@ -1,71 +1,149 @@
-// The rules of membership: one change at a time, only voters campaign, and a leader has the votes
-// of a quorum. They use the simulator's own list of the configurations in each log.
+// The rules of membership: one change at a time, and only voters campaign and lead. They use the
+// simulator's own list of the configurations in each log.
 
-import type { Configuration, Entry, Node, NodeId, Term } from '../../core/index.ts';
+import type { Configuration, ConfigurationAt, Entry, LogIndex, NodeId } from '../../core/index.ts';
 import { configurationText } from '../common/describe-requests.ts';
-import { endpointNames, positionName } from '../common/endpoint.ts';
-import { hasMajority, haveSameMembers, isJoint, mayVote } from '../common/majority.ts';
+import { designOf } from '../common/design.ts';
+import { positionName } from '../common/endpoint.ts';
+import {
+  areSameNodes,
+  haveSameMembers,
+  isJoint,
+  isMember,
+  isSoleVoter,
+  mayVote,
+} from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { History } from './history.ts';
+
+/** How long a removed leader that steps down later may take, in its longest election timeouts. */
+const LINGERING_TIMEOUTS = 4;
 
 /** Begins the list with the configuration of the snapshot or of the cluster's start. */
 export function startConfigurations(
   { world }: History,
   server: Server,
-  { snapshot, configurations }: Node,
+  { snapshot, configurations }: NodeView,
 ): void {
-  if (world.raft.about.membersCountOn === 'apply') {
-    server.configurations = configurations.slice(-1);
-    return;
-  }
-  const { initialConfiguration: configuration } = server;
-  server.configurations = [
-    snapshot === null
-      ? { index: 0, configuration }
-      : { index: snapshot.configurationIndex, configuration: snapshot.configuration },
-  ];
+  const { about } = world.raft;
+  if (about.membersCountOn === 'apply') server.configurations = configurations.slice(-1);
+  else if (snapshot !== null) {
+    const { configuration, configurationIndex: index } = snapshot;
+    server.configurations = [{ index, configuration }];
+  } else if (designOf(about).joiners === 'first-members')
+    server.configurations = configurations.slice(0, 1);
+  else server.configurations = [{ index: 0, configuration: server.initialConfiguration }];
 }
 
 /**
  * Takes over the configurations that a node has applied, for implementations where members count
  * from then on.
  */
-export function adoptApplied(history: History, server: Server, node: Node): void {
+export function adoptApplied(history: History, server: Server, node: NodeView): void {
   if (history.world.raft.about.membersCountOn !== 'apply') return;
   for (const known of node.configurations) {
-    if (known.index > (server.configurations.at(-1)?.index ?? 0)) server.configurations.push(known);
+    const before = server.configurations.at(-1);
     if (known.index > (history.configurations.at(-1)?.index ?? 0))
       history.configurations.push(known);
+    if (known.index <= (before?.index ?? 0)) continue;
+    server.configurations.push(known);
+    // A node that joined without members knows only a part of them until it has caught up.
+    const previous = history.configurationAt(known.index - 1)?.configuration;
+    if (before === undefined || previous === undefined) continue;
+    if (haveSameMembers(before.configuration, previous))
+      checkStep(history, server, node, before, known);
   }
 }
 
-/** A log has a new configuration. `isNew`: its leader has just created it. */
+/** A log has an entry that changes the members. `isNew`: no other log has had it. */
 export function checkConfiguration(
   history: History,
   server: Server,
-  node: Node,
-  { index, term, configuration }: Entry,
+  node: NodeView,
+  entry: Entry,
   isNew: boolean,
 ): void {
+  const { index, configuration } = entry;
   const before = server.configurations.at(-1);
-  if (configuration === null || before === undefined || index <= before.index) return;
-  server.configurations.push({ index, configuration });
-  if (!isNew || node.role.kind !== 'leader') return;
-  const allowed = allowedStep(before.configuration, configuration, node.options.jointConsensus);
-  // The call that appended the entry may also have committed the one before, which is checked
-  // later.
-  const isOpen = before.index > Math.max(history.committedIndex, node.commitIndex);
-  if (allowed === undefined && !isOpen) return;
-  const open = isOpen ? `, which is at index ${before.index} and not committed` : '';
+  if (before === undefined || index <= before.index) return;
+  if (configuration !== null) server.configurations.push({ index, configuration });
+  if (!isNew || node.role.kind !== 'leader' || index <= history.givenIndex) return;
+  // The call that appended the entry may also have committed others, which is checked later.
+  const committed = Math.max(
+    history.committedIndex,
+    history.givenIndex,
+    node.commitIndex,
+    node.waitingCommit ?? 0,
+  );
+  const open = configuration === null ? changeBetween(node, committed, index) : before.index;
+  const position = positionName(index, entry.term);
+  const members = configuration === null ? 'a change' : configurationText(configuration);
+  const appends = `${server.name} appends ${configuration === null ? 'a change of the members' : `the members ${members}`} at ${position}`;
+  if (open > committed) {
+    const earlier = configuration === null ? 'another' : configurationText(before.configuration);
+    history.report('one-change-at-a-time', server.id, {
+      rule: 'earlier-change-open',
+      about: { index },
+      message: `${appends} after ${earlier}, which is at index ${open} and not committed`,
+      expected: 'no other configuration until it is committed',
+      observed: members,
+    });
+  } else if (configuration !== null) {
+    checkStep(history, server, node, before, { index, configuration });
+    // Otherwise, an earlier leader's change of another voter may still win (thesis 4.1, as corrected).
+    // That cannot happen to a sole voter, whose vote each such configuration needs.
+    const isSingle =
+      !isJoint(before.configuration) &&
+      !isJoint(configuration) &&
+      countChanged(before.configuration.voters, configuration.voters) === 1;
+    const committedTerm = history.committed.at(committed)?.term ?? node.log.termAt(committed) ?? 0;
+    if (!isSingle || committedTerm >= entry.term || isSoleVoter(before.configuration, server.id))
+      return;
+    history.report('one-change-at-a-time', server.id, {
+      rule: 'no-commit-in-term',
+      about: { index, term: entry.term },
+      message: `${appends} before it has committed an entry of term ${entry.term}`,
+      expected: 'without a joint configuration, a leader first commits an entry of its own term',
+      observed: `commitIndex ${node.commitIndex}`,
+    });
+  }
+}
+
+/** The last entry in (after, before) that changes the members; 0 if none does. */
+function changeBetween({ log }: NodeView, after: LogIndex, before: LogIndex): LogIndex {
+  for (let index = before - 1; index > after; index--) {
+    if (log.entryAt(index)?.kind === 'configuration') return index;
+  }
+  return 0;
+}
+
+/** The quorums of a configuration meet those of the one before. */
+function checkStep(
+  history: History,
+  server: Server,
+  node: NodeView,
+  before: ConfigurationAt,
+  { index, configuration }: ConfigurationAt,
+): void {
+  const { options, fixed, membersCountOn } = history.world.raft.about;
+  const needsJoint =
+    fixed.jointConsensus ??
+    ((options?.has('jointConsensus') ?? true) && node.options.jointConsensus);
+  const expected = allowedStep(before.configuration, configuration, needsJoint);
+  if (expected === undefined) return;
+  const does = membersCountOn === 'apply' ? 'applies' : 'appends';
   history.report('one-change-at-a-time', server.id, {
-    message: `${server.name} appends the members ${configurationText(configuration)} at ${positionName(index, term)} after ${configurationText(before.configuration)}${open}`,
-    expected: isOpen ? 'no other configuration until it is committed' : (allowed ?? ''),
+    rule: isJoint(before.configuration) ? 'joint-left-wrongly' : 'joint-step-missing',
+    about: { index },
+    message: `${server.name} ${does} the members ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(before.configuration)}`,
+    expected,
     observed: configurationText(configuration),
   });
 }
 
 /** Only voters campaign. */
-export function checkCampaign(history: History, server: Server, node: Node): void {
+export function checkCampaign(history: History, server: Server, node: NodeView): void {
   const { kind } = node.role;
   if (kind !== 'candidate' && kind !== 'pre-candidate') return;
   const [newest, previous] = server.configurations.slice(-2).reverse();
@@ -74,40 +152,41 @@ export function checkCampaign(history: History, server: Server, node: Node): voi
   const isOpen = newest.index > node.commitIndex;
   if (isOpen && previous !== undefined && mayVote(previous.configuration, server.id)) return;
   history.report('only-voters-campaign', server.id, {
+    rule: isMember(newest.configuration, server.id) ? 'learner-campaigns' : 'non-member-campaigns',
+    facts: [kind],
     message: `${server.name} becomes a ${kind} but is not a voter of ${configurationText(newest.configuration)}`,
     expected: 'a node that knows it is not a voter does not campaign',
     observed: `it campaigns in term ${node.currentTerm}`,
   });
 }
 
-/** A leader that commits its own removal steps down. */
-export function checkRemovedLeader(history: History, server: Server, node: Node): void {
-  const newest = server.configurations.at(-1);
-  if (!history.world.raft.about.removedLeaderStepsDown) return;
+/**
+ * A leader that commits its own removal steps down, at once or within a bound, unless its host stops it.
+ * Until then it is safe, because it is in no quorum.
+ */
+export function checkRemovedLeader(history: History, server: Server, node: NodeView): void {
+  const { id, ownTicks, configurations, disk } = server;
+  const newest = configurations.at(-1);
   if (newest === undefined || newest.index > node.commitIndex) return;
-  if (mayVote(newest.configuration, server.id)) return;
-  history.report('only-voters-campaign', server.id, {
+  if (mayVote(newest.configuration, id)) return;
+  const { removedLeader, rpcTimeout } = designOf(history.world.raft.about);
+  if (removedLeader === 'keeps-leading') return;
+  let when = 'when';
+  if (removedLeader === 'steps-down-later') {
+    // In this design, a leader that became a learner is still a member, and was not removed.
+    if (isMember(newest.configuration, id)) return;
+    const since = history.lingering.get(id) ?? ownTicks;
+    history.lingering.set(id, since);
+    const most = (LINGERING_TIMEOUTS + rpcTimeout) * node.options.electionTimeoutTicksMax;
+    if (ownTicks - since <= most || disk.pending.length > 0) return;
+    when = `within ${most} ticks after`;
+  }
+  history.report('only-voters-campaign', id, {
+    rule: 'removed-leader-leads',
+    about: { index: newest.index, term: node.currentTerm },
     message: `${server.name} still leads term ${node.currentTerm}, although it committed the members ${configurationText(newest.configuration)} and is not a voter of them`,
-    expected: 'a leader steps down when it commits its own removal',
+    expected: `a leader steps down ${when} it commits its own removal`,
     observed: 'it still leads',
-  });
-}
-
-/** A leader was elected by a quorum of its newest configuration. */
-export function checkElectors(history: History, server: Server, term: Term): void {
-  const configuration = server.configurations.at(-1)?.configuration;
-  if (configuration === undefined) return;
-  // Other implementations may lead before their own vote is durable, and do not report it earlier.
-  const isOwnVoteOpen =
-    !history.world.raft.about.isAlwaysCurrent && server.core?.votedFor === server.id;
-  const votedFor = (id: NodeId): boolean =>
-    history.votes[id]?.get(term) === server.id || (isOwnVoteOpen && id === server.id);
-  if (hasMajority(configuration, votedFor)) return;
-  const voters = new Set([...configuration.voters, ...configuration.outgoing]);
-  history.report('elected-by-quorum', server.id, {
-    message: `${server.name} leads term ${term} without the votes of a quorum of ${configurationText(configuration)}`,
-    expected: `votes of a quorum of ${configurationText(configuration)}`,
-    observed: `votes of ${endpointNames([...voters].filter(votedFor))}`,
   });
 }
 
@@ -118,8 +197,12 @@ function allowedStep(
   needsJoint: boolean,
 ): string | undefined {
   if (isJoint(before)) {
-    const settled = { ...before, outgoing: [] };
-    return haveSameMembers(settled, next) ? undefined : configurationText(settled);
+    // Quorums meet as long as one half stays. Which nodes remain as learners makes no difference.
+    const stays = (half: readonly NodeId[]): boolean =>
+      areSameNodes(half, next.voters) || areSameNodes(half, next.outgoing);
+    return stays(before.voters) || stays(before.outgoing)
+      ? undefined
+      : configurationText({ ...before, outgoing: [] });
   }
   if (isJoint(next)) {
     const isFromBefore = countChanged(before.voters, next.outgoing) === 0;

@@ -1,9 +1,10 @@
 // Checks "snapshot integrity" and "bounded log": snapshots keep their content, and they replace the
 // start of the log. Source: paper section 7, thesis section 5.1.
 
-import type { LogBase, LogIndex, Node, Snapshot } from '../../core/index.ts';
+import type { LogBase, LogIndex, Snapshot } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { foldText } from '../common/hash.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Listener } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -27,7 +28,7 @@ export class SnapshotWatch implements Listener {
     this.world = world;
   }
 
-  snapshotTaken(server: Server, _core: Node, snapshot: Snapshot, state: string): void {
+  snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
     const index = server.machine.lastApplied;
     const known = this.taken.get(index) ?? [];
     const hash = foldText(0, state);
@@ -39,7 +40,9 @@ export class SnapshotWatch implements Listener {
   }
 
   restoring(server: Server, snapshot: Snapshot): void {
-    this.compare(server, snapshot, 'loads');
+    // A library that stores a snapshot of its own keeps its state machine.
+    const loads = snapshot === this.world.out.install || server.machine.lastApplied === 0;
+    this.compare(server, snapshot, loads ? 'loads' : 'stores');
   }
 
   private compare({ id, name }: Server, { index, data }: Snapshot, verb: string): void {
@@ -50,6 +53,9 @@ export class SnapshotWatch implements Listener {
     this.world.reportViolation({
       property: 'snapshot-integrity',
       node: id,
+      rule: taken === undefined ? 'other-index' : 'other-content',
+      facts: [verb],
+      about: { index },
       message: `${name} ${verb} a snapshot up to entry ${index} with content that no node took there`,
       expected:
         taken === undefined
@@ -76,7 +82,7 @@ export class SnapshotWatch implements Listener {
   }
 
   /** A log may be too long after a restart or a new policy, but only until the next snapshot is due. */
-  private checkLength(server: Server, { lastApplied, log }: Node): void {
+  private checkLength(server: Server, { lastApplied, log }: NodeView): void {
     const { id, name, disk } = server;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
     const limit = snapshotEvery + snapshotKeep;
@@ -93,6 +99,7 @@ export class SnapshotWatch implements Listener {
       this.world.reportViolation({
         property: 'bounded-log',
         node: id,
+        rule: stored.index < log.baseIndex ? 'disk-grows' : 'log-grows',
         message: `${name}’s log keeps growing, although snapshot.every is ${snapshotEvery} and snapshot.keep is ${snapshotKeep}`,
         expected: `at most ${limit} of the applied entries ${where}`,
         observed: `${length} entries, from ${lastApplied - length + 1} to ${lastApplied}`,

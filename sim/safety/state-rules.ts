@@ -1,24 +1,29 @@
 // The rules of state machines: they apply only committed entries, equal entries give equal states,
 // and every request takes effect once.
 
-import type { Entry, LogIndex, Node, Snapshot } from '../../core/index.ts';
+import type { Entry, LogIndex, Snapshot } from '../../core/index.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { endpointName, positionName, requestName } from '../common/endpoint.ts';
 import { haveSameMembers } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
+import { entryText } from '../trace/describe.ts';
 import type { History } from './history.ts';
 
 /** A snapshot covers only committed entries, and its state and members are those at its end. */
 export function checkSnapshot(
   history: History,
   server: Server,
-  node: Node,
+  node: NodeView,
   snapshot: Snapshot,
 ): void {
   const { index, term } = snapshot;
   if (history.committed.at(index)?.term !== term) {
     const end = positionName(index, term);
     history.report('state-machine-safety', server.id, {
+      rule: 'snapshot-not-committed',
+      facts: [index > history.committedIndex ? 'beyond-commit' : 'other-term'],
+      about: { index },
       message: `${server.name} has a snapshot up to ${end}, which is not committed`,
       expected: `a snapshot of what is committed, up to index ${history.committedIndex}`,
       observed: `a snapshot up to ${end}`,
@@ -41,9 +46,31 @@ function checkSnapshotMembers(history: History, server: Server, snapshot: Snapsh
   const expected = `the members ${configurationText(known.configuration)} of entry ${known.index}`;
   const observed = `the members ${configurationText(configuration)} of entry ${configurationIndex}`;
   history.report('state-machine-safety', server.id, {
+    rule: 'snapshot-has-other-members',
+    facts: [
+      configurationIndex === known.index
+        ? 'same-change'
+        : configurationIndex < known.index
+          ? 'earlier-change'
+          : 'later-change',
+    ],
+    about: { index },
     message: `${server.name}’s snapshot up to entry ${index} has ${observed} instead of ${expected}`,
     expected,
     observed,
+  });
+}
+
+/** A state machine is about to be replaced by a snapshot, which must not take it back. */
+export function checkRestoring(history: History, server: Server, { index }: Snapshot): void {
+  const { lastApplied } = server.machine;
+  if (index >= lastApplied) return;
+  history.report('commit-and-applied-monotone', server.id, {
+    rule: 'snapshot-behind-applied',
+    about: { index },
+    message: `${server.name} loads a snapshot up to entry ${index} after it has applied entry ${lastApplied}`,
+    expected: 'it ignores a snapshot that is older than its state',
+    observed: `its state goes back to entry ${index}`,
   });
 }
 
@@ -51,11 +78,14 @@ function checkSnapshotMembers(history: History, server: Server, snapshot: Snapsh
 export function checkLogStart(
   history: History,
   server: Server,
-  { log: { baseIndex } }: Node,
+  { log: { baseIndex } }: NodeView,
   covered: LogIndex,
 ): void {
   if (baseIndex <= covered) return;
   history.report('state-machine-safety', server.id, {
+    rule: 'gap-before-log',
+    facts: [originOf(server)],
+    about: { index: baseIndex },
     message: `${server.name} has neither a snapshot nor entries between ${covered} and ${baseIndex}`,
     expected: `a log that begins at or before entry ${covered + 1}`,
     observed: `a log that begins after entry ${baseIndex}`,
@@ -63,11 +93,18 @@ export function checkLogStart(
 }
 
 /** A node is about to apply an entry: the next one, and the one that was committed there. */
-export function checkApplying(history: History, server: Server, node: Node, entry: Entry): void {
+export function checkApplying(
+  history: History,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+): void {
   const { index, term } = entry;
   const { lastApplied } = server.machine;
   if (index !== lastApplied + 1) {
     history.report('commit-and-applied-monotone', server.id, {
+      rule: index > lastApplied ? 'entry-skipped' : 'entry-applied-again',
+      about: { index },
       message: `${server.name} applies entry ${index} after entry ${lastApplied}`,
       expected: `entry ${lastApplied + 1} next`,
       observed: `entry ${index}`,
@@ -76,16 +113,23 @@ export function checkApplying(history: History, server: Server, node: Node, entr
   const { committed } = history;
   if (index >= committed.length || index > node.commitIndex) {
     history.report('state-machine-safety', server.id, {
+      rule: 'uncommitted-entry-applied',
+      facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
+      about: { index },
       message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
       expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
       observed: `entry ${positionName(index, term)} is applied`,
     });
   } else if (committed.chain[index] !== history.seen.chainOf(server.chain[index - 1], entry)) {
-    const { by, term: committedTerm } = committed.get(index);
+    const { by, chain, term: committedTerm } = committed.get(index);
+    const other = history.seen.withChain(index, chain)?.entry;
     history.report('state-machine-safety', server.id, {
+      rule: 'other-entry-applied',
+      facts: [term === committedTerm ? 'same-term' : 'other-term'],
+      about: { nodes: [by], index },
       message: `${server.name} applies a different entry at index ${index} than ${endpointName(by)} committed`,
-      expected: `entry ${positionName(index, committedTerm)}`,
-      observed: `entry ${positionName(index, term)}`,
+      expected: `entry ${other === undefined ? positionName(index, committedTerm) : entryText(other)}`,
+      observed: `entry ${entryText(entry)}`,
     });
   }
 }
@@ -104,6 +148,9 @@ export function checkApplied(
   const known = (places[request.sequence] ??= index);
   if (known === index) return;
   history.report('exactly-once', server.id, {
+    rule: 'request-applied-twice',
+    facts: [originOf(server)],
+    about: { index },
     message: `request ${requestName(request)} takes effect at index ${known} and at index ${index}`,
     expected: 'one effect',
     observed: `${server.name} applies it again`,
@@ -118,8 +165,16 @@ function checkState(history: History, server: Server, index: LogIndex): void {
 
 function reportState(history: History, server: Server, index: LogIndex): void {
   history.report('state-machine-safety', server.id, {
+    rule: 'states-differ',
+    facts: [originOf(server)],
+    about: { index },
     message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
     expected: 'equal states after equal entries',
     observed: `a different value, session or answer than when entry ${index} was first applied`,
   });
+}
+
+/** Where a node's state comes from. */
+function originOf({ core }: Server): string {
+  return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
 }
