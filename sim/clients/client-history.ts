@@ -4,6 +4,7 @@ import type { Ask, Ended } from '../../client/index.ts';
 import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
 import { decodeCommand, itemText } from '../common/command.ts';
 import { clientName, endpointName, requestName } from '../common/endpoint.ts';
+import { checkGap } from '../common/gaps.ts';
 import { checkHistory, windowLines, windowSentence } from '../../linearizability/index.ts';
 import type {
   HistoryCall,
@@ -225,19 +226,24 @@ function mixedKey(operations: readonly HistoryOperation[]): string | null | unde
 export function checkClientHistory(world: World): void {
   if (!world.checker.checks('linearizability') || world.halted) return;
   if (world.setup.machine !== undefined) {
-    world.suspend('linearizability', 'the check knows only the built-in state machine');
+    world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
     return;
   }
   const asked = askedOf(world);
   const operations = asked.map(({ operation }) => operation);
   const mixed = mixedKey(operations);
   if (typeof mixed === 'string') {
-    world.suspend('linearizability', `${mixed} is used both as a list and for other values`);
+    world.suspend(
+      'linearizability',
+      `${mixed} is used both as a list and for other values`,
+      'no-model',
+    );
     return;
   }
   const result = checkHistory(operations, STEPS_MAX);
   if (result.verdict === 'unknown') {
     world.notes.push(`linearizability is not checked: it would take more than ${STEPS_MAX} steps`);
+    world.noteGap(checkGap('linearizability', 'too-long'));
   }
   const { window } = result;
   if (window === undefined) return;

@@ -77,7 +77,7 @@ const TEXTS = {
   'term-and-vote-monotone': {
     name: 'term and vote monotonicity',
     statement:
-      'A term never decreases, and a vote never changes within its term, even after a restart.',
+      'A term never decreases, and a node remembers the vote that it gave in its term, even after a restart.',
     source: 'paper section 5.1, Figure 2',
     guards: ['election-safety', 'vote-uniqueness'],
   },
@@ -104,7 +104,6 @@ const TEXTS = {
     guards: [...safety, 'convergence'],
   },
   'no-disruption': {
-    needs: ['inner-state'],
     level: 'expectation',
     statement:
       'With pre-vote and check-quorum, a leader in contact with a quorum keeps its term. With check-quorum, nodes in contact with a leader ignore candidates.',
@@ -113,7 +112,7 @@ const TEXTS = {
   },
   'durable-promises': {
     statement:
-      'A node sends only what is on its disk: its term, its vote, and the entries that it confirms. It does not restart without those entries.',
+      'A node promises only what is on its disk: its term, its vote, and the entries that it confirms. It does not restart without those entries.',
     source:
       'paper Figure 2 (persistent state), thesis section 10.2.1; checked when a message is sent and when a node starts',
     guards: [
@@ -127,7 +126,8 @@ const TEXTS = {
   },
   'known-leader': {
     level: 'expectation',
-    statement: 'If a node follows a leader, that leader was elected in the node’s current term.',
+    statement:
+      'If a node follows a leader, that leader was elected in the node’s current term, or is only a hint from an earlier one.',
     source: 'paper section 5.2',
     guards: ['election-safety', 'no-disruption', 'convergence'],
   },
@@ -145,7 +145,7 @@ const TEXTS = {
   },
   'one-change-at-a-time': {
     statement:
-      'A configuration follows a committed one, and a joint one comes first if several voters change.',
+      'A configuration follows a committed one, and a joint one comes first if several voters change. Without a joint one, a leader first commits an entry of its term.',
     source: 'paper section 6, thesis sections 4.1 and 4.3',
     guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
   },
@@ -172,6 +172,7 @@ const TEXTS = {
     guards: ['state-machine-safety'],
   },
   'bounded-log': {
+    needs: ['exact-snapshots'],
     level: 'expectation',
     statement:
       'With a snapshot policy, the applied part of a log does not keep growing, in memory or on disk.',

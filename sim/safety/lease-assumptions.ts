@@ -6,18 +6,20 @@
 
 import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
+import { checkGap } from '../common/gaps.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import type { Listener } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class LeaseWatch implements Listener {
   /** The last tick in which a lease read may be stale because a voter did not wait; -1 at first. */
   doubtUntil = -1;
-  private readonly world: WorldView;
+  private readonly world: World;
 
-  constructor(world: WorldView) {
+  constructor(world: World) {
     this.world = world;
   }
 
@@ -72,6 +74,7 @@ export class LeaseWatch implements Listener {
     this.doubtUntil = until;
     const why = `the scenario kept ${name} from waiting for its leader (tick ${now})`;
     this.world.note('some lease reads are not checked', why);
+    this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
   }
 
   /** A timer that a scenario has set may run out before the shortest election timeout. */
@@ -115,10 +118,10 @@ export class LeaseWatch implements Listener {
   }
 
   private voidLeases(why: string): void {
-    this.world.suspend('linearizability', `${why} (tick ${this.world.now})`);
+    this.world.suspend('linearizability', `${why} (tick ${this.world.now})`, 'broken-lease');
   }
 
-  copy(world: WorldView): LeaseWatch {
+  copy(world: World): LeaseWatch {
     const copy = new LeaseWatch(world);
     copy.doubtUntil = this.doubtUntil;
     return copy;
