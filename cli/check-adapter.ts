@@ -103,9 +103,9 @@ function objectOf(result: ConversationResult): object {
 }
 
 function linesOf(result: ConversationResult, style: Style, width: number): string[] {
-  const { name, outcome, required, answered = '', failure } = result;
+  const { name, outcome, required, answered = '', advice = '', failure } = result;
   if (outcome === 'passed') return [`${style.good('✓')} ${name}`];
-  const facts = { required, answered, output: '', hint: '', read: pageOf(result) };
+  const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
     facts.hint = failure.kind === 'exited' ? EXIT_HINT : HINTS[failure.kind];

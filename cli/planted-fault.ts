@@ -54,10 +54,17 @@ function runScenario(open: () => Connection): TestResult {
   return run.result();
 }
 
+/** Without its first members, a node would only wait, and break no rule. */
+function isBootstrap({ index, kind }: Call<'start'>['entries'][number]): boolean {
+  return index === 1 && kind === 'configuration';
+}
+
 /** A connection that starts all nodes without entries, and keeps what is said. */
 function forgetful(connection: Connection, exchanges: Exchange[]): Connection {
   const changed = <C extends Call>(call: C): C =>
-    call.call === 'start' ? { ...call, commit: 0, entries: [] } : call;
+    call.call === 'start'
+      ? { ...call, commit: 0, entries: call.entries.filter(isBootstrap) }
+      : call;
   const callAll = <C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[] => {
     const made = calls.map(changed);
     const answers = connection.callAll(made);

@@ -1,7 +1,10 @@
 // What a conversation with an adapter is, and the steps that many of them share.
 
-import type { AdapterOutput, Capability, Members } from '../messages.ts';
-import { Mismatch, OPTIONS, type RehearsalHost, type RehearsalNode } from './host.ts';
+import { implementationOf } from '../hello.ts';
+import type { Capability, HelloAnswer, Members } from '../messages.ts';
+import { asksForVote, type RehearsalHost } from './host.ts';
+import { ensure, same, sameMembers, shown } from './mismatch.ts';
+import type { RehearsalNode } from './node.ts';
 
 /** The sections of docs/protocol.md that explain what an adapter must do. */
 export type Section =
@@ -16,7 +19,8 @@ export type Section =
   | 'snapshots'
   | 'members'
   | 'reads'
-  | 'refusals';
+  | 'refusals'
+  | 'the-answer-to-hello';
 
 export interface Conversation {
   readonly name: string;
@@ -24,40 +28,89 @@ export interface Conversation {
   readonly required: string;
   readonly section: Section;
   readonly needs?: readonly Capability[];
+  /** False if the adapter's version of the protocol does not have what this is about. */
+  readonly concerns?: (hello: HelloAnswer) => boolean;
   /** How many voters the cluster begins with. By default 3. */
   readonly voters?: number;
   /** Gets a cluster whose nodes have not started. `newCluster` makes others like it. */
   readonly run: (cluster: RehearsalHost, newCluster: () => RehearsalHost) => void;
 }
 
-export function ensure(isSo: boolean, answered: string): asserts isSo {
-  if (!isSo) throw new Mismatch(answered);
+/** Whether a node can start from a disk that the library has not written itself. */
+export function takesGivenLogs({ hello }: RehearsalHost): boolean {
+  return implementationOf(hello).can.has('given-logs');
 }
 
-export function ensureTaken({ refused }: AdapterOutput): void {
-  if (refused !== undefined) throw new Mismatch(`the leader refused: ${refused}`);
+/** For conversations that begin with a leader. They also get the ids of the other voters. */
+export function withLeader<Result>(
+  run: (cluster: RehearsalHost, leader: RehearsalNode, others: readonly number[]) => Result,
+): (cluster: RehearsalHost) => Result {
+  return (cluster) => {
+    for (const id of cluster.members.voters) cluster.start(id);
+    const leader = nextLeader(cluster);
+    return run(
+      cluster,
+      leader,
+      cluster.members.voters.filter((id) => id !== leader.id),
+    );
+  };
 }
 
-/** For conversations that begin with a leader. */
-export function withLeader(
-  run: (cluster: RehearsalHost, leader: RehearsalNode) => void,
-): Conversation['run'] {
-  return (cluster) => run(cluster, elected(cluster));
-}
+/** The same, once all have applied `1.1 a`. Reads and changes wait for a commit in the leader's term. */
+export const withCommit: typeof withLeader = (run) =>
+  withLeader((cluster, leader, others) => {
+    propose(cluster, leader, '1.1 a');
+    return run(cluster, leader, others);
+  });
 
-/** Starts the voters that a cluster begins with, and waits until one leads. */
-export function elected(host: RehearsalHost): RehearsalNode {
-  for (const id of host.members.voters) host.start(id);
-  return nextLeader(host);
-}
-
-/** Waits for a leader. */
-export function nextLeader(host: RehearsalHost): RehearsalNode {
-  const most = 20 * OPTIONS.electionTimeoutTicksMax;
-  for (let tick = 0; tick < most && host.leader === undefined; tick++) host.run(1);
+/** Waits for a leader other than `old`, and keeps it. */
+export function nextLeader(host: RehearsalHost, old?: RehearsalNode): RehearsalNode {
+  const most = electionTicks(host);
+  host.keepsLeader = false;
+  host.runUntil(() => host.leader !== undefined && host.leader !== old, most);
   const { leader } = host;
-  ensure(leader !== undefined, `no leader within ${most} ticks: ${statesOf(host)}`);
+  const what = old === undefined ? 'leader' : 'new leader';
+  ensure(
+    leader !== undefined && leader !== old,
+    `no ${what} within ${most} ticks: ${statesOf(host)}`,
+  );
+  host.keepsLeader = true;
   return leader;
+}
+
+function electionTicks({ options }: RehearsalHost): number {
+  return 20 * options.electionTimeoutTicksMax;
+}
+
+/**
+ * Lets only one node campaign, until something is so. That needs no call but `tick`. The clocks of
+ * the others begin late and go slowly, because a node that has just started may ignore candidates.
+ */
+export function campaignUntil(host: RehearsalHost, id: number, isSo: () => boolean): boolean {
+  const { loses, options } = host;
+  host.loses = (message) => loses(message) || (asksForVote(message) && message.from !== id);
+  for (let tick = 0; tick < electionTicks(host) && !isSo(); tick++) {
+    const isForAll = tick > 3 * options.electionTimeoutTicksMax && tick % 8 === 0;
+    host.tick(isForAll ? [...host.nodes.keys()] : [id]);
+    host.settle();
+  }
+  host.loses = loses;
+  return isSo();
+}
+
+/** Moves one clock until the node asks for votes or pre-votes. Infinity if it does not. */
+export function ticksToCampaign(host: RehearsalHost, id: number): number {
+  const before = host.sent.length;
+  const most = electionTicks(host);
+  for (let ticks = 0; ticks < most;) {
+    ticks += host.tick([id], most - ticks);
+    if (host.sent.slice(before).some(asksForVote)) return ticks;
+  }
+  return Infinity;
+}
+
+export function ensureTaken(refusal: string | undefined): void {
+  ensure(refusal === undefined, `the leader refused: ${refusal}`);
 }
 
 /** Proposes a command, and waits until all nodes have applied it, except some. */
@@ -67,61 +120,64 @@ export function propose(
   data: string,
   except: readonly number[] = [],
 ): void {
-  ensureTaken(host.call(leader.id, { call: 'propose', data }));
-  const missing = (): readonly number[] =>
+  ensureTaken(host.call(leader.id, { call: 'propose', data }).refused);
+  const missing = (): readonly string[] =>
     [...host.nodes.values()]
       .filter(({ id, commands }) => !except.includes(id) && !commands.includes(data))
-      .map(({ id }) => id);
-  for (let tick = 0; tick < 60 && missing().length > 0; tick++) host.run(1);
-  const names = missing().map((id) => `n${id}`);
+      .map(({ id }) => `n${id}`);
+  const isApplied = host.runUntil(() => missing().length === 0);
+  ensureTaken(leader.lateRefusalOf(data));
   ensure(
-    names.length === 0,
-    `${names.join(' and ')} did not apply ${shown(data)} within 60 ticks: ${statesOf(host)}`,
+    isApplied,
+    `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks: ${statesOf(host)}`,
   );
 }
 
-export function ensureApplied(nodes: Iterable<RehearsalNode>, expected: readonly string[]): void {
-  for (const { id, commands } of nodes) {
-    ensure(same(commands, expected), `n${id} applied the commands ${shown(commands)}`);
+/** Waits until each node that runs has applied these commands, and no others. */
+export function ensureApplied(host: RehearsalHost, expected: readonly string[]): void {
+  for (const node of host.nodes.values()) {
+    host.runUntil(() => node.commands.length >= expected.length);
+    ensure(
+      same(node.commands, expected),
+      `n${node.id} applied the commands ${shown(node.commands)} instead of ${shown(expected)}`,
+    );
   }
+}
+
+/** Asks for other members, and waits for the outcome. Returns why the leader refused, if it did. */
+export function askForChange(
+  host: RehearsalHost,
+  leader: RehearsalNode,
+  members: Members,
+): string | undefined {
+  const request = `3.${leader.answers.length}`;
+  const named = host.hello.protocol > 1 && { request };
+  const { refused } = host.call(leader.id, { call: 'change', members, ...named });
+  const refusal = (): string | undefined => refused ?? leader.lateRefusalOf(request);
+  host.runUntil(() => hasMembers(leader, members) || refusal() !== undefined);
+  return refusal();
 }
 
 /** Changes the members, and waits until the leader has applied that. */
 export function change(host: RehearsalHost, leader: RehearsalNode, members: Members): void {
-  ensureTaken(host.call(leader.id, { call: 'change', members }));
-  const isDone = (): boolean =>
-    leader.members !== undefined && sameMembers(leader.members, members);
-  for (let tick = 0; tick < 60 && !isDone(); tick++) host.run(1);
-  ensure(isDone(), `after 60 ticks, the leader reports the members ${shown(leader.members)}`);
+  ensureTaken(askForChange(host, leader, members));
+  ensure(
+    hasMembers(leader, members),
+    `after ${host.patience} ticks, the leader reports the members ${shown(leader.members)}`,
+  );
 }
 
-/** Gives a node a snapshot of all that it has applied, and removes what it covers. */
-export function takeSnapshot(host: RehearsalHost, node: RehearsalNode, data: string) {
-  const { index, term } = node.applied[node.applied.length - 1];
-  const members = node.members ?? { voters: [0, 1, 2] };
-  const snapshot = { index, term, members, data };
-  host.call(node.id, { call: 'snapshot', snapshot });
-  host.call(node.id, { call: 'compact', index });
-  return snapshot;
+export function hasMembers(node: RehearsalNode, members: Members): boolean {
+  return node.members !== undefined && sameMembers(node.members, members);
+}
+
+/** The first members, but for one. */
+export function without({ members }: RehearsalHost, removed: number): Members {
+  return { voters: members.voters.filter((id) => id !== removed) };
 }
 
 function statesOf({ nodes }: RehearsalHost): string {
   return [...nodes.values()]
     .map(({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`)
     .join(', ');
-}
-
-/** Compares members in any order. A list that is left out is empty. */
-export function sameMembers(one: Members, other: Members): boolean {
-  const key = ({ voters, outgoing = [], learners = [] }: Members): string =>
-    shown([voters, outgoing, learners].map((ids) => [...ids].sort((a, b) => a - b)));
-  return key(one) === key(other);
-}
-
-export function same(one: unknown, other: unknown): boolean {
-  return shown(one) === shown(other);
-}
-
-export function shown(value: unknown): string {
-  return JSON.stringify(value) ?? 'nothing';
 }

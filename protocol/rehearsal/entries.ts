@@ -1,14 +1,18 @@
 // Conversations about the log: commands, writes, and what a node has after a restart.
 
+import type { AdapterEntry } from '../messages.ts';
 import {
   type Conversation,
-  ensure,
   ensureApplied,
   nextLeader,
   propose,
+  takesGivenLogs,
+  withCommit,
   withLeader,
 } from './conversation.ts';
-import type { RehearsalNode } from './host.ts';
+import type { RehearsalHost } from './host.ts';
+import { ensure, shown } from './mismatch.ts';
+import type { RehearsalNode, StoredState } from './node.ts';
 
 export const ENTRIES: readonly Conversation[] = [
   {
@@ -18,18 +22,18 @@ export const ENTRIES: readonly Conversation[] = [
     run: withLeader((cluster, leader) => {
       const commands = ['1.1 set x 5', '1.2 set "name" to  ‹café› \\ 漢字 \u{1f6b2}\n', '1.3 '];
       for (const data of commands) propose(cluster, leader, data);
-      ensureApplied(cluster.nodes.values(), commands);
+      ensureApplied(cluster, commands);
     }),
   },
   {
     name: 'a command for a follower',
-    required: 'a follower answers `refused`, and does not pass the command on',
+    required: 'a follower answers `refused`, or later `failed`, and does not pass the command on',
     section: 'refusals',
-    run: withLeader((cluster, leader) => {
-      const follower = (leader.id + 1) % 3;
+    run: withLeader((cluster, leader, [follower]) => {
       const { refused } = cluster.call(follower, { call: 'propose', data: '1.1 a' });
-      ensure(refused !== undefined, 'it accepted the command');
       cluster.run(10);
+      const refusal = refused ?? cluster.node(follower).lateRefusalOf('1.1 a');
+      ensure(refusal !== undefined, 'it accepted the command');
       ensure(leader.commands.length === 0, 'it refused the command, but the leader applied it');
     }),
   },
@@ -37,40 +41,56 @@ export const ENTRIES: readonly Conversation[] = [
     name: 'a slow disk',
     required: 'a follower confirms entries only once they are durable',
     section: 'messages',
-    run: withLeader((cluster, leader) => {
-      cluster.run(4);
-      const slow = (leader.id + 1) % 3;
-      cluster.stop((leader.id + 2) % 3);
+    run: withCommit((cluster, leader, [slow, other]) => {
+      cluster.stop(other);
       cluster.slowDisks.add(slow);
-      cluster.call(leader.id, { call: 'propose', data: '1.1 a' });
-      cluster.settle();
-      const isEarly = leader.commands.length > 0;
+      cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
+      cluster.runUntil(() => cluster.node(slow).writes.length > 0);
+      cluster.run(1);
+      const isEarly = leader.commands.includes('1.2 b');
       ensure(!isEarly, 'the leader applied an entry that was durable only on its own disk');
       cluster.slowDisks.clear();
       cluster.finishWrites(slow);
-      cluster.run(10);
-      const isCommitted = leader.commands.length > 0;
-      ensure(isCommitted, 'after `written`, the leader did not apply the entry within 10 ticks');
+      ensureApplied(cluster, ['1.1 a', '1.2 b']);
+    }),
+  },
+  {
+    name: 'the progress of peers',
+    required: 'a leader reports in `progress` what each peer has acknowledged',
+    section: 'status',
+    needs: ['progress'],
+    concerns: ({ protocol }) => protocol > 1,
+    run: withCommit((cluster, leader, [ahead, behind]) => {
+      const before = leader.last.index;
+      cluster.stop(behind);
+      propose(cluster, leader, '1.2 b');
+      const { progress } = leader.answers.findLast((one) => one.progress !== undefined) ?? {};
+      for (const [peer, index] of [
+        [behind, before],
+        [ahead, leader.last.index],
+      ]) {
+        ensure(
+          progress?.find(({ id }) => id === peer)?.match === index,
+          `n${peer} has the log up to index ${index}, but the last \`progress\` is ${shown(progress)}`,
+        );
+      }
     }),
   },
   {
     name: 'replaced entries',
     required: 'entries that were never committed are replaced by those of the next leader',
     section: 'writes',
-    run: withLeader((cluster, old) => {
-      propose(cluster, old, '1.1 a');
-      cluster.loses = ({ from, to }) => from === old.id || to === old.id;
-      for (const data of ['1.2 lost', '1.3 lost']) {
-        cluster.call(old.id, { call: 'propose', data });
-      }
-      const next = (): boolean => cluster.leader !== old;
-      for (let tick = 0; tick < 400 && !next(); tick++) cluster.run(1);
-      const { leader = old } = cluster;
-      ensure(next(), 'the other two nodes elected no leader within 400 ticks');
-      cluster.loses = () => false;
+    run: withCommit((cluster, old) => {
+      cluster.isolate(old.id);
+      for (const data of ['1.2 lost', '1.3 lost']) cluster.call(old.id, { call: 'propose', data });
+      cluster.run(2);
+      // Otherwise it may step down, campaign, and come back with a higher term.
+      cluster.paused.add(old.id);
+      const leader = nextLeader(cluster, old);
+      cluster.paused.clear();
+      cluster.heal();
       propose(cluster, leader, '1.4 b');
-      cluster.run(10);
-      ensureApplied([old], ['1.1 a', '1.4 b']);
+      ensureApplied(cluster, ['1.1 a', '1.4 b']);
       ensureSameLog(old, leader);
     }),
   },
@@ -80,6 +100,7 @@ export const ENTRIES: readonly Conversation[] = [
     section: 'messages',
     run: withLeader((cluster, leader) => {
       cluster.call(leader.id, { call: 'propose', data: '1.1 a' });
+      if (cluster.messages.length === 0) cluster.tick([leader.id]);
       for (let steps = 0; steps < 100 && cluster.messages.length > 0; steps++) {
         const [message] = cluster.messages.splice(0, 1);
         cluster.deliver(message);
@@ -87,7 +108,7 @@ export const ENTRIES: readonly Conversation[] = [
       }
       for (const message of cluster.sent.slice(-200)) cluster.deliver(message);
       cluster.run(10);
-      ensureApplied(cluster.nodes.values(), ['1.1 a']);
+      ensureApplied(cluster, ['1.1 a']);
     }),
   },
   {
@@ -101,8 +122,7 @@ export const ENTRIES: readonly Conversation[] = [
       const disk = cluster.stop(slow);
       cluster.slowDisks.clear();
       cluster.start(slow, disk);
-      cluster.run(30);
-      ensureApplied([cluster.node(slow)], ['1.1 a']);
+      ensureApplied(cluster, ['1.1 a']);
       ensureSameLog(cluster.node(slow), leader);
     }),
   },
@@ -118,7 +138,7 @@ export const ENTRIES: readonly Conversation[] = [
         ensure(term === disk.term, `n${id} is in term ${term}, but its disk has term ${disk.term}`);
       }
       propose(cluster, nextLeader(cluster), '1.3 c');
-      ensureApplied(cluster.nodes.values(), ['1.1 a', '1.2 b', '1.3 c']);
+      ensureApplied(cluster, ['1.1 a', '1.2 b', '1.3 c']);
     }),
   },
   {
@@ -126,24 +146,49 @@ export const ENTRIES: readonly Conversation[] = [
     required: 'entries that were not known to be committed are committed with the next one',
     section: 'restarts',
     run(cluster) {
-      const entries = [
-        { index: 1, term: 1, kind: 'no-op' as const },
-        { index: 2, term: 1, data: '1.1 a' },
-        { index: 3, term: 3, data: '1.2 b' },
-      ];
-      for (const id of [0, 1, 2]) cluster.start(id, { term: 3, entries });
+      const disk = takesGivenLogs(cluster) ? givenDisk(cluster) : undefined;
+      const disks = disk === undefined ? writtenDisks(cluster) : [disk, disk, disk];
+      for (const [id, each] of disks.entries()) cluster.start(id, each);
       const leader = nextLeader(cluster);
       const { term } = leader.status;
-      ensure(term > 3, `n${leader.id} leads term ${term}, but its disk had term 3 already`);
+      ensure(
+        term > (disk?.term ?? 0),
+        `n${leader.id} leads term ${term}, which its disk had already`,
+      );
       propose(cluster, leader, '1.3 c');
-      ensureApplied([leader], ['1.1 a', '1.2 b', '1.3 c']);
+      ensureApplied(cluster, ['1.1 a', '1.2 b', '1.3 c']);
     },
   },
 ];
 
+/** A log that the library could have written: each term begins as its leaders begin one. */
+function givenDisk({ hello }: RehearsalHost): Partial<StoredState> {
+  const entries: AdapterEntry[] = [];
+  for (const [term, data] of [
+    [1, '1.1 a'],
+    [3, '1.2 b'],
+  ] as const) {
+    if (hello.fixed?.noOp !== false)
+      entries.push({ index: entries.length + 1, term, kind: 'no-op' });
+    entries.push({ index: entries.length + 1, term, data });
+  }
+  return { term: 3, entries };
+}
+
+/** Disks with the same two commands, of which no node knows the second to be committed. */
+const writtenDisks = withCommit((cluster, leader) => {
+  cluster.loses = ({ kind, index = 0 }) => kind === 'append-response' && index > leader.last.index;
+  cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
+  cluster.run(5);
+  cluster.heal();
+  return cluster.members.voters.map((id) => cluster.stop(id));
+});
+
 function ensureSameLog(follower: RehearsalNode, leader: RehearsalNode): void {
-  const [log, other] = [follower, leader].map(({ disk }) =>
-    disk.entries.map(({ index, term }) => `${index}@${term}`).join(' '),
+  const disks = [follower.disk, leader.disk];
+  const covered = Math.max(...disks.map(({ snapshot }) => snapshot?.index ?? 0));
+  const [log, other] = disks.map(({ entries }) =>
+    entries.flatMap(({ index, term }) => (index > covered ? [`${index}@${term}`] : [])).join(' '),
   );
   ensure(
     log === other,

@@ -3,31 +3,16 @@
 
 import type { Connection } from '../connection.ts';
 import type {
-  AdapterEntry,
   AdapterMessage,
   AdapterOutput,
   AdapterSnapshot,
   Call,
+  HelloAnswer,
   Members,
-  Status,
+  SENT_IF_LISTED,
 } from '../messages.ts';
-
-/** What a disk holds. */
-export interface StoredState {
-  readonly term: number;
-  readonly vote: number;
-  readonly commit: number;
-  readonly snapshot: AdapterSnapshot | null;
-  readonly entries: readonly AdapterEntry[];
-}
-
-export const EMPTY_DISK: StoredState = {
-  term: 0,
-  vote: -1,
-  commit: 0,
-  snapshot: null,
-  entries: [],
-};
+import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
+import { diskAfter, EMPTY_DISK, RehearsalNode, type StoredState } from './node.ts';
 
 export const OPTIONS = {
   electionTimeoutTicksMin: 10,
@@ -39,49 +24,23 @@ export const OPTIONS = {
   inflightMax: 8,
 } as const;
 
-/** Ends a conversation that does not go as required. The message says what was answered. */
-export class Mismatch extends Error {}
+/** Settings that an adapter gets only if it lists them. */
+const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LISTED)[number]>> = {
+  noOp: true,
+  jointConsensus: true,
+  batchEntriesMax: 64,
+  snapshotChunkSize: 8,
+  leaseReads: false,
+  leaseDriftPercent: 10,
+};
 
 /** Messages that are delivered in a tick. Some nodes answer each other without an end. */
 const DELIVERED_MAX = 200;
+/** Writes that may follow from one call. */
+const WRITES_MAX = 1000;
 
-/** A message that was sent. */
-export type SentMessage = AdapterMessage & { readonly from: number };
-
-/** A write that is not durable yet, and the messages that wait for it. */
-interface PendingWrite {
-  readonly state: StoredState;
-  readonly waiting: AdapterMessage[];
-}
-
-/** One node with its disk. */
-export class RehearsalNode {
-  readonly id: number;
-  readonly number: number;
-  status: Status = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
-  disk: StoredState;
-  /** Oldest first. */
-  readonly writes: PendingWrite[] = [];
-  /** What it handed out to be applied. */
-  readonly applied: AdapterEntry[] = [];
-  readonly reads: { readonly request: string; readonly index: number }[] = [];
-
-  constructor(id: number, number: number, disk: StoredState) {
-    this.id = id;
-    this.number = number;
-    this.disk = disk;
-  }
-
-  /** The commands that it applied, in order. */
-  get commands(): readonly string[] {
-    return this.applied.flatMap(({ kind, data = '' }) => (kind === undefined ? [data] : []));
-  }
-
-  /** The last members that it applied. */
-  get members(): Members | undefined {
-    return this.applied.findLast(({ members }) => members !== undefined)?.members;
-  }
-}
+/** A message that was sent, and after how many ticks of `run`. */
+export type SentMessage = AdapterMessage & { readonly from: number; readonly at: number };
 
 type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
   Call['call'],
@@ -90,28 +49,52 @@ type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
 
 /** The nodes of a cluster, by their ids. */
 export class RehearsalHost {
+  readonly hello: HelloAnswer;
   readonly nodes = new Map<number, RehearsalNode>();
   /** The members that the cluster begins with. */
   readonly members: Members;
+  /** For the nodes that start from now on. */
+  readonly options: Call<'start'>['options'];
   /** What was sent and not delivered, in order. */
   messages: SentMessage[] = [];
   /** Everything that was sent. */
   readonly sent: SentMessage[] = [];
-  /** Nodes whose writes take until `finishWrites`. */
+  /** Nodes whose writes take until `finishWrite`. */
   readonly slowDisks = new Set<number>();
+  /** Nodes whose clocks stand still in `run`. */
+  readonly paused = new Set<number>();
   /** Whether the network loses a message. */
   loses: (message: SentMessage) => boolean = () => false;
+  /** Whether its sender gets the call `lost` then. */
+  reportsLosses: boolean;
+  /**
+   * Stops the clock of each follower that has not heard from the leader for a while. So there is no
+   * election, however long the library takes to try a peer again.
+   */
+  keepsLeader = false;
+  /** The ticks of `run` so far. */
+  now = 0;
+  private readonly offers: AdapterSnapshot[] = [];
+  private readonly wantingSnapshot = new Set<RehearsalNode>();
   private readonly connection: Pick<Connection, 'call'>;
   private readonly takeNumber: (id: number) => number;
 
   constructor(
     connection: Pick<Connection, 'call'>,
+    hello: HelloAnswer,
     members: Members,
     takeNumber: (id: number) => number,
   ) {
+    const { preVote = false, checkQuorum = false } = hello.fixed ?? {};
     this.connection = connection;
+    this.hello = hello;
     this.members = members;
     this.takeNumber = takeNumber;
+    const listed = Object.entries(LISTED_OPTIONS).filter(([name]) =>
+      hello.options.some((one) => one === name),
+    );
+    this.options = { ...OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
+    this.reportsLosses = hello.protocol > 1 && hello.can.includes('lost-messages');
   }
 
   node(id: number): RehearsalNode {
@@ -127,22 +110,49 @@ export class RehearsalHost {
       .sort((one, other) => other.status.term - one.status.term)[0];
   }
 
-  start(id: number, disk: Partial<StoredState> = {}, seed = id + 1): RehearsalNode {
+  /** The ticks that a leader gets for a task, which may begin with a lost message. */
+  get patience(): number {
+    return (6 + 3 * (this.hello.contract?.rpcTimeout ?? 0)) * this.options.electionTimeoutTicksMin;
+  }
+
+  get leavesSnapshotsToLibrary(): boolean {
+    return this.hello.contract?.snapshots === 'library';
+  }
+
+  start(
+    id: number,
+    disk: Partial<StoredState> = {},
+    { seed = id + 1, joins = !this.members.voters.includes(id), verbose = false } = {},
+  ): RehearsalNode {
     const node = new RehearsalNode(id, this.takeNumber(id), { ...EMPTY_DISK, ...disk });
-    this.nodes.set(id, node);
-    const { snapshot, entries, ...stored } = node.disk;
+    const { snapshot, entries, state, ...stored } = node.disk;
+    const covered = this.leavesSnapshotsToLibrary ? 0 : (snapshot?.index ?? 0);
+    const newer = {
+      ...(state !== null && { state }),
+      ...(joins && { joins }),
+      ...(verbose && { verbose }),
+    };
     const output = this.connection.call({
       call: 'start',
       node: node.number,
       id,
       seed,
-      options: OPTIONS,
+      options: { ...this.options },
       members: snapshot?.members ?? this.members,
       ...stored,
-      ...(snapshot === null ? {} : { snapshot }),
-      entries: entries.filter(({ index }) => index > (snapshot?.index ?? 0)),
+      ...(snapshot !== null && { snapshot }),
+      entries: entries.filter(({ index }) => index > covered),
+      ...(this.hello.protocol > 1 && newer),
     });
+    if (output.refused !== undefined) {
+      throw new Mismatch(
+        `it refused to start n${id}: ${output.refused}`,
+        'if a setting cannot be chosen, take it out of `options`, and declare its value in `fixed`',
+      );
+    }
+    this.nodes.set(id, node);
     this.take(node, output);
+    this.serve(node);
     return node;
   }
 
@@ -151,17 +161,15 @@ export class RehearsalHost {
     const node = this.node(id);
     this.connection.call({ call: 'stop', node: node.number });
     this.nodes.delete(id);
-    this.messages = this.messages.filter(({ to }) => to !== id);
+    this.messages = this.messages.filter(({ from, to }) => from !== id && to !== id);
     return node.disk;
   }
 
   /** Makes a call and does what the node wants done. */
   call(id: number, call: OneNodeCall): AdapterOutput {
     const node = this.node(id);
-    // People read the calls, so the number of the node comes before long parameters.
-    const parameters = { call: call.call, node: node.number };
-    const output = this.connection.call(Object.assign(parameters, call));
-    this.take(node, output);
+    const output = this.ask(node, call);
+    this.serve(node);
     return output;
   }
 
@@ -170,9 +178,13 @@ export class RehearsalHost {
     const nodes = ids.map((id) => this.node(id));
     const numbers = nodes.map(({ number }) => number);
     const { ticks, outputs = [] } = this.connection.call({ call: 'tick', nodes: numbers, count });
+    ensure(ticks >= 1 && ticks <= count, `it made ${ticks} ticks for a \`count\` of ${count}`);
+    for (const node of nodes) node.silence += ticks;
     for (const { node: number, ...output } of outputs) {
       const node = nodes.find((one) => one.number === number);
-      if (node !== undefined) this.take(node, output);
+      ensure(node !== undefined, `it answered \`tick\` for node ${number}, which was not asked`);
+      this.take(node, output);
+      this.serve(node);
     }
     return ticks;
   }
@@ -189,66 +201,123 @@ export class RehearsalHost {
   deliver(message: SentMessage): void {
     const { from, to, kind, body } = message;
     const arrived = this.nodes.has(to) && !this.loses(message);
+    if (arrived && isFromLeader(message)) this.node(to).silence = 0;
     if (arrived) this.call(to, { call: 'step', body });
-    if (kind === 'snapshot-request' && this.nodes.has(from)) {
-      this.call(from, { call: 'delivered', to, arrived });
-    }
+    if (!this.nodes.has(from)) return;
+    if (kind === 'snapshot-request') this.call(from, { call: 'delivered', to, arrived });
+    if (!arrived && this.reportsLosses) this.call(from, { call: 'lost', body });
   }
 
-  /** Lets time pass for all nodes, and delivers what they send. */
+  /** Loses all messages from and to these nodes, and no others. */
+  isolate(...ids: readonly number[]): void {
+    this.loses = ({ from, to }) => ids.includes(from) || ids.includes(to);
+  }
+
+  heal(): void {
+    this.isolate();
+  }
+
+  /** Lets time pass, and delivers what nodes send. */
   run(ticks: number): void {
+    const longest = this.keepsLeader ? this.options.electionTimeoutTicksMin / 2 : Infinity;
     for (let tick = 0; tick < ticks; tick++) {
-      this.tick([...this.nodes.keys()]);
+      const running = [...this.nodes.values()].filter(
+        ({ id, status, silence }) =>
+          !this.paused.has(id) && (status.role === 'leader' || silence < longest),
+      );
+      this.now += 1;
+      if (running.length > 0) this.tick(running.map(({ id }) => id));
       this.settle();
     }
   }
 
-  finishWrites(id: number): void {
+  /** Runs until something is so, but at most so many ticks. Returns whether it is. */
+  runUntil(isSo: () => boolean, most = this.patience): boolean {
+    for (let tick = 0; tick < most && !isSo(); tick++) this.run(1);
+    return isSo();
+  }
+
+  /** Makes the oldest write of a node durable. */
+  finishWrite(id: number): void {
     const node = this.node(id);
-    for (let write = node.writes.shift(); write !== undefined; write = node.writes.shift()) {
-      node.disk = write.state;
-      this.send(id, write.waiting);
-      this.call(id, { call: 'written' });
+    this.send(id, node.finishWrite());
+    this.ask(node, { call: 'written' });
+  }
+
+  /** The same for all its writes, and for those that follow from them. */
+  finishWrites(id: number): void {
+    for (let count = 0; this.node(id).writes.length > 0; count++) {
+      ensure(count < WRITES_MAX, `n${id} answers each \`written\` with another \`write\``);
+      this.finishWrite(id);
     }
+  }
+
+  /** Gives a node a snapshot of all that it has applied. Returns why it was refused. */
+  offerSnapshot(node: RehearsalNode): string | undefined {
+    const { last, members = this.members, commands } = node;
+    const snapshot = { ...last, members, data: JSON.stringify(commands) };
+    this.offers.push(snapshot);
+    if (!this.leavesSnapshotsToLibrary)
+      node.disk = diskAfter(node.disk, { taken: snapshot }, node.disk);
+    const { refused } = this.ask(node, { call: 'snapshot', snapshot });
+    if (!this.slowDisks.has(node.id)) this.finishWrites(node.id);
+    return refused;
+  }
+
+  /** Asks a node to remove what its snapshot covers. Returns why it was refused. */
+  offerCompaction(node: RehearsalNode): string | undefined {
+    const index = node.disk.snapshot?.index;
+    if (index === undefined) return undefined;
+    if (!this.leavesSnapshotsToLibrary)
+      node.disk = diskAfter(node.disk, { compact: index }, node.disk);
+    return this.call(node.id, { call: 'compact', index }).refused;
+  }
+
+  private ask(node: RehearsalNode, call: OneNodeCall): AdapterOutput {
+    // People read the calls, so the number of the node comes before long parameters.
+    const parameters = { call: call.call, node: node.number };
+    const output = this.connection.call(Object.assign(parameters, call));
+    this.take(node, output);
+    return output;
+  }
+
+  private take(node: RehearsalNode, output: AdapterOutput): void {
+    const { panic, write = {}, wantsSnapshot = false } = output;
+    ensure(panic === undefined, `it panicked: ${panic}`);
+    for (const snapshot of [write.snapshot, write.taken])
+      if (snapshot !== undefined) this.ensureOffered(node, snapshot);
+    if (wantsSnapshot) this.wantingSnapshot.add(node);
+    this.send(node.id, node.take(output));
+  }
+
+  private serve(node: RehearsalNode): void {
+    if (!this.slowDisks.has(node.id)) this.finishWrites(node.id);
+    if (this.wantingSnapshot.delete(node) && node.last.index > 0) this.offerSnapshot(node);
   }
 
   private send(from: number, messages: readonly AdapterMessage[]): void {
     for (const message of messages) {
-      const sent = { ...message, from };
+      const sent = { ...message, from, at: this.now };
       this.messages.push(sent);
       this.sent.push(sent);
     }
   }
 
-  private take(node: RehearsalNode, output: AdapterOutput): void {
-    const { status, write, messages = [], messagesAfterWrite = [], committed = [] } = output;
-    if (output.panic !== undefined) throw new Mismatch(`it panicked: ${output.panic}`);
-    if (status !== undefined) node.status = status;
-    if (write !== undefined) node.writes.push({ state: after(node, write), waiting: [] });
-    this.send(node.id, messages);
-    const last = node.writes.at(-1);
-    if (last === undefined) this.send(node.id, messagesAfterWrite);
-    else last.waiting.push(...messagesAfterWrite);
-    node.applied.push(...committed);
-    node.reads.push(...(output.reads ?? []));
-    if (write !== undefined && !this.slowDisks.has(node.id)) this.finishWrites(node.id);
+  private ensureOffered({ id }: RehearsalNode, written: AdapterSnapshot): void {
+    const offer = this.offers.find(({ index }) => index === written.index);
+    const wrote = `n${id} wrote the snapshot ${shown(written)}`;
+    ensure(offer !== undefined, `${wrote}, but no node was given one up to that index`);
+    const isSame =
+      same([offer.term, offer.data], [written.term, written.data]) &&
+      sameMembers(offer.members, written.members);
+    ensure(isSame, `${wrote} instead of ${shown(offer)}`);
   }
 }
 
-/** What the disk holds once a write is durable. */
-function after(
-  { status: { term, vote, commit }, disk, writes }: RehearsalNode,
-  { entries = [], snapshot }: NonNullable<AdapterOutput['write']>,
-): StoredState {
-  const before = writes.at(-1)?.state ?? disk;
-  const [first] = entries;
-  const kept = snapshot === undefined ? before.entries : [];
-  const index = first?.index ?? Infinity;
-  return {
-    term,
-    vote,
-    commit,
-    snapshot: snapshot ?? before.snapshot,
-    entries: [...kept.filter((entry) => entry.index < index), ...entries],
-  };
+export function isFromLeader({ kind }: AdapterMessage): boolean {
+  return kind === 'append-request' || kind === 'snapshot-request';
+}
+
+export function asksForVote({ kind }: AdapterMessage): boolean {
+  return kind === 'vote-request' || kind === 'pre-vote-request';
 }

@@ -4,12 +4,18 @@
 import { AdapterFailure, type Connection } from '../connection.ts';
 import { type AnswerTo, type Call, type Capability, PROTOCOL } from '../messages.ts';
 import type { Conversation } from './conversation.ts';
+import { DECLARED_LOG } from './declared/log.ts';
+import { DECLARED_ELECTIONS } from './declared/elections.ts';
+import { DECLARED_MEMBERS } from './declared/members.ts';
+import { DECLARED_TIMES } from './declared/times.ts';
 import { ENTRIES } from './entries.ts';
-import { Mismatch, RehearsalHost } from './host.ts';
+import { RehearsalHost } from './host.ts';
 import { MEMBERS } from './members.ts';
+import { Mismatch } from './mismatch.ts';
 import { NODES } from './nodes.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
+import { VOTES } from './votes.ts';
 
 export { type Exchange, transcript } from './transcript.ts';
 
@@ -20,6 +26,8 @@ export interface ConversationResult extends Pick<Conversation, 'name' | 'require
   readonly lacks?: Capability;
   /** What the adapter did instead of what is required. */
   readonly answered?: string;
+  /** What to change in the answer to `hello`. */
+  readonly advice?: string;
   /** Why the adapter cannot continue. No other conversation follows. */
   readonly failure?: AdapterFailure;
   readonly exchanges: readonly Exchange[];
@@ -27,21 +35,26 @@ export interface ConversationResult extends Pick<Conversation, 'name' | 'require
 
 export const CONVERSATIONS: readonly Conversation[] = [
   ...NODES,
+  ...VOTES,
+  ...DECLARED_ELECTIONS,
   ...ENTRIES,
+  ...DECLARED_TIMES,
+  ...DECLARED_LOG,
   ...SNAPSHOTS,
   ...MEMBERS,
+  ...DECLARED_MEMBERS,
 ];
 
 /** Holds all conversations, or those whose name contains a text, one after the other. */
 export function* rehearse(connection: Connection, text = ''): Generator<ConversationResult> {
-  const { can } = connection.call({ call: 'hello', protocol: PROTOCOL });
+  const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // The last digit of a node's number is its id, so that people can read the calls.
   let starts = 0;
   const takeNumber = (id: number): number => (starts += 1) * 10 + id;
-  for (const { run, needs = [], voters = 3, ...about } of CONVERSATIONS) {
-    if (!about.name.includes(text)) continue;
+  for (const { run, needs = [], voters = 3, concerns, ...about } of CONVERSATIONS) {
+    if (!about.name.includes(text) || concerns?.(hello) === false) continue;
     const exchanges: Exchange[] = [];
-    const lacks = needs.find((capability) => !can.includes(capability));
+    const lacks = needs.find((capability) => !hello.can.includes(capability));
     if (lacks !== undefined) {
       yield { ...about, outcome: 'skipped', lacks, exchanges };
       continue;
@@ -50,7 +63,7 @@ export function* rehearse(connection: Connection, text = ''): Generator<Conversa
     const hosts: RehearsalHost[] = [];
     const newCluster = (): RehearsalHost => {
       const members = { voters: Array.from({ length: voters }, (_, id) => id) };
-      const host = new RehearsalHost(recorded, members, takeNumber);
+      const host = new RehearsalHost(recorded, hello, members, takeNumber);
       hosts.push(host);
       return host;
     };
@@ -65,7 +78,7 @@ export function* rehearse(connection: Connection, text = ''): Generator<Conversa
         yield { ...failed, failure: error };
         return;
       }
-      yield failed;
+      yield error.advice === undefined ? failed : { ...failed, advice: error.advice };
     }
     for (const { nodes } of hosts) {
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });

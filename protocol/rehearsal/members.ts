@@ -3,16 +3,13 @@
 import {
   change,
   type Conversation,
-  ensure,
   ensureApplied,
   ensureTaken,
+  hasMembers,
   propose,
-  same,
-  sameMembers,
-  shown,
-  withLeader,
+  withCommit,
 } from './conversation.ts';
-import { OPTIONS } from './host.ts';
+import { ensure, shown } from './mismatch.ts';
 
 export const MEMBERS: readonly Conversation[] = [
   {
@@ -20,16 +17,14 @@ export const MEMBERS: readonly Conversation[] = [
     required: 'a new member gets the whole log, and reports the members once it applies them',
     section: 'members',
     needs: ['changes'],
-    run: withLeader((cluster, leader) => {
-      propose(cluster, leader, '1.1 a');
-      const { id } = cluster.start(3);
+    run: withCommit((cluster, leader) => {
+      const node = cluster.start(3);
+      ensure(node.disk.entries.length === 0, 'n3 began a log of its own, although it only joins');
       const members = { voters: [0, 1, 2, 3] };
       change(cluster, leader, members);
       propose(cluster, leader, '1.2 b');
-      const node = cluster.node(id);
-      ensureApplied([node], ['1.1 a', '1.2 b']);
-      const reported = node.members ?? { voters: [] };
-      ensure(sameMembers(reported, members), `the last \`members\` it applied: ${shown(reported)}`);
+      ensureApplied(cluster, ['1.1 a', '1.2 b']);
+      ensure(hasMembers(node, members), `the last \`members\` it applied: ${shown(node.members)}`);
     }),
   },
   {
@@ -38,10 +33,10 @@ export const MEMBERS: readonly Conversation[] = [
     section: 'members',
     needs: ['changes'],
     voters: 2,
-    run: withLeader((cluster, leader) => {
+    run: withCommit((cluster, leader) => {
       change(cluster, leader, { voters: [leader.id] });
       cluster.stop(1 - leader.id);
-      propose(cluster, leader, '1.1 a');
+      propose(cluster, leader, '1.2 b');
     }),
   },
   {
@@ -49,16 +44,19 @@ export const MEMBERS: readonly Conversation[] = [
     required: 'a learner gets the log, but its disk does not count',
     section: 'members',
     needs: ['changes', 'learners'],
-    voters: 2,
-    run: withLeader((cluster, leader) => {
-      cluster.start(2);
-      change(cluster, leader, { voters: [0, 1], learners: [2] });
-      propose(cluster, leader, '1.1 a');
-      cluster.stop(1 - leader.id);
-      cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
-      cluster.run(5);
+    run: withCommit((cluster, leader, [one, other]) => {
+      cluster.start(3);
+      change(cluster, leader, { voters: [0, 1, 2], learners: [3] });
+      propose(cluster, leader, '1.2 b');
+      cluster.stop(one);
+      cluster.slowDisks.add(3);
+      propose(cluster, leader, '1.3 without the learner', [3]);
+      cluster.slowDisks.clear();
+      cluster.finishWrites(3);
+      cluster.stop(other);
+      cluster.call(leader.id, { call: 'propose', data: '1.4 d' });
       ensure(
-        same(leader.commands, ['1.1 a']),
+        !cluster.runUntil(() => leader.commands.includes('1.4 d')),
         'the leader committed a command that only its own disk and that of the learner have',
       );
     }),
@@ -68,11 +66,11 @@ export const MEMBERS: readonly Conversation[] = [
     required: 'two voters can be replaced by one `change`',
     section: 'members',
     needs: ['changes', 'joint-consensus'],
-    run: withLeader((cluster, leader) => {
+    run: withCommit((cluster, leader) => {
       for (const id of [3, 4]) cluster.start(id);
       change(cluster, leader, { voters: [leader.id, 3, 4] });
       for (const id of [0, 1, 2]) if (id !== leader.id) cluster.stop(id);
-      propose(cluster, leader, '1.1 a');
+      propose(cluster, leader, '1.2 b');
     }),
   },
   {
@@ -80,8 +78,7 @@ export const MEMBERS: readonly Conversation[] = [
     required: 'a leader confirms a read only while a majority answers it',
     section: 'reads',
     needs: ['reads'],
-    run: withLeader((cluster, leader) => {
-      propose(cluster, leader, '1.1 a');
+    run: withCommit((cluster, leader) => {
       const { commit } = leader.status;
       cluster.call(leader.id, { call: 'read', request: '2.1' });
       cluster.run(10);
@@ -99,13 +96,11 @@ export const MEMBERS: readonly Conversation[] = [
     required: 'after `transfer`, the target leads the next term',
     section: 'elections',
     needs: ['transfer'],
-    run: withLeader((cluster, leader) => {
-      cluster.run(4);
-      const to = (leader.id + 1) % 3;
-      ensureTaken(cluster.call(leader.id, { call: 'transfer', to }));
-      cluster.run(OPTIONS.electionTimeoutTicksMin - 1);
-      const next = cluster.leader?.id ?? 'no node';
-      ensure(next === to, `${next === 'no node' ? next : `n${next}`} leads instead of n${to}`);
+    run: withCommit((cluster, leader, [to]) => {
+      ensureTaken(cluster.call(leader.id, { call: 'transfer', to }).refused);
+      const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
+      const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
+      ensure(hasMoved, `${next} leads instead of n${to}`);
     }),
   },
 ];

@@ -1,7 +1,8 @@
-// Conversations about time, elections and votes.
+// Conversations with one node: how it starts, and how its time passes.
 
-import { type Conversation, ensure, shown, withLeader } from './conversation.ts';
-import { OPTIONS, type SentMessage } from './host.ts';
+import { type Conversation, takesGivenLogs, ticksToCampaign } from './conversation.ts';
+import { asksForVote, OPTIONS } from './host.ts';
+import { ensure, shown } from './mismatch.ts';
 
 export const NODES: readonly Conversation[] = [
   {
@@ -9,20 +10,31 @@ export const NODES: readonly Conversation[] = [
     required: 'the answer to `start` has the status: a follower with the term and vote of its disk',
     section: 'status',
     run(cluster) {
-      const { status } = cluster.start(0, { term: 3, vote: 2 });
-      const isSo = status.role === 'follower' && status.term === 3 && status.vote === 2;
-      ensure(isSo, `the status ${shown(status)}, for a disk with term 3 and a vote for n2`);
+      // From version 2 on, a library may keep its vote in `state`, which only it can write.
+      const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
+      const isGiven = takesGivenLogs(cluster);
+      const {
+        status,
+        disk,
+        answers: [first],
+      } = cluster.start(0, isGiven ? given : {});
+      const { term, vote } = isGiven ? given : disk;
+      ensure((first.status ?? first.statusAfterWrite) !== undefined, 'no `status`');
+      // A node that asks for pre-votes has changed nothing yet.
+      const follows = status.role === 'follower' || status.role === 'pre-candidate';
+      const isSo = follows && status.term === term && status.vote === vote;
+      ensure(isSo, `the status ${shown(status)}, for a disk with term ${term} and vote ${vote}`);
     },
   },
   {
     name: 'quiet ticks',
-    required: 'a node waits for the shortest election timeout before it does anything',
+    required: 'a node waits for the shortest election timeout before it campaigns',
     section: 'elections',
     run(cluster) {
       cluster.start(0);
-      const least = OPTIONS.electionTimeoutTicksMin - 1;
-      const ticks = cluster.tick([0], least);
-      ensure(ticks === least, `it stopped after ${ticks} of ${least} ticks`);
+      const least = OPTIONS.electionTimeoutTicksMin;
+      const ticks = ticksToCampaign(cluster, 0);
+      ensure(ticks >= least, `it campaigned after ${ticks} of ${least} ticks`);
     },
   },
   {
@@ -31,10 +43,11 @@ export const NODES: readonly Conversation[] = [
     section: 'time',
     run(cluster) {
       const node = cluster.start(0);
+      const before = node.answers.length;
       const ticks = cluster.tick([0], 1000);
       const most = 2 * OPTIONS.electionTimeoutTicksMax;
       ensure(ticks <= most, `no election began within ${most} ticks; ${ticks} passed`);
-      const hasOutput = node.status.term > 0 || cluster.sent.length > 0;
+      const hasOutput = node.answers.slice(before).some((one) => Object.keys(one).length > 0);
       ensure(hasOutput, `it stopped after ${ticks} of 1000 ticks without any output`);
     },
   },
@@ -46,8 +59,23 @@ export const NODES: readonly Conversation[] = [
     run(cluster) {
       cluster.start(0);
       cluster.call(0, { call: 'timeout', ticks: 0 });
-      const ticks = cluster.tick([0], 100);
-      ensure(ticks === 1, `it campaigned after ${ticks} ticks`);
+      cluster.messages = [];
+      cluster.tick([0]);
+      ensure(cluster.messages.some(asksForVote), 'it asked for no vote or pre-vote in that tick');
+    },
+  },
+  {
+    name: 'a campaign',
+    required:
+      'after `campaign`, the node asks for votes or pre-votes without waiting for a timeout',
+    section: 'elections',
+    needs: ['campaign'],
+    run(cluster) {
+      cluster.start(0);
+      cluster.messages = [];
+      cluster.call(0, { call: 'campaign' });
+      cluster.tick([0]);
+      ensure(cluster.messages.some(asksForVote), 'a tick later, it had asked for none');
     },
   },
   {
@@ -55,22 +83,24 @@ export const NODES: readonly Conversation[] = [
     required: 'the same `start` and the same calls give the same answers, whatever other nodes do',
     section: 'nodes',
     run(_, newCluster) {
-      const answersOf = (isDisturbed: boolean): readonly string[] => {
+      const answersOf = ({ isDisturbed = false, verbose = false } = {}): readonly string[] => {
         const cluster = newCluster();
-        const node = cluster.start(0);
+        const node = cluster.start(0, {}, { verbose });
         const others = newCluster();
         return Array.from({ length: 20 }, (_, round) => {
           if (isDisturbed) {
-            if (round % 5 === 0) others.start(1, {}, round);
-            others.tick([1], 3);
+            others.start(1, {}, { seed: round });
+            others.tick([1], 25);
+            others.stop(1);
           }
-          return `${cluster.tick([0], 100)} ticks and ${shown(node.status)}`;
+          return `${ticksToCampaign(cluster, 0)} ticks and ${shown(node.status)}`;
         });
       };
-      const first = answersOf(false);
+      const first = answersOf();
       for (const [again, what] of [
-        [answersOf(false), 'the second time'],
-        [answersOf(true), 'beside another node'],
+        [answersOf(), 'the second time'],
+        [answersOf({ isDisturbed: true }), 'beside another node'],
+        [answersOf({ verbose: true }), 'with `verbose`'],
       ] as const) {
         const at = first.findIndex((answer, round) => answer !== again[round]);
         ensure(at < 0, `at first ${first[at]}, but ${what} ${again[at]}`);
@@ -85,114 +115,12 @@ export const NODES: readonly Conversation[] = [
       const timeouts = new Set<number>();
       for (let seed = 1; seed <= 20; seed++) {
         const cluster = newCluster();
-        cluster.start(0, {}, seed * 7919);
-        timeouts.add(cluster.tick([0], 1000));
+        cluster.start(0, {}, { seed: seed * 7919 });
+        timeouts.add(ticksToCampaign(cluster, 0));
       }
       const [always] = timeouts;
+      ensure(!timeouts.has(Infinity), 'it sent no `vote-request` or `pre-vote-request`');
       ensure(timeouts.size > 1, `with each of 20 seeds, it campaigned after ${always} ticks`);
     },
   },
-  {
-    name: 'a candidate’s own vote',
-    required: 'a candidate counts its own vote only once that is durable',
-    section: 'writes',
-    needs: ['campaign'],
-    run(cluster) {
-      const { writes } = cluster.start(0);
-      cluster.start(1);
-      cluster.slowDisks.add(0);
-      cluster.call(0, { call: 'campaign' });
-      ensure(writes.length > 0, 'it campaigned without a `write` for its term and vote');
-      cluster.settle();
-      ensure(cluster.leader === undefined, 'it leads with only one durable vote of three');
-      cluster.finishWrites(0);
-      cluster.settle();
-      const { role } = cluster.node(0).status;
-      ensure(role === 'leader', `once its own vote and that of n1 were durable, it was a ${role}`);
-    },
-  },
-  {
-    name: 'a vote',
-    required: 'a vote is sent only once it is durable',
-    section: 'messages',
-    needs: ['campaign'],
-    run(cluster) {
-      cluster.start(0);
-      const voter = cluster.start(1);
-      cluster.slowDisks.add(1);
-      cluster.loses = ({ to }) => to !== 1;
-      cluster.call(0, { call: 'campaign' });
-      cluster.settle();
-      ensure(!cluster.sent.some(isVote), 'it sent its vote before that was durable');
-      cluster.finishWrites(1);
-      ensure(voter.disk.vote === 0, `its disk has the vote ${voter.disk.vote} instead of 0`);
-      ensure(cluster.sent.some(isVote), 'it sent no `vote-response` once its vote was durable');
-    },
-  },
-  {
-    name: 'a vote before a restart',
-    required: 'a node that has voted gives no other vote in the same term after a restart',
-    section: 'restarts',
-    needs: ['campaign'],
-    run(cluster) {
-      const candidate = cluster.start(0);
-      cluster.start(1, { term: 1, vote: 2 });
-      cluster.call(0, { call: 'campaign' });
-      cluster.settle();
-      const { role, term } = candidate.status;
-      ensure(term !== 1 || role !== 'leader', 'it voted for n2, and then for n0');
-    },
-  },
-  {
-    name: 'an election',
-    required: 'one of three nodes becomes leader, and the others report it as their `leader`',
-    section: 'status',
-    run: withLeader((cluster, leader) => {
-      cluster.run(4 * OPTIONS.heartbeatTicks);
-      for (const { id, status } of cluster.nodes.values()) {
-        const isSo = status.leader === leader.id;
-        ensure(isSo, `n${leader.id} leads, but n${id} reports the leader ${status.leader}`);
-      }
-    }),
-  },
-  {
-    name: 'what messages say',
-    required: 'messages have their kind, and say what they ask for, grant and refuse',
-    section: 'messages',
-    needs: ['campaign'],
-    run(cluster) {
-      const first = { index: 1, term: 1, data: '1.1 a' };
-      cluster.start(0, { term: 1, entries: [first] });
-      cluster.start(1, { term: 1, entries: [first] });
-      cluster.start(2, { term: 1, entries: [first, { index: 2, term: 1, data: '1.2 b' }] });
-      cluster.call(0, { call: 'campaign' });
-      cluster.run(10);
-      const sent = (from: number, kind: SentMessage['kind'], isIt: (one: SentMessage) => boolean) =>
-        cluster.sent.some((one) => one.from === from && one.kind === kind && isIt(one));
-      ensure(
-        sent(0, 'vote-request', ({ index, logTerm }) => index === 1 && logTerm === 1),
-        'no `vote-request` of n0 says that its log ends with index 1 of term 1',
-      );
-      ensure(
-        sent(1, 'vote-response', ({ refused = false }) => !refused),
-        'no `vote-response` of n1 grants its vote',
-      );
-      ensure(
-        sent(2, 'vote-response', ({ refused = false }) => refused),
-        'no `vote-response` of n2 has `refused`, although its log is longer than that of n0',
-      );
-      ensure(
-        sent(0, 'append-request', ({ index, entries = 0 }) => index === 1 && entries > 0),
-        'no `append-request` of n0 has new entries after index 1',
-      );
-      ensure(
-        sent(1, 'append-response', ({ index, refused = false }) => index === 2 && !refused),
-        'no `append-response` of n1 says that its log equals the leader’s up to index 2',
-      );
-    },
-  },
 ];
-
-function isVote({ kind, refused = false }: SentMessage): boolean {
-  return kind === 'vote-response' && !refused;
-}

@@ -3,18 +3,17 @@
 import {
   change,
   type Conversation,
-  elected,
-  ensure,
   ensureApplied,
   nextLeader,
   propose,
-  same,
-  sameMembers,
-  shown,
-  takeSnapshot,
-  withLeader,
+  withCommit,
 } from './conversation.ts';
-import type { RehearsalHost, SentMessage } from './host.ts';
+import type { RehearsalHost } from './host.ts';
+import { ensure } from './mismatch.ts';
+import { endOf, type RehearsalNode } from './node.ts';
+
+/** How many offers, each after one more command, a library may let pass. */
+export const OFFERS_MAX = 200;
 
 export const SNAPSHOTS: readonly Conversation[] = [
   {
@@ -23,15 +22,7 @@ export const SNAPSHOTS: readonly Conversation[] = [
     section: 'snapshots',
     needs: ['snapshots'],
     run(cluster) {
-      const { snapshot, late } = behindSnapshot(cluster);
-      cluster.run(60);
-      const stored = cluster.node(late).disk.snapshot;
-      ensure(stored !== null, 'it reported no `snapshot` in `write` within 60 ticks');
-      const { members, ...rest } = stored;
-      const isSame =
-        sameMembers(members, snapshot.members) && same(rest, { ...snapshot, members: undefined });
-      ensure(isSame, `it wrote ${shown(stored)} instead of ${shown(snapshot)}`);
-      ensureApplied([cluster.node(late)], ['1.2 b']);
+      ensureCatchesUp(cluster, behindSnapshot(cluster));
     },
   },
   {
@@ -40,13 +31,12 @@ export const SNAPSHOTS: readonly Conversation[] = [
     section: 'snapshots',
     needs: ['snapshots'],
     run(cluster) {
-      const { late } = behindSnapshot(cluster);
+      const nodes = behindSnapshot(cluster);
       let lost = 0;
       cluster.loses = ({ kind }) => kind === 'snapshot-request' && ++lost === 1;
-      cluster.run(60);
-      ensure(lost > 0, 'the leader sent no `snapshot-request` within 60 ticks');
-      const isThere = cluster.node(late).disk.snapshot !== null;
-      ensure(isThere, 'no snapshot arrived in the 60 ticks after that');
+      const isSent = cluster.runUntil(() => lost > 0);
+      ensure(isSent, `the leader sent no \`snapshot-request\` within ${cluster.patience} ticks`);
+      ensureCatchesUp(cluster, nodes);
     },
   },
   {
@@ -56,56 +46,91 @@ export const SNAPSHOTS: readonly Conversation[] = [
     needs: ['snapshots'],
     run(cluster) {
       const { leader, late } = behindSnapshot(cluster);
-      cluster.run(60);
-      const old = cluster.sent.find(({ kind }: SentMessage) => kind === 'snapshot-request');
-      ensure(old !== undefined, 'the leader sent no `snapshot-request` within 60 ticks');
+      ensureCatchesUp(cluster, { leader, late });
+      const chunks = cluster.sent.filter(({ kind }) => kind === 'snapshot-request');
       propose(cluster, leader, '1.3 c');
-      cluster.deliver(old);
+      for (const chunk of chunks) cluster.deliver(chunk);
       propose(cluster, leader, '1.4 d');
-      ensureApplied([cluster.node(late)], ['1.2 b', '1.3 c', '1.4 d']);
+      ensureApplied(cluster, leader.commands);
     },
   },
   {
     name: 'a log without entries',
-    required: 'nodes restart from a snapshot alone, and continue after it',
+    required: 'nodes restart from their snapshots, and continue after them',
     section: 'restarts',
     needs: ['snapshots'],
-    run(cluster) {
-      const snapshot = { index: 7, term: 3, members: { voters: [0, 1, 2] }, data: 'seven' };
-      for (const id of [0, 1, 2]) cluster.start(id, { term: 3, commit: 7, snapshot });
+    run: withCommit((cluster, old) => {
+      const { index } = old.last;
+      for (const node of cluster.nodes.values()) compactPast(cluster, old, node, index);
+      const disks = [0, 1, 2].map((id) => cluster.stop(id));
+      for (const [id, disk] of disks.entries()) cluster.start(id, disk);
       const leader = nextLeader(cluster);
-      propose(cluster, leader, '1.1 a');
-      const [{ index }] = leader.applied;
-      ensure(index === 8, `the first entry that the leader applied is ${index} instead of 8`);
-    },
+      propose(cluster, leader, '1.2 b');
+      const [{ index: first }] = leader.applied;
+      const next = (disks[leader.id].snapshot?.index ?? 0) + 1;
+      ensure(
+        first === next,
+        `the first entry that the leader applied is ${first} instead of ${next}`,
+      );
+      ensureApplied(cluster, [...old.commands, '1.2 b']);
+    }),
   },
   {
     name: 'a snapshot for a new member',
-    required: 'a new member gets a snapshot that was taken after it joined, and no earlier one',
+    required: 'a new member catches up with a snapshot from before or after it joined',
     section: 'snapshots',
     needs: ['changes', 'snapshots'],
-    run: withLeader((cluster, leader) => {
-      propose(cluster, leader, '1.1 a');
-      takeSnapshot(cluster, leader, 'three members');
-      cluster.start(3);
+    run: withCommit((cluster, leader) => {
+      compactPast(cluster, leader, leader, leader.last.index);
+      const late = cluster.start(3);
       change(cluster, leader, { voters: [0, 1, 2, 3] });
-      takeSnapshot(cluster, leader, 'four members');
+      cluster.offerSnapshot(leader);
+      cluster.offerCompaction(leader);
       propose(cluster, leader, '1.2 b');
-      ensureApplied([cluster.node(3)], ['1.2 b']);
-      const data = cluster.node(3).disk.snapshot?.data;
-      ensure(data === 'four members', `the snapshot on its disk has the data ${shown(data)}`);
+      ensureCatchesUp(cluster, { leader, late });
     }),
   },
 ];
 
 /** A cluster in which the node `late` needs the snapshot, and then the command `1.2 b`. */
-function behindSnapshot(cluster: RehearsalHost) {
-  const leader = elected(cluster);
-  const late = (leader.id + 1) % 3;
-  const disk = cluster.stop(late);
-  propose(cluster, leader, '1.1 a');
-  const snapshot = takeSnapshot(cluster, leader, 'state after a');
+const behindSnapshot = withCommit((cluster, leader, [id]) => {
+  const disk = cluster.stop(id);
+  proposeAnother(cluster, leader);
+  compactPast(cluster, leader, leader, endOf(disk).index + 1);
   propose(cluster, leader, '1.2 b');
-  cluster.start(late, disk);
-  return { leader, late, snapshot };
+  return { leader, late: cluster.start(id, disk) };
+});
+
+function ensureCatchesUp(
+  cluster: RehearsalHost,
+  { leader, late }: ReturnType<typeof behindSnapshot>,
+): void {
+  ensure(
+    cluster.runUntil(() => late.answers.some(({ write }) => write?.snapshot !== undefined)),
+    `n${late.id} reported no \`snapshot\` in \`write\` within ${cluster.patience} ticks`,
+  );
+  ensureApplied(cluster, leader.commands);
+}
+
+/** Offers snapshots to a node until the entry at `index` has left its disk. */
+function compactPast(
+  cluster: RehearsalHost,
+  leader: RehearsalNode,
+  node: RehearsalNode,
+  index: number,
+): void {
+  for (let offers = 1; ; offers++) {
+    cluster.offerSnapshot(node);
+    cluster.offerCompaction(node);
+    if (node.disk.entries.every((entry) => entry.index > index)) return;
+    ensure(
+      offers < OFFERS_MAX,
+      `after ${offers} commands and offers, no \`write.compact\` of n${node.id} has removed entry ${index}; set the library to keep fewer entries`,
+    );
+    proposeAnother(cluster, leader);
+  }
+}
+
+export function proposeAnother(cluster: RehearsalHost, leader: RehearsalNode): void {
+  propose(cluster, leader, `4.${leader.commands.length} more`);
 }

@@ -29,8 +29,7 @@ test('a failed conversation says what was required and answered, and what to typ
     answered  it sent its vote before that was durable
     read      docs/protocol.md#messages
 
-    → {"call":"campaign","node":340}
-    ← {"status":{"role":"candidate","term":1`);
+    → {"call":`);
   expect(out).toContain(`npx whitewater check-adapter "${command}" --grep "a vote" --trace\n`);
   expect(out).not.toContain('a planted fault');
 });

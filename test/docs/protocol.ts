@@ -138,7 +138,8 @@ function conversation(): string {
       return answer;
     },
   };
-  const host = new RehearsalHost(recorded, { voters: [0, 1] }, (id) => id + 1);
+  const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
+  const host = new RehearsalHost(recorded, hello, { voters: [0, 1] }, (id) => id + 1);
   const deliverNext = (): void => {
     const message = host.messages.shift();
     if (message !== undefined) host.deliver(message);

@@ -56,9 +56,9 @@ const MISTAKES: Readonly<Record<string, readonly [mistake: string, Mistake]>> = 
     (answer) =>
       answering(({ committed = [] }) => {
         for (const { members } of committed) {
-          if (members === undefined || !members.voters.includes(2)) continue;
-          members.voters = [0, 1];
-          members.learners = [2];
+          if (members === undefined || !members.voters.includes(3)) continue;
+          members.voters = [0, 1, 2];
+          members.learners = [3];
         }
       })(changing(({ voters, learners = [] }) => ({ voters: [...voters, ...learners] }))(answer)),
   ],

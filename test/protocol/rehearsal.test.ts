@@ -49,6 +49,10 @@ const MISTAKES: Readonly<Record<string, readonly [mistake: string, Mistake]>> = 
     'ignores `timeout`',
     (answer) => (call) => (call.call === 'timeout' ? {} : answer(call)),
   ],
+  'a campaign': [
+    'ignores `campaign`',
+    (answer) => (call) => (call.call === 'campaign' ? {} : answer(call)),
+  ],
   'an election': [
     'does not report the leader',
     answering(({ status }) => {

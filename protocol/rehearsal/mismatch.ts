@@ -1,0 +1,39 @@
+// How a conversation compares what it gets, and how it ends if that is not what is required.
+
+import type { Members } from '../messages.ts';
+
+/** Ends a conversation that does not go as required. The message says what was answered. */
+export class Mismatch extends Error {
+  /** What to change in the answer to `hello`, if that is what is wrong. */
+  readonly advice: string | undefined;
+
+  constructor(answered: string, advice?: string) {
+    super(answered);
+    this.advice = advice;
+  }
+}
+
+export function ensure(isSo: boolean, answered: string): asserts isSo {
+  if (!isSo) throw new Mismatch(answered);
+}
+
+/** Compares members in any order. A list that is left out is empty. */
+export function sameMembers(one: Members, other: Members): boolean {
+  const lists = ({ voters, outgoing = [], learners = [] }: Members): number[][] =>
+    [voters, outgoing, learners].map((ids) => ids.toSorted((a, b) => a - b));
+  return same(lists(one), lists(other));
+}
+
+export function same(one: unknown, other: unknown): boolean {
+  return shown(one) === shown(other);
+}
+
+/** As JSON with sorted keys, because their order means nothing. */
+export function shown(value: unknown): string {
+  return JSON.stringify(value, (_, part: unknown) => sorted(part)) ?? 'nothing';
+}
+
+function sorted(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
