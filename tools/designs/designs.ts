@@ -1,0 +1,108 @@
+// The legal designs of docs/designs.md, as switches of the implementation in raft/.
+
+import { type Answerer, createAdapter, isSwitch, type Switch } from './raft/index.ts';
+
+/** The variants of each design, by its number. `paper` has no switch on. */
+export const VARIANTS: Readonly<Record<number, readonly (Switch | 'paper')[]>> = {
+  1: ['paper'],
+  2: ['always-pre-vote', 'always-check-quorum', 'never-joint', 'always-joint'],
+  3: ['no-no-op'],
+  4: ['separate-vote', 'stored-state', 'snapshot-extra'],
+  5: ['vote-for-winner', 'vote-cleared'],
+  6: ['old-leader-hint'],
+  7: ['blocking', 'status-after-write'],
+  8: ['separate-truncation', 'separate-purge'],
+  9: ['own-snapshots', 'chunks'],
+  10: ['keeps-log'],
+  11: ['rpc', 'lost-messages'],
+  12: ['resumes'],
+  13: ['mapped-terms'],
+  14: ['half-commits'],
+  15: ['steps-down-later', 'keeps-leading', 'tells-removed', 'fresh-ids'],
+  16: ['empty-joiners', 'first-entry'],
+  17: ['log-end', 'silent-refusals'],
+  18: ['sole-voter'],
+  19: ['late-refusals', 'other-messages'],
+  20: ['no-timers', 'derived-heartbeat', 'pre-vote-at-start'],
+};
+
+/** The designs of three libraries. They have none of their code, and none of their defects. */
+const COMBINATIONS = new Map<string, readonly Switch[]>([
+  [
+    'like-hashicorp',
+    [
+      'always-check-quorum',
+      'never-joint',
+      'separate-vote',
+      'stored-state',
+      'snapshot-extra',
+      'old-leader-hint',
+      'separate-truncation',
+      'separate-purge',
+      'keeps-log',
+      'lost-messages',
+      'first-entry',
+      'late-refusals',
+      'other-messages',
+      'no-timers',
+      'derived-heartbeat',
+    ],
+  ],
+  [
+    'like-openraft',
+    [
+      'never-pre-vote',
+      'never-check-quorum',
+      'always-joint',
+      'snapshot-extra',
+      'vote-for-winner',
+      'separate-truncation',
+      'separate-purge',
+      'chunks',
+      'rpc',
+      'resumes',
+      'mapped-terms',
+      'steps-down-later',
+      'first-entry',
+      'late-refusals',
+      'no-timers',
+    ],
+  ],
+  [
+    'like-microraft',
+    [
+      'always-check-quorum',
+      'never-joint',
+      'stored-state',
+      'status-after-write',
+      'chunks',
+      'half-commits',
+      'fresh-ids',
+      'late-refusals',
+      'other-messages',
+      'no-timers',
+      'pre-vote-at-start',
+    ],
+  ],
+]);
+
+/** The names of all variants and combinations. */
+export const DESIGNS: readonly string[] = [
+  ...Object.values(VARIANTS).flat(),
+  ...COMBINATIONS.keys(),
+];
+
+/** Reads a name such as `rpc`, `like-openraft` or `rpc+chunks`. Errors: throws for an unknown one. */
+export function switchesIn(design: string): readonly Switch[] {
+  return design.split('+').flatMap((word) => {
+    if (isSwitch(word)) return [word];
+    const switches = word === 'paper' ? [] : COMBINATIONS.get(word);
+    if (switches !== undefined) return switches;
+    throw new RangeError(`there is no design "${word}"; choose from ${DESIGNS.join(', ')}`);
+  });
+}
+
+/** Makes an adapter with this design, for `connectionTo`. */
+export function createDesign(design: string): Answerer {
+  return createAdapter(switchesIn(design), design);
+}

@@ -1,0 +1,68 @@
+// `npm run designs`: each legal design must pass `check-adapter` and random runs.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
+import { grouped } from '../../sim/index.ts';
+import { createDesign, DESIGNS, switchesIn } from './designs.ts';
+import { failedConversations, randomRun, type Trial } from './trial.ts';
+
+const command = new Command('npm run designs --')
+  .description('Tests correct implementations of Raft with unusual designs. All of them must pass.')
+  .argument('[designs...]', 'such as rpc, like-openraft or rpc+chunks; by default all', known)
+  .option('--runs <n>', 'how many random runs to make of each', natural, 1000)
+  .option('--first <n>', 'the number of the first run', natural, 1)
+  .option('--out <folder>', 'where to save runs that fail', 'whitewater-out/designs')
+  .parse();
+const { runs, first, out } = command.opts();
+const chosen = command.args.length > 0 ? command.args : DESIGNS;
+
+const failed = chosen.filter((design) => !passes(design));
+const { user, system } = process.cpuUsage();
+const seconds = Math.round((user + system) / 1e6);
+console.log(`${chosen.length - failed.length} of ${chosen.length} pass, CPU time: ${seconds} s`);
+process.exitCode = failed.length === 0 ? 0 : 1;
+
+function passes(design: string): boolean {
+  const create = () => createDesign(design);
+  const adapter = `"node .whitewater/designs/adapter.js ${design}"`;
+  const conversations = failedConversations(create);
+  for (const failure of conversations) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
+  let passed = 0;
+  for (let number = first; number < first + runs; number++) {
+    const trial = randomRun(create, `${design}-${number}`);
+    const { verdict, failure, skipped, seed } = trial.result;
+    if (verdict === 'passed') passed += 1;
+    else {
+      const why = failure?.message ?? skipped?.reason;
+      report(`${seed} ${verdict}: ${why}`, `run ${save(trial)} --adapter ${adapter}`);
+    }
+  }
+  console.log(`${design}: ${grouped(passed)} of ${grouped(runs)} runs pass`);
+  return conversations.length === 0 && passed === runs;
+}
+
+function save({ run }: Trial): string {
+  const file = join(out, `${run.spec.seed}.raft`);
+  mkdirSync(out, { recursive: true });
+  writeFileSync(file, run.planText());
+  return file;
+}
+
+function report(message: string, words: string): void {
+  console.log(`✗ ${message}\n  reproduce  npx whitewater ${words}`);
+}
+
+function known(design: string): string {
+  try {
+    switchesIn(design);
+    return design;
+  } catch (error) {
+    throw error instanceof RangeError ? new InvalidArgumentError(error.message) : error;
+  }
+}
+
+function natural(text: string): number {
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Use a whole number.');
+  return Number(text);
+}

@@ -1,0 +1,32 @@
+// What a design has to pass: the conversations of `check-adapter`, and random runs.
+
+import { checkPlantedFault } from '../../cli/planted-fault.ts';
+import type { TestResult } from '../../dsl/index.ts';
+import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
+import { Adapter, connectionTo, rehearse } from '../../protocol/index.ts';
+import type { Answerer } from './raft/index.ts';
+
+/** The conversations that fail, each with what was answered. */
+export function failedConversations(create: () => Answerer): string[] {
+  const open = () => connectionTo(create);
+  return [...rehearse(open()), checkPlantedFault(open)].flatMap(({ outcome, name, answered }) =>
+    outcome === 'failed' ? [`${name}: ${answered}`] : [],
+  );
+}
+
+export interface Trial {
+  readonly run: RandomRun;
+  readonly result: TestResult;
+}
+
+/** Makes a run as `whitewater fuzz` does by default. */
+export function randomRun(
+  create: () => Answerer,
+  seed: string,
+  overrides: RunSpec['overrides'] = {},
+): Trial {
+  const raft = new Adapter(() => connectionTo(create));
+  const run = new RandomRun({ seed, profile: 'everything', overrides, edition: '0.6' }, { raft });
+  while (!run.advance(1000));
+  return { run, result: run.result() };
+}
