@@ -9,7 +9,7 @@ import type { OtherMessage, Packet } from './common/packet.ts';
 import { takeRequest, takeResponse } from './fast-path.ts';
 import { linkKey, type LossReason } from './network/network.ts';
 import { reportLoss, reportSnapshot } from './server/host-duties.ts';
-import { afterCall } from './server/output-handler.ts';
+import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
@@ -149,7 +149,11 @@ function take(
     default:
       world.raft.step(core, packet, out);
   }
+  const isIgnored = out.isEmpty && (kind === 'vote-request' || kind === 'pre-vote-request');
   afterCall(world, server, core, peer);
+  // The core has an event for that, after which due writes complete. Stored tickets rely on the same
+  // order of events for a library.
+  if (isIgnored && world.raft.library !== undefined) carryOut(world, server, core);
 }
 
 /** Whether a packet comes from, or is meant for, a node that is not in this cluster any more. It is lost then. */

@@ -1,6 +1,14 @@
-// "How to add a statement" works: its steps are followed in a copy, and its scenario runs there.
+// "How to add a statement" and "How to add a call" work: their steps are followed in a copy.
 
-import { appendFileSync, cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,9 +16,14 @@ import { build } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
 import type * as Language from '../../dsl/index.ts';
 import { parseFile } from '../../dsl/index.ts';
+import type * as Protocol from '../../protocol/index.ts';
+import { answerer } from '../protocol/core-adapter.ts';
 import { blocksOf } from './pages.ts';
 
 const copy = mkdtempSync(join(tmpdir(), 'whitewater-'));
+for (const folder of ['core', 'client', 'linearizability', 'sim', 'explore', 'dsl', 'protocol'])
+  cpSync(folder, join(copy, folder), { recursive: true });
+symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
 afterAll(() => rmSync(copy, { recursive: true }));
 
 /** The block of the page that belongs to a file. */
@@ -20,30 +33,63 @@ function blockFor(file: string): string {
   return found[0].text.replace(/^ {3}/gm, '');
 }
 
-test('one new file and one line in the list add a statement', async () => {
-  for (const folder of ['core', 'client', 'linearizability', 'sim', 'explore', 'dsl'])
-    cpSync(folder, join(copy, folder), { recursive: true });
-  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
-  const line = blockFor('dsl/statements/index.ts');
-  expect(line.trim().split('\n')).toHaveLength(1);
-  writeFileSync(join(copy, 'dsl/statements/reboot.ts'), blockFor('dsl/statements/reboot.ts'));
-  appendFileSync(join(copy, 'dsl/statements/index.ts'), line);
-  const outfile = join(copy, 'dsl.mjs');
+async function bundled(name: string): Promise<typeof Language & typeof Protocol> {
+  const outfile = join(copy, `${name}.mjs`);
+  const contents = "export * from './dsl/index.ts'; export * from './protocol/index.ts';";
   await build({
-    entryPoints: [join(copy, 'dsl/index.ts')],
+    stdin: { contents, resolveDir: copy },
     outfile,
     bundle: true,
     format: 'esm',
     platform: 'node',
     packages: 'external',
   });
+  return (await import(pathToFileURL(outfile).href)) as typeof Language & typeof Protocol;
+}
+
+function addTo(file: string, list: string, line: string): void {
+  const text = readFileSync(join(copy, file), 'utf8');
+  writeFileSync(
+    join(copy, file),
+    text.replace(`const ${list} = {`, (start) => start + line),
+  );
+}
+
+test('one new file and one line in the list add a statement', async () => {
+  const line = blockFor('dsl/statements/index.ts');
+  expect(line.trim().split('\n')).toHaveLength(1);
+  writeFileSync(join(copy, 'dsl/statements/reboot.ts'), blockFor('dsl/statements/reboot.ts'));
+  appendFileSync(join(copy, 'dsl/statements/index.ts'), line);
 
   const text = blockFor('dsl/statements/reboot.raft');
   expect(parseFile('a.raft', text).diagnostics[0]?.message).toBe('there is no command `reboot`');
-  const dsl = (await import(pathToFileURL(outfile).href)) as typeof Language;
+  const dsl = await bundled('reboot');
   const { diagnostics, tests } = dsl.parseFile('a.raft', text);
   expect(diagnostics).toEqual([]);
   expect(dsl.runTest(tests[0]).verdict).toBe('passed');
   expect(dsl.printStatements(tests[0].statements)).toContain('reboot leader');
   expect(dsl.commands.map(({ name }) => name)).toContain('reboot');
+});
+
+test('four files add a call, which only adapters get that declare it', async () => {
+  for (const list of ['CALLS', 'CAPABILITIES']) addTo('protocol/messages.ts', list, blockFor(list));
+  addTo('sim/common/implementation.ts', 'CAPABILITIES', blockFor('sim/common/implementation.ts'));
+  writeFileSync(join(copy, 'dsl/statements/evict.ts'), blockFor('dsl/statements/evict.ts'));
+  appendFileSync(join(copy, 'dsl/statements/index.ts'), "export { evict } from './evict.ts';");
+  const { Adapter, connectionTo, runTest, parseFile: parse } = await bundled('evict');
+  const calls: string[] = [];
+  const runWith = (can: string[]) => {
+    const answer = answerer();
+    const declaring = (call: Protocol.Call) => {
+      calls.push(call.call);
+      const given = answer(call) as Protocol.HelloAnswer;
+      return call.call === 'hello' ? { ...given, can: [...given.can, ...can] } : given;
+    };
+    const raft = new Adapter(() => connectionTo(() => declaring));
+    return runTest(parse('a.raft', 'cluster of 3\nevict 1').tests[0], { raft });
+  };
+  expect(runWith([]).skipped?.reason).toBe('it cannot empty its caches');
+  expect(calls).not.toContain('evict');
+  expect(runWith(['eviction']).verdict).toBe('passed');
+  expect(calls).toContain('evict');
 });

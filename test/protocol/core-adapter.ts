@@ -77,6 +77,7 @@ class CoreNode {
   /** The names of reads. To the core, a read is its offset here. */
   private readonly reads: string[] = [];
   private readonly reported = new Map<string, string>();
+  private unapplied: Entry[] = [];
   private base: LogBase;
   private ticks = 0;
 
@@ -169,6 +170,9 @@ class CoreNode {
             next: Math.max(0, role.nextIndex[id] ?? 0),
           }))
         : [];
+    // The core applies entries after a snapshot of the same call, but an answer has them before it.
+    this.unapplied.push(...out.committed);
+    const committed = out.install === null ? this.unapplied.splice(0) : [];
     const parts = {
       status: this.ifNew('status', {
         role: role.kind as Status['role'],
@@ -181,7 +185,7 @@ class CoreNode {
       write: out.write.needed ? this.write() : undefined,
       messages: [...out.messages].map(messageTo),
       messagesAfterWrite: [...out.messagesAfterWrite].map(messageTo),
-      committed: [...out.committed].map(entryTo),
+      committed: committed.map(entryTo),
       reads: reads.flatMap((read) =>
         read.ok ? { request: read.request, index: read.readIndex } : [],
       ),
@@ -189,7 +193,7 @@ class CoreNode {
         read.ok ? [] : { call: 'read', request: read.request, why: read.reason },
       ),
     };
-    for (const { index } of out.committed) this.core.acknowledgeApply(node, index);
+    for (const { index } of committed) this.core.acknowledgeApply(node, index);
     out.clear();
     const isEmpty = (part: unknown): boolean =>
       part === undefined || (Array.isArray(part) && part.length === 0);
