@@ -22,6 +22,7 @@ import {
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { send } from '../send.ts';
+import { hasLeft } from './active-configurations.ts';
 import type { PendingProposal, PendingRead, Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
@@ -89,6 +90,15 @@ function serveChange(
 ): void {
   // A joint configuration is on its way to its voters; the core refuses another change anyway.
   const members = membersAfter(core.configuration, change);
+  const hasReturned = (id: number): boolean => hasLeft(world, core.configuration, id);
+  const reusesId =
+    !world.raft.about.can.has('reused-ids') &&
+    core.role.kind === 'leader' &&
+    [...members.voters, ...(members.learners ?? [])].some(hasReturned);
+  if (reusesId) {
+    answer(world, server, packet, { ok: false, reason: 'refused', why: 'ids are never reused' });
+    return;
+  }
   const outcome = world.raft.changeConfiguration(core, members, packet.request, world.out);
   let { configurationIndex: index } = core;
   if (outcome.ok) {
