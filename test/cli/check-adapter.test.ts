@@ -47,14 +47,12 @@ test('in JSON, a failed conversation has all its calls', async () => {
     name: 'a vote',
     outcome: 'failed',
     page: 'docs/protocol.md#messages',
-    exchanges: [
-      { call: { call: 'start' }, answer: { status: { role: 'follower' } } },
-      {},
-      {},
-      {},
-      {},
-    ],
   });
+  const { exchanges } = vote as { exchanges: unknown[] };
+  expect([exchanges[0], exchanges.at(-1)]).toMatchObject([
+    { call: { call: 'start' }, answer: { status: { role: 'follower' } } },
+    { call: { call: 'step' }, answer: { messages: [{ kind: 'vote-response' }] } },
+  ]);
   expect(summary).toEqual({ type: 'summary', passed: 1, failed: 1, skipped: 0, status: 1 });
 });
 
@@ -103,4 +101,20 @@ test('a conversation that does not exist', async () => {
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
   expect(err).toBe('whitewater: no conversation has xyz in its name\nhint: leave out --grep\n');
+});
+
+test('a contract that is not followed fails, with what to declare', async () => {
+  const command = adapterWith(`if (call.call === 'hello') delete answer.contract`);
+  const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'contract.']);
+  expect(status).toBe(1);
+  expect(out).toContain('✗ contract.applies\n');
+  expect(out).toContain('hint      declare `contract.applies: "during-write"`');
+});
+
+test('an adapter that refuses to start passes nothing', async () => {
+  const command = adapterWith('', `if (call.call === 'start') return { refused: 'no' }`);
+  const { status, out } = await whitewater('.', ['check-adapter', command]);
+  expect(status).toBe(1);
+  expect(out).toContain('answered  it refused to start n0: no\n');
+  expect(out).not.toContain('✓');
 });

@@ -9,7 +9,7 @@ export function tickLeader(node: Node, leader: Leader): void {
   const { now, options } = node;
   if (now - leader.heartbeatAt >= options.heartbeatTicks) heartbeat(node, leader);
   if (leader.transfer !== null && now >= leader.transfer.until) leader.transfer = null;
-  const since = now - options.electionTimeoutTicksMax;
+  const since = now - options.electionTimeoutTicksMin;
   if (!options.checkQuorum || leader.membersAt >= since) return;
   const isHeard = (id: number) => id === node.id || (leader.peers.get(id)?.heardAt ?? 0) >= since;
   if (!hasMajority(node.members, isHeard)) node.become({ kind: 'follower' });
