@@ -114,6 +114,11 @@ export abstract class Verbs extends ClusterView {
     this.statement(`campaign ${node}${options.force === true ? ' by force' : ''}`);
   }
 
+  /** Lets time pass until a node is the leader, on any implementation. Errors: a `RaftFailure` says why it cannot win. */
+  elect(node: NodeSelector, { within }: { readonly within?: number } = {}): void {
+    this.statement(`elect ${node}${within === undefined ? '' : ` within ${within}`}`);
+  }
+
   /** Makes a leader step down. */
   stepDown(node: NodeSelector = 'leader'): void {
     this.statement(`step down ${node}`);

@@ -237,7 +237,6 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('--bail', 'stop at the first failure')
     .addOption(
       new Option('-u, --update', 'rewrite the expected output below `show` statements').conflicts([
-        'adapter',
         'trace',
         'traceForm',
         'traceOut',

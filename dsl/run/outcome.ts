@@ -186,11 +186,10 @@ export class Outcome {
   }
 
   /** Keeps what a `show` prints. If its golden lines differ, that is reported, but the test continues. */
-  show(lines: readonly string[], golden: readonly GoldenLine[], place: Place): void {
+  show(lines: readonly string[], golden: readonly GoldenLine[] | null, place: Place): void {
     const { span } = place.statement;
     this.output.push({ line: span.line, text: lines });
-    // Golden lines show one implementation, down to the order of its messages.
-    if (this.state.options.raft !== undefined) return;
+    if (golden === null) return;
     const update = goldenUpdate(place.file, span, golden, lines);
     if (update === undefined) return;
     const isKnown = this.golden.some(
@@ -202,6 +201,11 @@ export class Outcome {
     this.keep('failed', place, {
       message: '`show` now prints something else',
       ...facts,
+      ...(this.state.options.raft !== undefined && {
+        why: [
+          'if these lines are only for the implementation that ships, end the `show` with `for core`',
+        ],
+      }),
       difference: goldenDifference(golden, lines),
       span: this.spanOfLine(place.file, line),
     });

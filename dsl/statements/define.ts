@@ -4,7 +4,7 @@ export const define = statement({
   family: 'files and tests',
   syntax: ['define', { name: ownName }, { parameters: orNone(list(variable)) }, { body: block }],
   help: 'Names a block. The name is then a statement of its own.',
-  example: 'define elect $node\n  set $node.leaderTimeout to 0\nend',
+  example: 'define hurry $node\n  set $node.leaderTimeout to 0\nend',
   describe: (definition, { header, source, accept }, span) => {
     const { text } = definition.name;
     const name = text.toLowerCase();

@@ -34,6 +34,7 @@ export { drop } from './drop.ts';
 export { dropIt } from './drop-it.ts';
 export { duplicate } from './duplicate.ts';
 export { edition } from './edition.ts';
+export { elect } from './elect.ts';
 export { eventually } from './eventually.ts';
 export { allowError, expectError } from './expect-error.ts';
 export { expectViolation } from './expect-violation.ts';

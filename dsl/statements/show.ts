@@ -11,7 +11,16 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Operand, Shown } from '../syntax/ast.ts';
-import { clientName, count, either, golden, node, optional, statement } from '../syntax/index.ts';
+import {
+  clientName,
+  count,
+  either,
+  flag,
+  golden,
+  node,
+  optional,
+  statement,
+} from '../syntax/index.ts';
 import { entriesOf } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
@@ -40,6 +49,7 @@ export const show = statement({
         ],
       }),
     },
+    { isForCore: flag('for core') },
     { golden },
   ],
   help: 'Prints something. Lines below it that start with `>` are the expected output.',
@@ -53,10 +63,14 @@ export const show = statement({
     trace: 'the last 10 events',
     'trace N': 'the last N events',
     'request c1.3': 'the path of the third request of client 1',
+    'for core': 'at the end: the expected output is not compared with an adapter',
   },
   example: 'show state',
-  act: ({ shown, golden }, run) => {
-    run.outcome.show(shownLines(shown, run), golden, run.place);
+  act: ({ shown, isForCore, golden }, run) => {
+    const isCompared = !isForCore || run.state.options.raft === undefined;
+    if (!isCompared)
+      run.world.note('expected output is not compared', 'its `show` says `for core`');
+    run.outcome.show(shownLines(shown, run), isCompared ? golden : null, run.place);
   },
 });
 

@@ -37,3 +37,4 @@ export {
   stepDown,
 } from './node-commands.ts';
 export { addRule, deliverByHand, dropInFlight, endRule, release } from './messages.ts';
+export { electionRound, endFavour, favour, isAhead } from './election.ts';

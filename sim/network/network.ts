@@ -39,6 +39,8 @@ export interface Rule {
   readonly since: number;
   /** How many it caught. */
   caught: number;
+  /** Whether it lasts only while an `elect` statement waits. */
+  readonly isOfElection?: boolean;
 }
 
 /** Why a packet did not arrive. `overflow`: too many were under way on its link. */

@@ -113,8 +113,8 @@ export function testedOptions({ bug, adapter, adapterTimeout, edition }: Tested 
 }
 
 /** The command that updates the golden lines of the test's file. */
-export function updateLine({ file }: Pick<Replay, 'file'>): string {
-  return `npx whitewater run ${quoted(pathOf(file))} --update`;
+export function updateLine({ file, tested }: Pick<Replay, 'file' | 'tested'>): string {
+  return `npx whitewater run ${quoted(pathOf(file))} --update${testedOptions({ ...tested, bug: undefined })}`;
 }
 
 /** The commands to type after a failure, each after its label. They are never wrapped, because they are copied. */

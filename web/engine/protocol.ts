@@ -48,7 +48,10 @@ export interface Service {
   /** Explains the last run with its cause. Null if the search does not end within `seconds`. */
   findCause(seconds: number): Promise<Explanation | null>;
   /** Reads the packed run of an HTML file, or a trace file. There is no run if the page must compute it. */
-  read(source: string | Blob): Promise<{ carried: Omit<CarriedRun, 'recorded'>; run: Run | null }>;
+  read(
+    source: string | Blob,
+    version?: string,
+  ): Promise<{ carried: Omit<CarriedRun, 'recorded'>; run: Run | null }>;
   offers(scenario: Scenario, point: Point, target: Target): Promise<readonly Offer[]>;
   fork(scenario: Scenario, point: Point, offers: readonly Offer[]): Promise<Fork>;
   /** Runs an `explore` line from a point, for at most `seconds`. `text` is the scenario that it found. */

@@ -78,10 +78,10 @@ export const service: Service = {
     return failure === undefined ? null : explain(failure, events, test.file);
   },
 
-  async read(source) {
+  async read(source, version) {
     const { recorded, ...carried } = await (typeof source === 'string'
       ? unpackRun(source)
-      : readTrace(source.stream()));
+      : readTrace(source.stream(), '', version));
     if (recorded === null) return { carried, run: null };
     const { events, nodes, result } = recorded;
     const latecomers = events.filter(

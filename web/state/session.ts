@@ -7,6 +7,7 @@ import { Engine } from '../engine/client.ts';
 import type { Point, Run, Subject } from '../engine/protocol.ts';
 import type { Offer, Target } from '../fork/index.ts';
 import { toggleLine } from '../fork/switches.ts';
+import { VERSION } from '../host.ts';
 import { endOfTick, momentAt, momentOf, translated } from '../model/queries.ts';
 import { notify, notifyError, notifyOnce } from './notices.ts';
 import { tab } from './preferences.ts';
@@ -152,7 +153,11 @@ export function openCarried(source: string | Blob): Promise<boolean> {
   return work(async (isWanted) => {
     // The user's own files get more time than a stranger's link.
     const seconds = 6 * RUN_SECONDS;
-    const { carried, run: recorded } = await engineFor(undefined, seconds).call('read', source);
+    const { carried, run: recorded } = await engineFor(undefined, seconds).call(
+      'read',
+      source,
+      VERSION,
+    );
     if (!isWanted()) return;
     const subject = { scenario: carried.scenario, bug: undefined };
     origin.value = { ...carried, isRecorded: recorded !== null && carried.isPreview !== true };

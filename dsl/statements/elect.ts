@@ -1,0 +1,113 @@
+import type { Node, NodeId } from '../../core/index.ts';
+import {
+  endpointName,
+  faults,
+  grouped,
+  hasMajority,
+  mayVote,
+  type Server,
+  type World,
+} from '../../sim/index.ts';
+import { eachNode, whyOfRole } from '../run/each-node.ts';
+import type { Problem } from '../run/result.ts';
+import { nodesOf, numberOf } from '../run/scope.ts';
+import type { Wait } from '../run/waits.ts';
+import { one, statement, within } from '../syntax/index.ts';
+
+/** Rounds of three election timeouts that a node gets without `within`. */
+const ROUNDS = 15;
+
+export const elect = statement({
+  family: 'nodes',
+  syntax: ['elect', { node: one }, { bound: within }],
+  help: 'Lets time pass until a node is the leader, and keeps others from winning. Works with every implementation.',
+  options: { 'within N': 'fails after N ticks instead of 45 times the longest election timeout' },
+  example: 'elect 1',
+  isBetweenEvents: false,
+  act: ({ node, bound }, run) => {
+    const { world } = run;
+    const problem = eachNode([node], run, 'runs', (id) => world.node(id).isLive);
+    if (problem !== undefined) return problem;
+    const [id] = nodesOf(node, run);
+    if (hasWon(world, id)) return undefined;
+    world.noteFault(id, 'elect', 'is to be elected: its rivals wait, and lose messages');
+    const most = bound === null ? ROUNDS * faults.electionRound(world) : numberOf(bound, run);
+    return run.wait(untilElected(id, world.now, most, run.state.isPlan));
+  },
+});
+
+function untilElected(id: NodeId, since: number, most: number, isPlan: boolean): Wait {
+  return (world) => {
+    const ticks = world.now - since;
+    if (ticks < most && !hasWon(world, id)) {
+      faults.favour(world, id, ticks);
+      return 'waiting';
+    }
+    faults.endFavour(world);
+    if (world.leader()?.id === id) return 'over';
+    const problem = defeat(world, world.node(id), ticks);
+    if (!isPlan) return problem;
+    world.remark('note', `skipped: ${problem.message}`);
+    return 'over';
+  };
+}
+
+/** Whether a node leads, and no voter in its reach is about to end that with a higher term. */
+function hasWon(world: World, id: NodeId): boolean {
+  const leader = world.leader();
+  if (leader?.id !== id) return false;
+  const { configuration, currentTerm } = leader.core;
+  return world.nodes.every(
+    (other) =>
+      (other.core?.currentTerm ?? 0) <= currentTerm ||
+      !mayVote(configuration, other.id) ||
+      whyOutOfReach(world, other, id) !== undefined,
+  );
+}
+
+function defeat(world: World, server: Server, ticks: number): Problem {
+  const { id, name, core, state } = server;
+  const facts = {
+    expected: `${name} is the leader`,
+    observed: `its state is ${state} after ${grouped(ticks)} ticks`,
+  };
+  const cannot = (reason: string, why: readonly string[] = []): Problem => ({
+    message: `${name} cannot win an election, because ${reason}`,
+    ...facts,
+    why,
+  });
+  if (core === null || !server.isLive) return cannot('it does not run');
+  if (!mayVote(core.configuration, id)) return cannot('it is not a voter');
+  const obstacles = world.nodes.map((voter) =>
+    voter.id === id || !mayVote(core.configuration, voter.id)
+      ? undefined
+      : (whyOutOfReach(world, voter, id) ?? whyNoVote(voter, core)),
+  );
+  const why = obstacles.filter((obstacle) => obstacle !== undefined);
+  if (!hasMajority(core.configuration, (voter) => obstacles[voter] === undefined)) {
+    return cannot('no majority can vote for it', why);
+  }
+  const leader = world.leader();
+  return {
+    message: `${name} was not elected within ${grouped(ticks)} ticks`,
+    ...facts,
+    why: [
+      ...why,
+      ...(leader === undefined ? [] : [`${leader.name} still leads`]),
+      ...whyOfRole(world, server),
+    ],
+  };
+}
+
+function whyOutOfReach({ network }: World, voter: Server, id: NodeId): string | undefined {
+  const { name, core, isLive, state } = voter;
+  if (!isLive) return `${name} is ${core === null ? state : 'paused'}`;
+  const isCut = network.isCut(id, voter.id) || network.isCut(voter.id, id);
+  return isCut ? `a link between ${endpointName(id)} and ${name} is cut` : undefined;
+}
+
+function whyNoVote({ name, core }: Server, node: Node): string | undefined {
+  if (core === null || !faults.isAhead(core, node)) return undefined;
+  const [theirs, ours] = [core, node].map(({ log }) => `${log.lastIndex}@${log.lastTerm}`);
+  return `the log of ${name} ends at ${theirs}, ahead of ${ours} on ${endpointName(node.id)}`;
+}

@@ -1,0 +1,79 @@
+// Steers an election to one node, by means that every implementation must bear: messages are lost,
+// and nodes that do not lead wait longer. No clock runs early and no leader's clock stops, so leases
+// stay valid, and no check needs an excuse.
+
+import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
+import { hasMajority, mayVote } from '../common/majority.ts';
+import type { PacketFilter } from '../network/network.ts';
+import { isRunning, type RunningServer } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** Ticks in which an undisturbed node times out and is elected, with room to spare. */
+export function electionRound({ nodes }: World): number {
+  return 3 * Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
+}
+
+/** Favours a node during the next tick. `ticks` have passed since that began. */
+export function favour(world: World, id: NodeId, ticks: number): void {
+  const { network, nodes, now } = world;
+  const round = Math.trunc(ticks / electionRound(world));
+  const rivals = nodes.filter((server) => server.id !== id);
+  const to = rivals.map((server) => server.id);
+  // Their requests still arrive, so that the node learns which term it has to beat.
+  const lost: PacketFilter[] = [
+    { kind: 'pre-vote-response', to },
+    { kind: 'vote-response', to },
+  ];
+  for (const rival of rivals.filter(isRunning)) {
+    if (rival.state === 'leader') lost.push(...againstLeader(world, id, rival.core, round));
+    else if (mustWait(rival, round)) {
+      rival.clock.stoppedUntil = Math.max(rival.clock.stoppedUntil, now + 1);
+    }
+  }
+  const rule = { action: 'drop', remaining: Infinity, since: now - ticks, caught: 0 } as const;
+  network.rules = [
+    ...network.rules.filter(({ isOfElection }) => isOfElection !== true),
+    ...lost.map((filter) => ({ ...rule, filter, isOfElection: true })),
+  ];
+  world.lastFaultAt = now;
+}
+
+/** Ends what `favour` began. The faults of the scenario stay. */
+export function endFavour({ network, nodes, now }: World): void {
+  network.rules = network.rules.filter(({ isOfElection }) => isOfElection !== true);
+  for (const { clock } of nodes) if (now > 0 && clock.stoppedUntil === now) clock.stoppedUntil -= 1;
+}
+
+/** A leader gets no new requests. Once it has brought the node up to date, it is no longer heard. */
+function againstLeader(world: World, id: NodeId, leader: Node, round: number): PacketFilter[] {
+  const requests = { kind: 'client-request', to: [leader.id] } as const;
+  const { core } = world.node(id);
+  if (core === null || !mayVote(core.configuration, id)) return [requests];
+  const hasAll = !isAhead(leader, core) && core.commitIndex >= leader.configurationIndex;
+  if (!hasAll && !(round > 0 && hasLogToWin(world, core))) return [requests];
+  const kinds = ['append-request', 'snapshot-request'] as const;
+  return [requests, ...kinds.map((kind) => ({ kind, from: [leader.id] }))];
+}
+
+/**
+ * Whether a rival's clock stops, so that its term does not rise. A follower needs time to give up its
+ * leader. Other nodes may need time too, for instance after a start, so later rounds stop fewer clocks.
+ */
+function mustWait({ core, state, disk }: RunningServer, round: number): boolean {
+  // A candidate may need only this write to become the leader.
+  if (round % 3 === 2 || disk.pending.length > 0) return false;
+  return state === 'candidate' || (round % 3 === 0 && core.leaderId === NOBODY);
+}
+
+/** Whether the logs of a majority of running nodes allow them to vote for a node. */
+function hasLogToWin({ nodes }: World, node: Node): boolean {
+  return hasMajority(node.configuration, (id) => {
+    const voter = nodes.at(id)?.core ?? null;
+    return voter !== null && !isAhead(voter, node);
+  });
+}
+
+/** Whether one log is more up to date than another (5.4.1). */
+export function isAhead({ log }: Node, { log: other }: Node): boolean {
+  return (log.lastTerm - other.lastTerm || log.lastIndex - other.lastIndex) > 0;
+}
