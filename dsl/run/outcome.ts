@@ -6,7 +6,11 @@ import {
   crashFacts,
   explainStall,
   findProperty,
+  gapsOf,
   grouped,
+  type Lack,
+  lackIn,
+  skipGap,
   ImplementationFailure,
   IS_PLANTED,
   matchesFinding,
@@ -103,10 +107,13 @@ export class Outcome {
   }
 
   /** The implementation cannot do what the test needs, which ends the test. Random runs go on without it. */
-  lack(place: Place, reason: string): void {
+  lack(place: Place, given: Lack | string): void {
+    const lack = typeof given === 'string' ? { code: 'refused', reason: given } : given;
+    const { reason } = lack;
     const { isPlan, world, test, options } = this.state;
     if (isPlan || place.isGenerated === true) {
       world.remark('note', `skipped: ${reason}`);
+      world.noteGap(skipGap('statements', lack));
       return;
     }
     if (options.open === true) {
@@ -115,17 +122,18 @@ export class Outcome {
     }
     const { file } = place;
     const { line } = place.statement.span;
-    this.skip({ reason, line: file === test.file ? line : test.line });
+    this.skip({ ...lack, line: file === test.file ? line : test.line });
   }
 
   /** Ends the test because the implementation cannot do what it needs. */
-  skip(lack: NonNullable<TestResult['skipped']>): void {
+  skip(lack: Lack & { readonly line: number }): void {
     // Whoever types or programs a test must know at once.
     if (this.state.options.open === true) {
       this.fail('broken', null, this.lackProblem(lack.reason));
       return;
     }
-    this.skipped = lack;
+    this.skipped = { reason: lack.reason, line: lack.line };
+    this.state.world.noteGap(skipGap('test', lack));
     this.verdict = 'skipped';
     this.hasEnded = true;
   }
@@ -149,7 +157,7 @@ export class Outcome {
   breakDown(error: unknown): void {
     if (error instanceof ImplementationFailure) return this.reportImplementation(error);
     if (error instanceof Unsupported) {
-      return this.skip({ reason: error.message, line: this.state.test.clusterSpan.line });
+      return this.skip({ ...lackIn(error), line: this.state.test.clusterSpan.line });
     }
     const observed = error instanceof Error ? error.message : String(error);
     const isCustom = error instanceof OwnCodeFailure;
@@ -291,6 +299,7 @@ export class Outcome {
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...this.toleratedInCopies];
+    const gaps = gapsOf(world.raft.about, world.gaps);
     const doubts = this.verdict === 'passed' ? this.doubts.list() : [];
     return {
       file: test.file,
@@ -303,6 +312,7 @@ export class Outcome {
       ...(this.failure === null ? {} : { failure: this.failure }),
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
+      ...(gaps.length === 0 ? {} : { gaps }),
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
       ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
       output: this.output,

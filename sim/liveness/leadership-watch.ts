@@ -14,7 +14,7 @@ import { insideOf, type NodeView } from '../common/node-view.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
-import type { Listener } from '../listener.ts';
+import type { Listener, Request } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -65,6 +65,14 @@ export class LeadershipWatch implements Listener {
 
   answered({ id, ownTicks }: Server, core: NodeView, by: NodeId, term: Term): void {
     if (term === core.currentTerm) (this.answeredAt[id] ??= [])[by] = ownTicks;
+  }
+
+  /** Even a request that a library refuses may end the transfer before it, which it does not report. */
+  requested({ id }: Server, _node: NodeView, request: Request): void {
+    const isTransfer = request.kind === 'client-request' && request.ask.kind === 'transfer';
+    if (isTransfer && this.world.raft.about.unreported.has('transfer-aborted')) {
+      this.transfers[id] = undefined;
+    }
   }
 
   coreEvent(server: Server, event: CoreEvent): void {

@@ -305,6 +305,7 @@ function locate(server: Server, node: NodeView, open: Open): void {
   }
   const { log } = node;
   const isOwed =
+    server.unplaced.some((each) => each.packet === packet) &&
     leads(node, ledTerm) &&
     log.baseIndex <= lastIndex &&
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
