@@ -268,6 +268,10 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
+    .addOption(stderrOption())
+    .addOption(callsOption())
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options) => {
       const { runCommand } = await import('./run/command.ts');
@@ -292,6 +296,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
+    .addOption(knownOption())
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
       const { viewCommand } = await import('./page/view.ts');
@@ -326,6 +331,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
+    .addOption(knownOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {
       const { replCommand } = await import('./repl/repl.ts');
@@ -413,6 +419,9 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(CAMPAIGN_REPORTERS))
     .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption())
+    .addOption(stderrOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (typed) => {
       const { fuzzCommand } = await import('./fuzz/fuzz.ts');
@@ -435,6 +444,9 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(stderrOption())
+    .addOption(callsOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (ticket, typed) => {
       const { replayCommand } = await import('./fuzz/replay.ts');
@@ -452,6 +464,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(knownOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
       const { shrinkCommand } = await import('./fuzz/shrink.ts');
@@ -511,6 +524,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
+    .addOption(knownOption())
     .addHelpText('after', DIAGRAM_HELP)
     .action(async (file, options) => {
       const { diagramCommand } = await import('./diagram/diagram.ts');
@@ -539,6 +553,30 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .argument('<shell>', 'bash, zsh, fish or powershell')
     .addHelpText('after', COMPLETE_HELP);
   return program;
+}
+
+function knownOption() {
+  return new Option('--known <file>', 'accept the findings that this file lists').argParser(
+    nonEmpty,
+  );
+}
+
+function updateKnownOption() {
+  return new Option('--update-known', 'write what fails into the file of --known');
+}
+
+function stderrOption() {
+  return new Option(
+    '--stderr-out <file>',
+    'write all standard error of the adapter to this file',
+  ).argParser(traceFile);
+}
+
+function callsOption() {
+  return new Option(
+    '--calls-out <file>',
+    'save the adapter’s calls in the first failure, or else in the last run',
+  ).argParser(traceFile);
 }
 
 function causeOption() {

@@ -17,11 +17,20 @@ import type { Implementation, RaftFactory, TraceEvent } from '../sim/index.ts';
 import type { Tested } from '../view/index.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
+import type { KnownFindings } from './known/list.ts';
+import type { KnownPattern } from './known/match.ts';
+import { withKnown } from './known/modules.ts';
 
 /** What is tested, and how. Plain data. */
 export interface EngineOptions extends Tested {
   /** False for `--no-cause`. */
   readonly cause?: boolean | undefined;
+  /** Files for the adapter's standard error, and for the calls of a run. */
+  readonly stderrOut?: string | undefined;
+  readonly callsOut?: string | undefined;
+  readonly updateKnown?: boolean | undefined;
+  /** For a thread: the known findings that count, so that it does not read the list again. */
+  readonly patterns?: readonly KnownPattern[] | undefined;
 }
 
 /** Options of one run. */
@@ -78,6 +87,9 @@ export type Modules = typeof Language &
     readonly twin?: Language.CauseOptions['twin'];
     /** Whether the search for causes is left out. */
     readonly skipsCause?: boolean;
+    /** With `--known`: the cases that count, and outside threads, their list. */
+    readonly patterns?: readonly KnownPattern[];
+    readonly known?: KnownFindings;
   };
 
 /** The real language, or one that tests something else. Errors: as `loadModules`. */
@@ -112,7 +124,7 @@ export async function loadModules(
   folder = '.',
   isStopped?: () => boolean,
 ): Promise<Modules> {
-  const modules = await modulesOf(options, folder, isStopped);
+  const modules = await knowing(await modulesOf(options, folder, isStopped), options, folder);
   const parseFile: Modules['parseFile'] = (...given) => {
     const file = modules.parseFile(...given);
     const tests = file.tests.map((test) => ({ ...test, edition: test.edition ?? options.edition }));
@@ -121,17 +133,35 @@ export async function loadModules(
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }
 
+async function knowing(modules: Modules, options: EngineOptions, folder: string): Promise<Modules> {
+  const { known: file, updateKnown = false, patterns } = options;
+  if (patterns !== undefined) return withKnown(modules, patterns);
+  if (file === undefined && !updateKnown) return modules;
+  try {
+    if (file === undefined)
+      throw new UsageError('--update-known needs the file to write', 'add --known known.json');
+    const { KnownFindings } = await import('./known/list.ts');
+    const known = new KnownFindings(file, updateKnown, modules, folder);
+    await known.verify();
+    return { ...withKnown(modules, known.patterns), known };
+  } catch (error) {
+    modules.raft?.end();
+    throw error;
+  }
+}
+
 async function modulesOf(
   tested: EngineOptions,
   folder: string,
   isStopped?: () => boolean,
 ): Promise<Modules> {
-  const { bug: typedBug, adapter, adapterTimeout } = tested;
+  const { bug: typedBug, adapter, adapterTimeout, stderrOut } = tested;
+  const stderrPath = stderrOut && resolve(folder, stderrOut);
   if (typedBug === undefined) {
     const real = { ...(await import('../dsl/index.ts')), ...(await import('../fuzz/index.ts')) };
     if (adapter === undefined) return real;
     const { openAdapter } = await import('./adapter/command.ts');
-    return { ...real, raft: openAdapter({ adapter, adapterTimeout }, isStopped) };
+    return { ...real, raft: openAdapter({ adapter, adapterTimeout, stderrPath }, isStopped) };
   }
   const bug = resolve(folder, typedBug);
   const { bugHint, loadBug, plantBug } = await loadPlanting();

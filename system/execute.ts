@@ -48,7 +48,8 @@ export async function executeTest(
   return again.verdict === 'interrupted' ? result : again;
 }
 
-async function runToEnd(
+/** Runs a test once, or until the signal. */
+export async function runToEnd(
   run: RunningTest,
   signal: AbortSignal,
   listener: RunListener,
@@ -85,4 +86,13 @@ export async function explainTest(
     await breathe();
   }
   return result;
+}
+
+/** Runs in a row without an answer after which a command gives up, because each has waited for the whole timeout. */
+export const SILENT_RUNS_MAX = 3;
+export const SILENCE = `stopped early, because the adapter did not answer in ${SILENT_RUNS_MAX} runs in a row`;
+
+/** Whether a run ended because the implementation did not answer. */
+export function isSilent({ verdict, failure }: TestResult): boolean {
+  return verdict === 'stalled' && failure !== undefined && failure.property === undefined;
 }

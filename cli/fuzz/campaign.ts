@@ -31,6 +31,8 @@ export interface Campaign {
   readonly bug: string | null;
   /** Name and version of the implementation, if it is not the one that ships. */
   readonly implementation?: string;
+  /** A checksum of the known findings that count, if there is a list. */
+  readonly known?: string;
 }
 
 /** The run of a campaign with a number, from 0. */
@@ -76,8 +78,8 @@ export class CampaignFolder {
     this.path = resolve(current, shown);
     // Campaigns with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
-    const { seed, profile, overrides, coverage, audit, bug, implementation } = settings;
-    const key = { seed, profile, overrides, coverage, audit, bug, implementation };
+    const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
+    const key = { seed, profile, overrides, coverage, audit, bug, implementation, known };
     const [name, older] = [key, { version: '0.5.0', ...key }].map(
       (each) => `${profile}-${seed}-${checksumOf(each)}${PROGRESS}`,
     );

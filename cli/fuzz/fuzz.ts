@@ -3,25 +3,29 @@
 import { basename, resolve } from 'node:path';
 import { BUDGET_RUNS } from '../../fuzz/index.ts';
 import { nameOf } from '../../sim/index.ts';
+import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
+import { SILENCE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { type KeepPage, pageKeeper } from '../../system/page/keep.ts';
 import { createProgress, speedText } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
-import { counted, grouped, printable, testedIn } from '../../view/index.ts';
+import { counted, grouped, printable, quoted, testedIn } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
+import { isFailure } from '../report/reporter.ts';
 import { type Campaign, CampaignFolder, filesOf, ticketIn } from './campaign.ts';
 import { isMissing, missingIn } from './coverage.ts';
 import { markdownReporter } from './markdown.ts';
 import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './options.ts';
 import { type BugReport, type CampaignReporter, jsonReporter, textReporter } from './report.ts';
-import type { Progress } from './progress-file.ts';
+import { checksumOf, type Progress } from './progress-file.ts';
 import { makeRuns } from './runs.ts';
-import { runSaved, type SavedOutcome } from './saved.ts';
-import { brokenBy, signatureOf } from './signature.ts';
+import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
+import { signatureIn } from './signature.ts';
 import { statementsIn } from './tasks.ts';
 import { type Bug, sumOf, type Totals } from './totals.ts';
+import { updateKnown } from './update-known.ts';
 import { type Setup, THREADS, type Workers } from './workers.ts';
 
 const REPORTERS = { text: textReporter, json: jsonReporter, markdown: markdownReporter };
@@ -38,9 +42,15 @@ export async function fuzzCommand(
   const audit = options.checkDeterminism ?? false;
   const bug = options.bug === undefined ? null : resolve(host.folder, options.bug);
   const version = packageVersion();
-  const tested = { ...testedIn(options), bug: bug ?? undefined, cause: options.cause };
+  const stderrOut = beginStderrFile(options, host.folder);
+  const given = { stderrOut, ...testedIn(options), bug: bug ?? undefined, cause: options.cause };
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
-  const modules = await setup.loadModules(tested);
+  const modules = await setup.loadModules(
+    { ...given, updateKnown: options.updateKnown },
+    host.folder,
+  );
+  const { patterns } = modules;
+  const tested = { ...given, patterns };
   // It was only asked what it is: the workers have their own.
   modules.raft?.end();
   const implementation = modules.raft === undefined ? undefined : nameOf(modules.raft.about);
@@ -52,6 +62,7 @@ export async function fuzzCommand(
     audit,
     bug,
     ...(implementation === undefined ? {} : { implementation }),
+    ...(patterns && { known: checksumOf(patterns.map(({ path: _path, ...rest }) => rest)) }),
   };
   const folder = new CampaignFolder(options.out, host.folder, settings);
   const before = folder.load({ edition, fresh: options.fresh });
@@ -74,9 +85,7 @@ export async function fuzzCommand(
   const tools = { campaign, options, host, modules, folder, reporter, workers, auditors, keepPage };
   try {
     reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
-    const status = await new Fuzz(tools, before).go(command);
-    if (!host.interrupted.aborted) folder.forget();
-    return status;
+    return await new Fuzz(tools, before).go(command);
   } finally {
     modules.raft?.end();
     await workers.close();
@@ -91,6 +100,13 @@ function refuseFewer({ totals: { runs } }: Progress, { runs: limit, out }: FuzzO
     `${counted(runs, 'run')} of this campaign were made already, which is more than ${grouped(limit)}`,
     `to go on with it, type --runs ${runs} or more; to start again, add --fresh`,
     `or name another folder than ${out} with --out`,
+  );
+}
+
+function nothingTested({ adapter = '' }: FuzzOptions): UsageError {
+  return new UsageError(
+    'every run was skipped, so nothing was tested',
+    `the report says why; to check the adapter, type npx whitewater check-adapter ${quoted(adapter)}`,
   );
 }
 
@@ -111,7 +127,9 @@ class Fuzz {
   private readonly tools: Tools;
   private progress: Progress;
   /** A file that shows a bug, by the signature of its failure. */
-  private readonly known = new Map<string, string>();
+  private readonly savedAs = new Map<string, string>();
+  /** The scenario of each failure that is not known; null if it has none. */
+  private readonly failures: (SavedOutcome | null)[] = [];
   private savedFailing = 0;
   private savedUnreadable = 0;
 
@@ -122,7 +140,8 @@ class Fuzz {
 
   /** Every step can be repeated: what was finished before an interruption is found done. */
   async go(command: string): Promise<ExitStatus> {
-    const { folder, host, campaign, reporter } = this.tools;
+    const { folder, host, campaign, reporter, options } = this.tools;
+    const { known } = this.tools.modules;
     const { runs: runsBefore } = this.progress.totals;
     folder.save(this.progress);
     await this.runEarlierScenarios();
@@ -134,9 +153,14 @@ class Fuzz {
     const uncovered = missingIn(campaign, totals, this.tools.modules.raft?.about);
     const isUncovered = campaign.coverage && uncovered.reason === null && isMissing(uncovered);
     if (campaign.coverage) reporter.coverage(totals, uncovered);
-    const status = this.statusOf(isUncovered);
     const { savedFailing } = this;
     const interrupted = host.interrupted.aborted;
+    const isListed =
+      known !== undefined &&
+      options.updateKnown &&
+      !interrupted &&
+      updateKnown(known, this.failures, host);
+    const status = this.statusOf(isUncovered || (totals.failed + savedFailing > 0 && !isListed));
     reporter.end({
       campaign,
       command,
@@ -148,7 +172,11 @@ class Fuzz {
       milliseconds,
       different: different.length,
       runsHere: totals.runs - runsBefore,
+      gaps: totals.gaps,
+      knownFindings: known?.summary(totals.seen),
     });
+    if (!interrupted) folder.forget();
+    if (status === EXIT.usage && totals.skipped === totals.runs) throw nothingTested(options);
     return status;
   }
 
@@ -165,16 +193,17 @@ class Fuzz {
         outcomes.push(await this.withPage(each));
       reporter.saved(file, run.kind === 'ran' ? { ...run, outcomes } : run);
       if (run.kind === 'unreadable') this.savedUnreadable += 1;
-      else if (run.outcomes.some(({ result }) => result.failure !== undefined)) {
-        this.savedFailing += 1;
-      }
-      for (const signature of signaturesOf(run)) {
-        if (!this.known.has(signature)) this.known.set(signature, file);
+      const failing = failingIn(run);
+      if (failing.length > 0) this.savedFailing += 1;
+      this.failures.push(...failing);
+      for (const signature of signaturesOf(run, this.tools.campaign)) {
+        if (!this.savedAs.has(signature)) this.savedAs.set(signature, file);
       }
     }
   }
 
   private async withPage(outcome: SavedOutcome): Promise<SavedOutcome> {
+    if (!isFailure(outcome)) return outcome;
     return { ...outcome, replay: (await this.tools.keepPage?.(outcome)) ?? outcome.replay };
   }
 
@@ -195,39 +224,43 @@ class Fuzz {
     const isDone = bail && before.totals.failed > 0;
     const order = { campaign, workers, auditors, jobs, bail, isOver, signal, ticketOf };
     const done = before.totals;
-    await makeRuns({ ...order, done, limit: isDone ? 0 : limit }, (batch, different) => {
-      const { totals: old, ...rest } = this.progress;
-      const totals = sumOf(old, batch);
-      const found = totals.bugs.filter(({ signature }) => !has(old, signature));
-      if (found.length + different.length > 0) bar.hide();
-      for (const { first } of found) reporter.failed(first);
-      for (const run of different) reporter.differed(ticketOf(run.index), run);
-      this.progress = {
-        ...rest,
-        totals,
-        different: [...rest.different, ...different],
-        elapsedMs: elapsed(),
-      };
-      folder.save(this.progress);
-      const speed = speedText(totals.runs - done.runs, host.now() - started);
-      bar.update(Math.max(totals.runs / limit, elapsed() / timeMs), () =>
-        [
-          limit === Infinity
-            ? counted(totals.runs, 'run')
-            : `${grouped(totals.runs)} of ${counted(limit, 'run')}`,
-          speed,
-          ...(totals.bugs.length === 0 ? [] : [counted(totals.bugs.length, 'bug')]),
-        ].join(', '),
-      );
-    });
+    const ending = await makeRuns(
+      { ...order, done, limit: isDone ? 0 : limit },
+      (batch, different) => {
+        const { totals: old, ...rest } = this.progress;
+        const totals = sumOf(old, batch);
+        const found = totals.bugs.filter(({ signature }) => !has(old, signature));
+        if (found.length + different.length > 0) bar.hide();
+        for (const { first } of found) reporter.failed(first);
+        for (const run of different) reporter.differed(ticketOf(run.index), run);
+        this.progress = {
+          ...rest,
+          totals,
+          different: [...rest.different, ...different],
+          elapsedMs: elapsed(),
+        };
+        folder.save(this.progress);
+        const speed = speedText(totals.runs - done.runs, host.now() - started);
+        bar.update(Math.max(totals.runs / limit, elapsed() / timeMs), () =>
+          [
+            limit === Infinity
+              ? counted(totals.runs, 'run')
+              : `${grouped(totals.runs)} of ${counted(limit, 'run')}`,
+            speed,
+            ...(totals.bugs.length === 0 ? [] : [counted(totals.bugs.length, 'bug')]),
+          ].join(', '),
+        );
+      },
+    );
     bar.hide();
+    if (ending === 'silent') host.err.write(`${SILENCE}\n`);
   }
 
   /** Saves, shrinks and shows every bug. Returns how many there are. */
   private async shownBugs(): Promise<number> {
     const { folder, reporter } = this.tools;
     const { totals, earlier } = this.progress;
-    await this.saveAll(totals.bugs.filter(({ signature }) => !this.known.has(signature)));
+    await this.saveAll(totals.bugs.filter(({ signature }) => !this.savedAs.has(signature)));
     const reports: BugReport[] = [];
     for (const bug of totals.bugs) reports.push(await this.reportOf(bug));
     const kept = distinct(reports);
@@ -238,6 +271,7 @@ class Fuzz {
     }
     for (const report of kept) {
       const { outcome, known } = report;
+      if (known === null) this.failures.push(outcome);
       const isNew = outcome !== null && known === null;
       reporter.bug(isNew ? { ...report, outcome: await this.withPage(outcome) } : report);
     }
@@ -278,22 +312,22 @@ class Fuzz {
       folder.has(name) ? folder.shownFile(name) : null,
     ) as [string | null, string | null];
     const report = { signature, runs, smallest, plan, shrunk, known: null, outcome: null };
-    const known = this.known.get(signature);
+    const known = this.savedAs.get(signature);
     if (known !== undefined) return { ...report, plan: null, shrunk: null, known };
     const file = shrunk ?? plan;
     if (file === null || host.interrupted.aborted) return report;
     const run = await this.run(file);
     const outcome = run.kind === 'ran' ? (run.outcomes[0] ?? null) : null;
-    const [small = signature] = signaturesOf(run);
-    return { ...report, signature: small, known: this.known.get(small) ?? null, outcome };
+    const [small = signature] = signaturesOf(run, campaign);
+    return { ...report, signature: small, known: this.savedAs.get(small) ?? null, outcome };
   }
 
-  private statusOf(isUncovered: boolean): ExitStatus {
+  private statusOf(hasFailed: boolean): ExitStatus {
     const { totals, different } = this.progress;
     if (this.tools.host.interrupted.aborted) return EXIT.interrupted;
     if (different.length > 0) return EXIT.internal;
-    if (totals.failed > 0 || this.savedFailing > 0 || isUncovered) return EXIT.failed;
-    return this.savedUnreadable > 0 ? EXIT.usage : EXIT.ok;
+    if (hasFailed) return EXIT.failed;
+    return this.savedUnreadable > 0 || totals.skipped === totals.runs ? EXIT.usage : EXIT.ok;
   }
 }
 
@@ -323,9 +357,6 @@ function has({ bugs }: Totals, signature: string): boolean {
 }
 
 /** The ways in which the tests of a file fail. */
-function signaturesOf(run: Awaited<ReturnType<typeof runSaved>>): string[] {
-  if (run.kind === 'unreadable') return [];
-  return run.outcomes.flatMap(({ result }) =>
-    result.failure === undefined ? [] : [signatureOf(brokenBy(result), result.failure.message)],
-  );
+function signaturesOf(run: SavedRun, campaign: Campaign): string[] {
+  return failingIn(run).map(({ result }) => signatureIn(campaign, result));
 }

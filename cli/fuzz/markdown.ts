@@ -1,9 +1,11 @@
-// A campaign for the summary of a job: at most 15 lines of Markdown about its first bug.
+// A campaign for the summary of a job: at most 15 lines of Markdown about its first bug, and a folded account.
 
+import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
-import { counted } from '../../view/index.ts';
-import { alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
+import { counted, grouped } from '../../view/index.ts';
+import { accountSection, alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
 import type { BugReport, CampaignReporter } from './report.ts';
+import { failingIn } from './saved.ts';
 
 /** Markdown on the output, written at the end. */
 export function markdownReporter(_engine: unknown, { out }: Host): CampaignReporter {
@@ -13,31 +15,37 @@ export function markdownReporter(_engine: unknown, { out }: Host): CampaignRepor
   return {
     begin: nothing,
     saved: (file, run) => {
-      const holds =
-        run.kind === 'ran' && run.outcomes.every(({ result }) => result.failure === undefined);
-      if (!holds) failing.push(file);
+      if (run.kind === 'unreadable' || failingIn(run).length > 0) failing.push(file);
     },
     failed: nothing,
     differed: (ticket, { difference }) => failing.push(`${ticket}: ${difference.message}`),
     shrinking: nothing,
     bug: (report) => bugs.push(report),
     coverage: nothing,
-    end: ({ campaign, totals, interrupted }) => {
+    end: (summary) => {
+      const { campaign, totals, interrupted, status } = summary;
+      const { skipped, accepted } = totals;
+      const isClean = bugs.length + failing.length === 0;
       const { implementation } = campaign;
       const on = implementation === undefined ? '' : ` on ${escaped(implementation)}`;
-      const made = `${counted(totals.runs, 'random run')}${on}`;
+      const made = `${counted(totals.runs - (isClean ? skipped + accepted : 0), 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;
       const [first, ...others] = bugs;
       const names = others.map(({ shrunk, plan, known, smallest }) => {
         return shrunk ?? plan ?? known ?? smallest.ticket;
       });
       const found = `${counted(bugs.length, 'bug')} found in ${runs}`;
-      const title = bugs.length + failing.length === 0 ? `✓ ${runs} passed` : `✗ ${found}`;
+      const title = [
+        isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
+        ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
+        ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
+      ].join(', ');
       out.write(
         markdown([
           `### ${title}`,
           ...(first?.outcome ? storyOf(first.outcome) : []),
           ...alsoLine([...new Set([...names, ...failing])]),
+          ...accountSection(summary),
         ]),
       );
     },

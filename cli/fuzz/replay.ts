@@ -1,16 +1,31 @@
 // `whitewater replay`: the run of a ticket once more, with its trace, and written down if that is wanted.
 
 import { resolve } from 'node:path';
-import { type Engine, engineOf, loadModules } from '../../system/engine-loader.ts';
+import { callSaver } from '../../system/adapter/calls.ts';
+import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
+import {
+  type Engine,
+  type EngineOptions,
+  engineOf,
+  loadModules,
+} from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
-import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { asScenario } from '../../system/page/carry.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { createProgress } from '../../system/progress.ts';
-import { grouped, quoted, type Tested, testedIn, testedOptions } from '../../view/index.ts';
+import {
+  grouped,
+  printable,
+  quoted,
+  type Tested,
+  testedIn,
+  testedOptions,
+} from '../../view/index.ts';
+import { accountLines } from '../report/account.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
@@ -20,7 +35,7 @@ import { openTicket } from '../ticket.ts';
 import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
-export interface TypedReplayOptions extends TraceOptions, Tested {
+export interface TypedReplayOptions extends TraceOptions, EngineOptions {
   readonly html?: string | undefined;
   readonly save?: string | undefined;
   readonly replOnFailure?: boolean | undefined;
@@ -37,6 +52,8 @@ export async function replayCommand(
     typed.save === undefined
       ? null
       : targetPath(typed.save, { option: '--save', folder: host.folder, ownOnly: true });
+  const saveCalls = callSaver(typed, host);
+  beginStderrFile(typed, host.folder);
   const modules = await loadModules(typed, host.folder);
   const { spec, warnings } = openTicket(ticket, typed, modules, host);
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
@@ -70,8 +87,12 @@ export async function replayCommand(
     tested: typed,
   };
   const progress = await createProgress(host);
+  const known = modules.known?.match(result);
   const outcome: TestOutcome = {
-    result: await explainTest(engine, test, result, host.interrupted, progress),
+    known,
+    result: known?.isAccepted
+      ? result
+      : await explainTest(engine, test, result, host.interrupted, progress),
     sources: test.sources,
     path: tracing.path,
     replay,
@@ -94,6 +115,11 @@ export async function replayCommand(
       writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(plan) });
     } else host.out.write(`${savedLines(typed.save, plan, typed)}\n`);
   }
+  await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
+  const stale = accountLines({ gaps: [], knownFindings: modules.known?.summary({}) });
+  for (const line of stale) host.err.write(`${printable(line)}\n`);
+  if (result.skipped !== undefined)
+    throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
   const { status } = tally.summary(1, interrupted.aborted);
   if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
   const { openPrompt } = await import('../repl/repl.ts');

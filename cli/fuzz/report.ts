@@ -11,6 +11,7 @@ import {
   type Column,
   counted,
   grouped,
+  hanging,
   printable,
   rateText,
   renderCoverage,
@@ -22,12 +23,13 @@ import {
   quoted,
 } from '../../view/index.ts';
 import { paintFor } from '../paint.ts';
+import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
 import type { Campaign } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
 import type { DifferentRun } from './progress-file.ts';
-import type { SavedOutcome, SavedRun } from './saved.ts';
+import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import { type FailedRun, hashText, type Totals } from './totals.ts';
 
 /** How a campaign begins. */
@@ -56,7 +58,7 @@ export interface BugReport {
 }
 
 /** How a campaign ended. */
-export interface CampaignSummary {
+export interface CampaignSummary extends Account {
   readonly campaign: Campaign;
   /** The command that goes on with it. */
   readonly command: string;
@@ -113,7 +115,12 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
       line({ type: 'difference', ticket, index, ...difference }),
     shrinking: () => undefined,
     bug: ({ outcome, smallest, ...rest }) => {
-      line({ type: 'bug', ...rest, smallest: withoutPlan(smallest) });
+      line({
+        type: 'bug',
+        level: smallest.level ?? outcome?.result.failure?.level,
+        ...rest,
+        smallest: withoutPlan(smallest),
+      });
       if (outcome !== null) tests.tested(outcome);
     },
     coverage: ({ coverage, faults }, { missing, missingFaults, reason }) => {
@@ -121,8 +128,17 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
       line({ type: 'coverage', ...coverage, faults, missing, missingFaults, isRequired });
     },
     end: ({ campaign: _campaign, totals, ...rest }) => {
-      const { runs, ticks, failed } = totals;
-      line({ type: 'summary', runs, ticks, failed, hash: hashText(totals), ...rest });
+      const { runs, ticks, failed, skipped, accepted } = totals;
+      line({
+        type: 'summary',
+        runs,
+        ticks,
+        failed,
+        skipped,
+        accepted,
+        hash: hashText(totals),
+        ...rest,
+      });
     },
   };
 }
@@ -156,17 +172,26 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       if (run.kind === 'unreadable') {
         return print(`${style.bad('!')} ${name} cannot run: ${printable(run.problem)}`);
       }
-      const failing = run.outcomes.filter(({ result }) => result.verdict !== 'passed');
-      if (failing.length === 0) print(`${style.good('✓')} ${name} holds now`);
+      const failing = failingIn(run);
+      if (failing.length === 0) {
+        const state = stateOf(run.outcomes);
+        print(
+          state === null
+            ? `${style.good('✓')} ${name} holds now`
+            : `${style.remark('-')} ${name} ${printable(state)}`,
+        );
+      }
       for (const { result, replay } of failing) {
         const { failure, verdict } = result;
-        const why = `${failure?.property?.name ?? verdict}: ${failure?.message ?? ''}`;
+        const why = `${failure?.property?.name ?? verdict}: ${failure?.message ?? ''}${levelText(failure?.level)}`;
         print(`${style.bad('✗')} ${name} still fails: ${printable(why)}`);
         if (replay.page !== undefined) print(`  view ${quoted(replay.page)}`);
       }
     },
-    failed: ({ ticket, property, message }) =>
-      print(`${style.bad('✗')} ${ticket}  ${style.strong(property)}: ${printable(message)}`),
+    failed: ({ ticket, property, message, level }) =>
+      print(
+        `${style.bad('✗')} ${ticket}  ${style.strong(property)}: ${printable(message)}${levelText(level)}`,
+      ),
     differed: (ticket, { difference: { message, first, second } }) =>
       print(
         `${style.bad('!')} ${ticket}  ${printable(message)}`,
@@ -180,9 +205,10 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       print('', style.strong(`${counted(runs, 'run')} ${what}`));
       if (outcome !== null) tests.tested(outcome);
       else print(`${style.bad('✗')} ${printable(smallest.message)}`);
+      if (tested.known !== undefined) print(`  finding    ${printable(smallest.signature)}`);
       if (shrunk !== null) print(`  shrunk     ${shrunk}`);
       if (plan !== null) print(`  whole run  ${plan}`);
-      if (known !== null) print(`  known      ${printable(known)} fails the same way`);
+      if (known !== null) print(`  saved      ${printable(known)} fails the same way`);
       const replay = `npx whitewater replay ${quoted(smallest.ticket)}${testedOptions(tested)}`;
       print('  made by', `    ${style.strong(replay)}`);
       if (shrunk !== null || plan === null) return;
@@ -205,18 +231,35 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       print('', ...(reason === null ? lines.map(style.bad) : lines));
     },
     end: (summary) => {
+      const account = accountLines(summary).flatMap((line) => hanging(printable(line), width));
+      if (account.length > 0) print('', ...account);
       print('', summaryLine(summary, style));
       if (summary.interrupted) print('to go on:', `  ${style.strong(summary.command)}`);
     },
   };
 }
 
+function levelText(level: FailedRun['level']): string {
+  return level === undefined ? '' : ` (${level})`;
+}
+
+/** Why a saved file that does not fail still does not show that its bug is fixed; null if it does. */
+function stateOf(outcomes: readonly SavedOutcome[]): string | null {
+  for (const { result, known } of outcomes) {
+    if (result.skipped !== undefined) return `is skipped: ${result.skipped.reason}`;
+    if (known !== undefined && known.reasons.length > 0) return 'shows a known finding';
+  }
+  return null;
+}
+
 function summaryLine(summary: CampaignSummary, style: Style): string {
   const { totals, bugs, savedFailing, different, interrupted, campaign, milliseconds } = summary;
-  const { runs, failed, ticks } = totals;
-  const held = `${grouped(runs - failed)} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
+  const { runs, failed, skipped, accepted, ticks } = totals;
+  const held = `${grouped(runs - failed - skipped - accepted)} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
   const parts = [style.good(held)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed by ${counted(bugs, 'bug')}`));
+  if (accepted > 0) parts.push(style.remark(`${grouped(accepted)} ended by known findings`));
+  if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
   if (savedFailing > 0) {
     parts.push(style.bad(`${counted(savedFailing, 'saved file')} still failing`));
   }

@@ -39,13 +39,14 @@ export interface RunsOptions {
 export async function makeRuns(
   options: RunsOptions,
   count: (totals: Totals, different: readonly DifferentRun[]) => void,
-): Promise<void> {
+): Promise<'done' | 'silent'> {
   const { workers, auditors, jobs, bail, done, isOver } = options;
   const failure = new AbortController();
   const signal = AbortSignal.any([options.signal, failure.signal]);
   const batches = new BatchMaker({ ...options, signal });
   const waiting = new Map<number, Made>();
   let { limit } = options;
+  let isSilent = false;
   let [next, given, ticks] = [done.runs, done.runs, done.ticks];
   const sizeOfBatch = (): number => {
     const usual = next === 0 ? BATCH_RUNS : Math.ceil((BATCH_TICKS * next) / ticks);
@@ -63,7 +64,8 @@ export async function makeRuns(
         waiting.delete(next);
         next += batch.totals.runs;
         ticks += batch.totals.ticks;
-        if (bail && batch.totals.failed > 0) limit = next;
+        isSilent = batch.isSilent === true;
+        if (isSilent || (bail && batch.totals.failed > 0)) limit = next;
         count(batch.totals, batch.different);
       }
     }
@@ -76,11 +78,11 @@ export async function makeRuns(
     });
   await Promise.all(Array.from({ length: jobs }, workOrFail));
   failure.signal.throwIfAborted();
+  return isSilent ? 'silent' : 'done';
 }
 
 /** A batch that was made, and compared if that is wanted. */
-interface Made {
-  readonly totals: Totals;
+interface Made extends Omit<Batch, 'hashes'> {
   readonly different: readonly DifferentRun[];
 }
 
@@ -99,6 +101,7 @@ class BatchMaker {
     const answered = await workers.ask('batch', { campaign, from, to, bail });
     if (answered.kind === 'answer') {
       this.hasAnswer = true;
+      if (answered.answer?.isSilent) return { ...answered.answer, different: [] };
       return answered.answer && this.compared(from, answered.answer);
     }
     if (signal.aborted) return null;
@@ -107,10 +110,11 @@ class BatchMaker {
     // One of the runs ended its thread. The halves are made again, apart, until only that run is left.
     const middle = (from + to) >> 1;
     const first = await this.make(from, middle);
-    if (first === null || (bail && first.totals.failed > 0)) return first;
+    if (first === null || first.isSilent || (bail && first.totals.failed > 0)) return first;
     const second = await this.make(middle, to);
     if (second === null) return null;
     return {
+      ...second,
       totals: sumOf(first.totals, second.totals),
       different: [...first.different, ...second.different],
     };
@@ -165,6 +169,7 @@ class BatchMaker {
       ticket: this.options.ticketOf(index),
       verdict: 'broken',
       property: 'broken',
+      level: 'harm',
       message: `the run of seed ${seed} ${reason}`,
       signature: `broken: a run ${reason}`,
       ticks: 0,

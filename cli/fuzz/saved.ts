@@ -7,7 +7,7 @@ import { noTests } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { replayOf, type Tested } from '../../view/index.ts';
 import { internalMistake, withoutAnswer } from '../mistakes.ts';
-import type { TestOutcome } from '../report/reporter.ts';
+import { isFailure, type TestOutcome } from '../report/reporter.ts';
 import { loadFile } from '../run/load.ts';
 import type { Workers } from './workers.ts';
 
@@ -49,7 +49,8 @@ export async function runSaved(file: string, tools: SavedTools): Promise<SavedRu
     const result = await resultOf(test, index, tools);
     if (result === null) break;
     const replay = replayOf(result, test, parsed.tests, tools.tested);
-    outcomes.push({ test, result, replay, sources: parsed.sources });
+    const known = tools.modules.known?.match(result);
+    outcomes.push({ known, test, result, replay, sources: parsed.sources });
   }
   // Half of a failure may pass, which does not show that the bug is fixed.
   const change = parsed.diagnostics.find(({ code }) => code === 'changed');
@@ -57,6 +58,11 @@ export async function runSaved(file: string, tools: SavedTools): Promise<SavedRu
     return unreadable(change.message, change.hint);
   }
   return { kind: 'ran', outcomes };
+}
+
+/** The tests of a file that fail, and not in a known way. */
+export function failingIn(run: SavedRun): readonly SavedOutcome[] {
+  return run.kind === 'ran' ? run.outcomes.filter(isFailure) : [];
 }
 
 function unreadable(

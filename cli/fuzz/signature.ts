@@ -1,12 +1,22 @@
 // Which failures are taken for one bug: what broke, in the same words, whatever nodes, values and numbers they name.
 
 import type { TestResult } from '../../dsl/index.ts';
-import { findProperty } from '../../sim/index.ts';
+import { findingName, findProperty } from '../../sim/index.ts';
+import { isSpecific } from '../../system/known/match.ts';
+import type { Campaign } from './campaign.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {
   const property = failure?.property;
   return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
+}
+
+/** With a list of known findings, failures are told apart as the list does it, so that each group is one case. */
+export function signatureIn({ known }: Campaign, result: TestResult): string {
+  const { finding, message = result.verdict } = result.failure ?? {};
+  if (known !== undefined && finding !== undefined && isSpecific(finding))
+    return findingName(finding);
+  return signatureOf(brokenBy(result), message);
 }
 
 /** The same text for failures that only differ in nodes, clients, values and numbers. */

@@ -3,10 +3,12 @@
 import type { TestResult } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
-import { executeTest, explainTest } from '../../system/execute.ts';
+import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
+import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Pulse } from '../../system/workers/index.ts';
+import { countedGaps } from '../report/account.ts';
 import { type Campaign, specOf, ticketIn } from './campaign.ts';
-import { brokenBy, signatureOf } from './signature.ts';
+import { brokenBy, signatureIn } from './signature.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
 
 /** Runs `from` up to, but not including, `to`. */
@@ -22,6 +24,8 @@ export interface BatchOrder {
 export interface Batch {
   readonly totals: Totals;
   readonly hashes: readonly string[];
+  /** Whether it gave up on an implementation that does not answer. */
+  readonly isSilent?: boolean;
 }
 
 /** A test of a file. Plain data. */
@@ -56,14 +60,18 @@ function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null 
   const { campaign, from, to, bail } = order;
   const hashes: string[] = [];
   let totals = NOTHING;
+  let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
     const run = new modules.RandomRun(specOf(campaign, index), {
       coverage: campaign.coverage,
       raft: modules.raft,
     });
     if (!finish(run, pulse)) return null;
-    totals = sumOf(totals, totalsOf(campaign, index, run));
-    hashes.push(run.result().hash);
+    totals = sumOf(totals, totalsOf(campaign, index, run, modules.patterns));
+    const result = run.result();
+    hashes.push(result.hash);
+    silent = isSilent(result) ? silent + 1 : 0;
+    if (silent === SILENT_RUNS_MAX) return { totals, hashes, isSilent: true };
   }
   return { totals, hashes };
 }
@@ -106,7 +114,7 @@ async function test(modules: Modules, order: TestOrder, pulse: Pulse): Promise<T
   const settings = { seed, trace: isTraced };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
-  if (isTraced) return result;
+  if (isTraced || matchOf(modules.patterns ?? [], result).isAccepted) return result;
   return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
     update: progress,
   });
@@ -134,13 +142,24 @@ function finish(run: RunningTest, pulse: Pulse): boolean {
 
 type RandomRun = InstanceType<Modules['RandomRun']>;
 
-function totalsOf(campaign: Campaign, index: number, run: RandomRun): Totals {
-  const { ticks, hash, failure, coverage } = run.result();
-  const failed = failure === undefined ? null : failedRun(campaign, index, run);
+function totalsOf(
+  campaign: Campaign,
+  index: number,
+  run: RandomRun,
+  patterns: readonly KnownPattern[] = [],
+): Totals {
+  const result = run.result();
+  const { ticks, hash, failure, coverage, verdict } = result;
+  const { entries, isAccepted } = matchOf(patterns, result);
+  const failed = failure === undefined || isAccepted ? null : failedRun(campaign, index, run);
   return {
     runs: 1,
     ticks,
     failed: failed === null ? 0 : 1,
+    skipped: verdict === 'skipped' ? 1 : 0,
+    accepted: isAccepted ? 1 : 0,
+    seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
+    gaps: countedGaps(result),
     digest: digestOf(index, hash),
     bugs: failed === null ? [] : [bugOf(failed)],
     coverage: coverage ?? null,
@@ -161,9 +180,23 @@ function failedRun(campaign: Campaign, index: number, run: RandomRun): FailedRun
   const message = failure?.message ?? verdict;
   const ticket = ticketIn(campaign, index);
   const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
-  const signature = signatureOf(property, message);
+  const signature = signatureIn(campaign, result);
   const statements = statementsIn(plan);
-  return { index, ticket, verdict, property, message, signature, ticks, hash, statements, plan };
+  const { level, finding } = failure ?? {};
+  return {
+    index,
+    ticket,
+    verdict,
+    property,
+    level,
+    finding,
+    message,
+    signature,
+    ticks,
+    hash,
+    statements,
+    plan,
+  };
 }
 
 /** Lines of a scenario that are neither comment nor blank, nor mark it as a plan or name its edition. */

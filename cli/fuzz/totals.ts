@@ -2,7 +2,14 @@
 // same result on one thread and on many.
 
 import { RANDOM_FAULTS, type RandomFault, type Verdict } from '../../dsl/index.ts';
-import { Coverage, type CoverageData, foldText } from '../../sim/index.ts';
+import {
+  Coverage,
+  type CoverageData,
+  type Finding,
+  foldText,
+  type Level,
+} from '../../sim/index.ts';
+import { type CountedGap, joinedGaps } from '../report/account.ts';
 
 /** A run that failed. */
 export interface FailedRun {
@@ -11,6 +18,9 @@ export interface FailedRun {
   readonly verdict: Verdict;
   /** Id of the property that was violated, or the verdict when none was. */
   readonly property: string;
+  /** See `Failure`. Absent in progress that version 0.5.0 saved. */
+  readonly level?: Level | undefined;
+  readonly finding?: Finding | undefined;
   /** What went wrong, in one sentence. */
   readonly message: string;
   /** The same for runs that fail by the same bug. */
@@ -38,6 +48,13 @@ export interface Totals {
   readonly runs: number;
   readonly ticks: number;
   readonly failed: number;
+  /** Runs that the implementation cannot make. */
+  readonly skipped: number;
+  /** Runs that ended with a known finding. They are not among those that failed. */
+  readonly accepted: number;
+  /** By entry of the known findings: the runs that showed it. */
+  readonly seen: Readonly<Record<string, number>>;
+  readonly gaps: readonly CountedGap[];
   /** A hash over the hashes of all runs. */
   readonly digest: readonly [number, number];
   readonly bugs: readonly Bug[];
@@ -51,6 +68,10 @@ export const NOTHING: Totals = {
   runs: 0,
   ticks: 0,
   failed: 0,
+  skipped: 0,
+  accepted: 0,
+  seen: {},
+  gaps: [],
   digest: [0, 0],
   bugs: [],
   coverage: null,
@@ -75,10 +96,16 @@ export function sumOf(one: Totals, other: Totals): Totals {
   const faults = RANDOM_FAULTS.map((fault) => {
     return [fault, (one.faults[fault] ?? 0) + (other.faults[fault] ?? 0)] as const;
   });
+  const seen = { ...one.seen };
+  for (const [entry, runs] of Object.entries(other.seen)) seen[entry] = (seen[entry] ?? 0) + runs;
   return {
     runs: one.runs + other.runs,
     ticks: one.ticks + other.ticks,
     failed: one.failed + other.failed,
+    skipped: one.skipped + other.skipped,
+    accepted: one.accepted + other.accepted,
+    seen,
+    gaps: joinedGaps(one.gaps, other.gaps),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
     bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),

@@ -33,7 +33,7 @@ export interface Workers {
 
 /** How a campaign gets the engine under test, and workers that use it. */
 export interface Setup {
-  loadModules(tested: EngineOptions): Promise<Modules>;
+  loadModules(tested: EngineOptions, folder: string): Promise<Modules>;
   /** The workers stop when the signal comes. */
   openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal): Workers;
 }

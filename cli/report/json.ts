@@ -4,7 +4,7 @@ import type { Failure } from '../../dsl/index.ts';
 import {
   endpointName,
   findProperty,
-  ONLY_OURS,
+  uncheckedOn,
   requestName,
   type RequestPath,
   type StateRow,
@@ -17,7 +17,7 @@ import {
   type TraceStart,
   replayLine,
 } from '../../view/index.ts';
-import type { Diagnosed, Reporter, TestOutcome } from './reporter.ts';
+import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './reporter.ts';
 
 /**
  * JSON lines. Their `type` is one of `implementation`, `test`, `diagnostic`, `unreadable`, `summary`, and with a trace, before its
@@ -30,7 +30,8 @@ export function createJsonReporter(out: Output): Reporter {
     begin: ({ implementation }) => {
       if (implementation === undefined) return;
       const { name, version } = implementation;
-      line({ type: 'implementation', name, version, unchecked: ONLY_OURS });
+      const unchecked = uncheckedOn(implementation).map(({ id }) => id);
+      line({ type: 'implementation', name, version, unchecked });
     },
     unreadable: (file, message) => line({ type: 'unreadable', file, message }),
     diagnosed: (parsed, refusals) => writeJson(out, diagnosticObjects(parsed, refusals)),
@@ -55,7 +56,8 @@ export function diagnosticObjects(parsed: Diagnosed, refusals: readonly string[]
   return [...found, ...notes];
 }
 
-function testObject({ result, replay, difference, path, seeds, shrunk }: TestOutcome): object {
+function testObject(outcome: TestOutcome): object {
+  const { result, replay, difference, path, seeds, shrunk, known } = outcome;
   const { file, test, line, seed, verdict, ticks, hash, failure, skipped } = result;
   const property = failure?.property && (findProperty(failure.property.name)?.id ?? 'assertion');
   return {
@@ -66,6 +68,10 @@ function testObject({ result, replay, difference, path, seeds, shrunk }: TestOut
     seed,
     verdict,
     ...(property === undefined ? {} : { property }),
+    level: failure?.level,
+    ...(known !== undefined && { accepted: isAccepted(outcome), known: known.reasons }),
+    tolerated: result.tolerated,
+    gaps: result.gaps,
     ticks,
     hash,
     ticket: replay.ticket ?? replayLine(replay),

@@ -5,9 +5,12 @@ import type { TestResult } from '../../dsl/index.ts';
 import { nameOf, pathLines } from '../../sim/index.ts';
 import type { Output } from '../../system/host.ts';
 import { PLAIN, printable } from '../../view/index.ts';
+import { accountLines } from './account.ts';
 import { renderFailure } from './failure.ts';
 import {
+  acceptedText,
   type Diagnosed,
+  isAccepted,
   isFailure,
   type Reporter,
   type RunHeader,
@@ -59,11 +62,13 @@ export class JunitReporter implements Reporter {
     const { result, difference, path } = outcome;
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
+    const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${kind}: ${text}`));
     const look = { style: PLAIN, columns: 100 };
     this.add(result.file, {
       name: test,
       outcome: caseOutcome(outcome),
       message:
+        (isAccepted(outcome) ? acceptedText(outcome) : undefined) ??
         failure?.cause?.sentence ??
         failure?.message ??
         difference?.message ??
@@ -72,7 +77,9 @@ export class JunitReporter implements Reporter {
       type: failure?.property?.name ?? verdict,
       details: renderFailure(outcome, look).join('\n'),
       line,
-      facts: [`seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`, ...followed].join('\n'),
+      facts: [`seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`, ...gaps, ...followed].join(
+        '\n',
+      ),
     });
   }
 
@@ -81,6 +88,8 @@ export class JunitReporter implements Reporter {
     const seconds = (summary.milliseconds / 1000).toFixed(3);
     const lines = ['<?xml version="1.0" encoding="UTF-8"?>'];
     lines.push(`<testsuites name="whitewater" ${countsOf(all)} time="${seconds}">`);
+    const account = accountLines(summary).map(printable).join('\n');
+    const last = [...this.suites.keys()].at(-1);
     for (const [file, cases] of this.suites) {
       lines.push(`  <testsuite name="${attribute(file)}" ${countsOf(cases)}>`);
       if (this.implementation !== null) {
@@ -90,6 +99,9 @@ export class JunitReporter implements Reporter {
         );
       }
       for (const item of cases) lines.push(...caseLines(file, item));
+      // The schema has no place for text about all suites.
+      if (file === last && account !== '')
+        lines.push(`    <system-out>in all files:\n${escaped(account)}</system-out>`);
       lines.push('  </testsuite>');
     }
     lines.push('</testsuites>');
@@ -113,7 +125,7 @@ function skipText(skipped: TestResult['skipped']): string | undefined {
 
 function caseOutcome(outcome: TestOutcome): Case['outcome'] {
   const { verdict } = outcome.result;
-  if (verdict === 'interrupted' || verdict === 'skipped') return 'skipped';
+  if (verdict === 'interrupted' || verdict === 'skipped' || isAccepted(outcome)) return 'skipped';
   if (!isFailure(outcome)) return 'passed';
   return verdict === 'broken' || outcome.difference !== undefined ? 'error' : 'failure';
 }

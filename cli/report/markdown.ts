@@ -1,9 +1,11 @@
-// The report for the summary of a job, in Markdown: at most 15 lines. They say what went wrong in the
+// The report for the summary of a job, in Markdown: at most 15 lines, and a folded account. They say what went wrong in the
 // first test that failed, so that someone who does not know the test can follow it.
 
 import { nameOf, type Step } from '../../sim/index.ts';
+import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
 import { counted, stepsOf, grouped, printable, replayLine, shortened } from '../../view/index.ts';
+import { type Account, accountLines } from './account.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 
 /** The length at which a line becomes hard to read. */
@@ -37,22 +39,25 @@ export function createMarkdownReporter(out: Output): Reporter {
           ...(problem === undefined ? [] : ['', escaped(problem)]),
           ...(first === undefined ? [] : storyOf(first)),
           ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
+          ...accountSection(summary),
         ]),
       );
     },
   };
 }
 
-function titleOf({ verdicts, badFiles, interrupted }: RunSummary, failed: number): string {
+function titleOf(summary: RunSummary, failed: number): string {
+  const { verdicts, accepted, badFiles, interrupted, status } = summary;
   const { passed, skipped } = verdicts;
   const parts = [
     failed === 0 ? `${counted(passed, 'test')} passed` : `${counted(failed, 'test')} failed`,
     ...(failed > 0 ? [`${grouped(passed)} passed`] : []),
+    ...(accepted > 0 ? [`${grouped(accepted)} known to fail`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
     ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
     ...(interrupted ? ['interrupted'] : []),
   ];
-  return `${failed === 0 && badFiles === 0 ? '✓' : '✗'} ${parts.join(', ')}`;
+  return `${status === EXIT.ok ? '✓' : '✗'} ${parts.join(', ')}`;
 }
 
 /** What happened in a test that failed, in at most 13 lines. */
@@ -65,11 +70,13 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const { property, message, observed, why, file, span, cause } = failure;
   const place = code(`${file}:${span.line}`);
   const title = property === undefined ? test : `${property.name}: ${property.statement}`;
-  const facts = { observed: observed.split('\n')[0], why: why[0] };
+  const level = failure.level === undefined ? '' : `${failure.level}, `;
+  const after = failure.after?.map((known) => known.message).join('; ');
+  const facts = { 'after a known finding': after, observed: observed.split('\n')[0], why: why[0] };
   const told = stepsOf(failure);
   return [
     '',
-    `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${place})`,
+    `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${level}${place})`,
     ...Object.entries(facts).flatMap(([name, text = '']) =>
       text === '' ? [] : [`- ${name}: ${escaped(text)}`],
     ),
@@ -87,6 +94,20 @@ export function alsoLine(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
   return [`- also failed: ${[...names.slice(0, 3).map(code), ...more].join(', ')}`];
+}
+
+/** What was not tested and what is known, folded, so that it takes one line of the page. */
+export function accountSection(account: Account): string[] {
+  const lines = accountLines(account).map((line) => `- ${escaped(line)}`);
+  if (lines.length === 0) return [];
+  const { gaps, knownFindings: known } = account;
+  const parts = [
+    `${counted(gaps.length, 'thing')} not tested in some runs`,
+    ...(known
+      ? [counted(known.seen.length, 'known finding'), counted(known.stale.length, 'stale case')]
+      : []),
+  ];
+  return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...lines, '', '</details>'];
 }
 
 /** Lines of Markdown as text. */

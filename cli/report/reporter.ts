@@ -4,8 +4,10 @@
 import type { ParsedFile, TestResult, Verdict } from '../../dsl/index.ts';
 import type { Implementation, RequestPath, TraceEvent } from '../../sim/index.ts';
 import type { ExitStatus } from '../../system/exit.ts';
+import type { KnownMatch } from '../../system/known/list.ts';
 import type { Replay, TraceStart } from '../../view/index.ts';
 import type { SeedRange } from '../run/options.ts';
+import type { Account } from './account.ts';
 
 /** What a run is, known before it starts. */
 export interface RunHeader {
@@ -38,6 +40,8 @@ export interface TestOutcome {
   /** With `--seeds`: the seeds that ran, and how many passed. The result is that of the last one. */
   readonly seeds?: SeedRange & { readonly passed: number };
   readonly shrunk?: ShrunkFailure | undefined;
+  /** With `--known`. */
+  readonly known?: KnownMatch | undefined;
 }
 
 /** The smallest test found that fails like another one. */
@@ -53,7 +57,9 @@ export interface ShrunkFailure {
 }
 
 /** How many tests ended how, and what else happened. */
-export interface RunSummary {
+export interface RunSummary extends Account {
+  /** Tests that failed in a known way. They are not among the verdicts. */
+  readonly accepted: number;
   readonly verdicts: Readonly<Record<Verdict, number>>;
   readonly files: number;
   /** Files that could not be read or had errors. */
@@ -92,6 +98,18 @@ export interface Reporter {
 }
 
 /** Whether a test counts against the run. */
-export function isFailure({ result, difference }: TestOutcome): boolean {
-  return !['passed', 'skipped'].includes(result.verdict) || difference !== undefined;
+export function isFailure(outcome: TestOutcome): boolean {
+  const { result, difference } = outcome;
+  if (difference !== undefined) return true;
+  return !['passed', 'skipped'].includes(result.verdict) && !isAccepted(outcome);
+}
+
+/** Whether a test failed, but only in a way that is known. */
+export function isAccepted({ known, difference }: TestOutcome): boolean {
+  return known?.isAccepted === true && difference === undefined;
+}
+
+/** What a report says about such a test. */
+export function acceptedText({ known, result }: TestOutcome): string {
+  return `known ${result.failure?.level ?? 'finding'}: ${known?.reasons.at(-1) ?? ''}`;
 }

@@ -44,6 +44,7 @@ function partsOf(summary: RunSummary, style: Style): Part[] {
   for (const verdict of ['failed', 'violated', 'stalled', 'broken'] as const) {
     add(verdicts[verdict], `${grouped(verdicts[verdict])} ${verdict}`, style.bad);
   }
+  add(summary.accepted, `${grouped(summary.accepted)} known to fail`, style.remark);
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
   add(different, `${counted(different, 'test')} not deterministic`, style.bad);
   add(badFiles, `${counted(badFiles, 'file')} with errors`, style.bad);

@@ -3,8 +3,11 @@
 import { nameOf, pathLines } from '../../sim/index.ts';
 import type { Output } from '../../system/host.ts';
 import { replayLine } from '../../view/index.ts';
+import { accountLines } from './account.ts';
 import {
+  acceptedText,
   type Diagnosed,
+  isAccepted,
   isFailure,
   type Reporter,
   type RunHeader,
@@ -61,6 +64,13 @@ export class TapReporter implements Reporter {
       this.write(`ok ${this.count} - ${escaped(name)} # SKIP line ${line}: ${escaped(reason)}`);
       return;
     }
+    if (isAccepted(outcome)) {
+      this.count += 1;
+      this.write(
+        `not ok ${this.count} - ${escaped(name)} # TODO ${escaped(acceptedText(outcome))}`,
+      );
+      return;
+    }
     const { failure, verdict, seed, ticks, hash } = result;
     const facts: Record<string, Fact> = { seed, ticks, hash };
     if (isFailure(outcome)) {
@@ -76,6 +86,8 @@ export class TapReporter implements Reporter {
           observed,
           why: why.join('; '),
         });
+        if (failure.level !== undefined) facts.level = failure.level;
+        if (failure.after !== undefined) facts.after = failure.after.map(({ message }) => message);
         if (failure.cause !== undefined) facts.cause = failure.cause.sentence;
         if (property !== undefined) facts.property = property.name;
       }
@@ -86,6 +98,7 @@ export class TapReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
+    for (const line of accountLines(summary)) this.write(`# ${escaped(line)}`);
     this.write(`1..${this.count}`);
     if (summary.interrupted) this.write('Bail out! interrupted');
   }

@@ -4,11 +4,10 @@ import type { TestResult } from '../../dsl/index.ts';
 import {
   type Implementation,
   nameOf,
-  ONLY_OURS,
-  propertyOf,
   requestName,
   type RequestPath,
   type TraceEvent,
+  uncheckedOn,
 } from '../../sim/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { EXIT } from '../../system/exit.ts';
@@ -25,8 +24,17 @@ import {
   TraceDiagram,
 } from '../../view/index.ts';
 import type { TraceForm } from '../run/options.ts';
+import { accountLines } from './account.ts';
 import { renderFailure, reportLook } from './failure.ts';
-import type { Diagnosed, Reporter, RunHeader, RunSummary, TestOutcome } from './reporter.ts';
+import {
+  acceptedText,
+  type Diagnosed,
+  isAccepted,
+  type Reporter,
+  type RunHeader,
+  type RunSummary,
+  type TestOutcome,
+} from './reporter.ts';
 import { sweepLines } from './shrunk.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
@@ -65,8 +73,9 @@ export class TextReporter implements Reporter {
     this.seed = printable(header.seed);
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
-      const unchecked = ONLY_OURS.map((id) => propertyOf(id).name).join(', ');
-      const what = `tests ${printable(nameOf(header.implementation))}; not checked: ${unchecked}`;
+      const unchecked = uncheckedOn(header.implementation).map(({ name }) => name);
+      const rest = unchecked.length === 0 ? '' : `; not checked: ${unchecked.join(', ')}`;
+      const what = `tests ${printable(nameOf(header.implementation))}${rest}`;
       this.print(hanging(what, this.width));
     }
     if (header.drawn) this.print(hanging(`seed ${this.seed}, drawn for this run`, this.width));
@@ -103,6 +112,7 @@ export class TextReporter implements Reporter {
       return;
     }
     this.print(this.drawing?.flush() ?? []);
+    const isTraced = this.drawing !== undefined;
     this.drawing = undefined;
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
@@ -110,11 +120,17 @@ export class TextReporter implements Reporter {
       details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
     }
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
-    const report = renderFailure(outcome, reportLook(out, style), details);
+    const isKnown = isAccepted(outcome);
+    const known = isKnown
+      ? [acceptedText(outcome)]
+      : (outcome.known?.reasons ?? []).map((reason) => `went on past a known finding: ${reason}`);
+    details.push(...known.flatMap((text) => hanging(printable(text), columns - 4)));
+    const report =
+      isKnown && !isTraced ? [] : renderFailure(outcome, reportLook(out, style), details);
     if (report.length === 0) {
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
     } else {
-      this.failed.push(outcome.result);
+      if (!isKnown) this.failed.push(outcome.result);
       this.print([...(this.spaced || this.tests === 1 ? [] : ['']), ...report, '']);
       this.print(indented(sweepLines(outcome, this.width - 2)));
     }
@@ -126,6 +142,11 @@ export class TextReporter implements Reporter {
     const { style } = this.options;
     const lines: string[] = this.spaced ? [] : [''];
     lines.push(...this.skipLines());
+    // Skipped tests were just listed with their places.
+    const gaps = summary.gaps.filter(({ code }) => !code.startsWith('test/'));
+    const account = accountLines({ ...summary, gaps });
+    if (account.length > 0)
+      lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
     if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ file, line, test }) =>
         printable(`  ${file}:${line}  ${test}`),

@@ -1,5 +1,7 @@
 // `whitewater run`: finds the files, opens the outputs, and runs the tests, once or whenever a file changes.
 
+import { callSaver } from '../../system/adapter/calls.ts';
+import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { engineOf, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
@@ -22,11 +24,16 @@ export async function runCommand(
   const options = { ...typed, ...drawnSeed(typed.seed) };
   const { update, watch, replOnFailure } = options;
   const fileOption =
-    (update && '--update') ?? (watch && '--watch') ?? (replOnFailure && '--repl-on-failure');
+    (update && '--update') ??
+    (options.updateKnown ? '--update-known' : undefined) ??
+    (watch && '--watch') ??
+    (replOnFailure && '--repl-on-failure');
   if (paths.includes('-') && fileOption !== undefined) {
     throw new UsageError(`${fileOption} needs a file, not standard input`, 'save the test first');
   }
   requestOf(options);
+  const saveCalls = callSaver(options, host);
+  beginStderrFile(options, host.folder);
   const once = async (): Promise<RunEnd> => {
     const files = paths.includes('-')
       ? await filesOrInput(paths, host)
@@ -48,11 +55,19 @@ export async function runCommand(
       progress,
       shrink,
       keepPage,
+      known: modules.known,
       secondRun: runInFreshThread,
     };
     try {
       const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
       if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));
+      const { notable } = end;
+      if (notable !== undefined) {
+        const { test, seed } = notable;
+        await saveCalls?.((raft) =>
+          engineOf({ ...modules, raft }).start(test, { seed, trace: false }),
+        );
+      }
       return end;
     } finally {
       engine.end?.();

@@ -1,6 +1,6 @@
 // What `run` and `replay` can be asked for.
 
-import type { Tested } from '../../view/index.ts';
+import type { EngineOptions } from '../../system/engine-loader.ts';
 
 /** Formats of a report. */
 export const REPORTERS = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
@@ -31,7 +31,7 @@ export interface SeedRange {
   readonly last: number;
 }
 
-export interface RunOptions extends TraceOptions, Tested {
+export interface RunOptions extends TraceOptions, EngineOptions {
   readonly seed: string;
   /** Whether the seed was drawn, so that the report must name it. */
   readonly isDrawn?: boolean;

@@ -3,16 +3,25 @@
 import { resolve } from 'node:path';
 import type { GoldenUpdate, TestCase, TestResult } from '../../dsl/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
-import { executeTest, explainTest, type RunListener } from '../../system/execute.ts';
+import {
+  executeTest,
+  explainTest,
+  isSilent,
+  type RunListener,
+  SILENCE,
+  SILENT_RUNS_MAX,
+} from '../../system/execute.ts';
 import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import type { Host, Output } from '../../system/host.ts';
+import type { KnownFindings } from '../../system/known/list.ts';
 import type { KeepPage } from '../../system/page/keep.ts';
 import type { Progress } from '../../system/progress.ts';
 import { counted, grouped, printable, replayOf } from '../../view/index.ts';
 import { internalMistake } from '../mistakes.ts';
 import {
+  isAccepted,
   isFailure,
   type Reporter,
   type ShrunkFailure,
@@ -40,6 +49,8 @@ export interface RunTools {
   readonly secondRun: SecondRun;
   /** Shrinks what `--seeds` finds. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
+  /** With `--known`. */
+  readonly known?: KnownFindings | undefined;
   /** With `--html`. */
   readonly keepPage?: KeepPage | undefined;
   /** Where `--trace-out` goes. */
@@ -55,6 +66,8 @@ export interface RunEnd {
   readonly used: readonly string[];
   /** The first test that did not pass, and where it stands. */
   readonly failed: FailedTest | undefined;
+  /** That test, or else the last one that ran. */
+  readonly notable?: { readonly test: TestCase; readonly seed: string } | undefined;
 }
 
 /** A test that did not pass. */
@@ -88,6 +101,9 @@ class Run {
   /** With `--seeds`: all runs so far, and the tests that ran once. */
   private readonly swept = { runs: 0, pinned: 0 };
   private done = 0;
+  /** The last tests in a row in which the implementation did not answer. */
+  private silent = 0;
+  private notable: RunEnd['notable'];
   private failed: FailedTest | undefined;
 
   constructor(files: readonly FoundFile[], options: RunOptions, tools: RunTools) {
@@ -98,12 +114,18 @@ class Run {
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
     const folder = bug && resolve(tools.host.folder, bug);
-    const tested = { bug: folder, adapter, adapterTimeout };
+    const tested = {
+      patterns: tools.known?.patterns,
+      cause: false,
+      bug: folder,
+      adapter,
+      adapterTimeout,
+    };
     this.settings = { seed, trace: isTraced, tested };
   }
 
   async go(): Promise<RunEnd> {
-    const { reporter, progress } = this.tools;
+    const { reporter, progress, known } = this.tools;
     const { seed, isDrawn = false } = this.options;
     const { implementation } = this.tools.engine;
     reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation });
@@ -119,23 +141,26 @@ class Run {
         }
       }
       mistake = this.nothingRan();
+      if (this.options.updateKnown && !this.interrupted && mistake === undefined) known?.save();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       mistake = error;
     } finally {
       progress.hide();
+      if (this.silent >= SILENT_RUNS_MAX) this.tools.host.err.write(`${SILENCE}\n`);
       const counts = this.tally.summary(this.files.length, this.interrupted);
       if (mistake === undefined) ({ status } = counts);
       const runTwice = this.options.checkDeterminism ?? false;
       const { seeds } = this.options;
       reporter.end({
         ...counts,
+        knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
         status,
         runTwice,
       });
     }
-    return { status, mistake, used: [...this.used], failed: this.failed };
+    return { status, mistake, used: [...this.used], failed: this.failed, notable: this.notable };
   }
 
   private get interrupted(): boolean {
@@ -144,6 +169,7 @@ class Run {
 
   private get stopped(): boolean {
     const { bail, replOnFailure } = this.options;
+    if (this.silent >= SILENT_RUNS_MAX) return true;
     return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
   }
 
@@ -183,11 +209,17 @@ class Run {
       else {
         const outcome = await this.runSeeds(test, loaded);
         const { file, parsed } = loaded;
+        const { seed, skipped } = outcome.result;
+        if (skipped === undefined) {
+          this.silent = isSilent(outcome.result) ? this.silent + 1 : 0;
+          if (this.failed === undefined) this.notable = { test, seed };
+        }
         if (isFailure(outcome))
           this.failed ??= { file, text: parsed.text, test: test.index, seed: this.settings.seed };
         let { replay } = outcome;
         try {
-          replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
+          if (!isAccepted(outcome))
+            replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
         } finally {
           done({ ...outcome, replay });
         }
@@ -204,6 +236,7 @@ class Run {
     const runWith = async (seed: number): Promise<TestOutcome> => {
       this.settings = { ...this.settings, seed: String(seed) };
       const outcome = await this.runTest(test, loaded);
+      this.tally.countRun(outcome);
       if (outcome.result.verdict === 'skipped') return outcome;
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
@@ -215,30 +248,29 @@ class Run {
     const outcome = await sweep(seeds, runWith);
     const { failure, seed } = outcome.result;
     if (failure === undefined || failure.doubt !== undefined || this.interrupted) return outcome;
+    if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.(test, seed) };
   }
 
   private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
-    const { engine, host, secondRun } = this.tools;
+    const { engine, host, secondRun, known } = this.tools;
     const signal = host.interrupted;
     const { reporter, traceFile } = this.tools;
     const tracing = new Tracing(test, this.options, reporter, traceFile);
     let result: TestResult;
     let difference;
     try {
-      result = await executeTest(
-        engine,
-        test,
-        this.settings,
-        signal,
-        this.listenerOf(test, tracing),
-      );
+      const listener = this.listenerOf(test, tracing);
+      // Once a rule is known, the run goes further, and may find more.
+      do result = await executeTest(engine, test, this.settings, signal, listener);
+      while (this.options.updateKnown && known?.add(test, result));
       if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
       }
-      result = await explainTest(engine, test, result, signal, this.tools.progress);
+      if (known?.match(result).isAccepted !== true)
+        result = await explainTest(engine, test, result, signal, this.tools.progress);
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
@@ -246,7 +278,14 @@ class Run {
     }
     const replay = replayOf(result, test, parsed.tests, this.options);
     tracing.end(result, replay, engine);
-    return { result, replay, sources: parsed.sources, path: tracing.path, difference };
+    return {
+      result,
+      replay,
+      sources: parsed.sources,
+      path: tracing.path,
+      difference,
+      known: known?.match(result),
+    };
   }
 
   /** With `--strict`, examines a pass. */
@@ -299,6 +338,7 @@ class Run {
 
   private report(outcome: TestOutcome): void {
     this.tools.progress.hide();
+    if (this.options.seeds === undefined) this.tally.countRun(outcome);
     this.tally.count(outcome);
     this.tools.reporter.tested(outcome);
   }

@@ -3,7 +3,7 @@
 import type { TestResult } from '../../dsl/index.ts';
 import { breathe } from '../../system/host.ts';
 import { counted, grouped } from '../../view/index.ts';
-import { isFailure, type TestOutcome } from '../report/reporter.ts';
+import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
 import type { SeedRange } from './options.ts';
 
 /** The most kinds of notes that are kept of one test. */
@@ -13,7 +13,7 @@ const NOTES_MAX = 20;
 type Notes = Map<string, { readonly text: string; readonly seed: string; count: number }>;
 
 /**
- * Runs the seeds in order. Returns the first outcome that is not a pass, or else the last one with the notes of all. Memory
+ * Runs the seeds in order. Returns the first outcome that is not a pass, or else the first with a known failure or the last one, with the notes of all. Memory
  * does not grow with the number of seeds.
  */
 export async function sweep(
@@ -21,21 +21,25 @@ export async function sweep(
   runWith: (seed: number) => Promise<TestOutcome>,
 ): Promise<TestOutcome> {
   const notes: Notes = new Map();
+  let accepted: TestOutcome | undefined;
+  let passed = 0;
   for (let seed = first; ; seed += 1) {
     const outcome = await runWith(seed);
     const { result } = outcome;
     if (isFailure(outcome) || result.verdict === 'skipped')
-      return { ...outcome, seeds: { first, last: seed, passed: seed - first } };
+      return { ...outcome, seeds: { first, last: seed, passed } };
+    if (isAccepted(outcome)) accepted ??= outcome;
+    else passed += 1;
     addNotes(notes, result);
     if (seed === last) {
-      const passed = last - first + 1;
+      const shown = accepted ?? outcome;
       const texts = [...notes.values()].map(
         ({ text, seed, count }) =>
-          `${text} (${grouped(count)} of ${counted(passed, 'seed')}, first with --seed ${seed})`,
+          `${text} (${grouped(count)} of ${counted(last - first + 1, 'seed')}, first with --seed ${seed})`,
       );
       return {
-        ...outcome,
-        result: { ...result, output: [], notes: texts },
+        ...shown,
+        result: { ...shown.result, output: [], notes: texts },
         seeds: { first, last, passed },
       };
     }

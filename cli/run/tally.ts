@@ -3,7 +3,8 @@
 import type { Verdict } from '../../dsl/index.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
-import type { RunSummary, TestOutcome } from '../report/reporter.ts';
+import { type CountedGap, countedGaps, joinedGaps } from '../report/account.ts';
+import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
 
 /** Counts while a run goes on. */
 export class Tally {
@@ -17,6 +18,10 @@ export class Tally {
     interrupted: 0,
   };
   readonly updated = new Set<string>();
+  /** By entry of the known findings: the runs that showed it. */
+  readonly seen: Record<number, number> = {};
+  private gaps: readonly CountedGap[] = [];
+  private accepted = 0;
   badFiles = 0;
   different = 0;
   notRun = 0;
@@ -32,7 +37,18 @@ export class Tally {
     this.started = now();
   }
 
-  count({ result, difference }: TestOutcome): void {
+  /** Counts one run of a test, which has several with `--seeds`. */
+  countRun({ result, known }: TestOutcome): void {
+    this.gaps = joinedGaps(this.gaps, countedGaps(result));
+    for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
+  }
+
+  count(outcome: TestOutcome): void {
+    const { result, difference } = outcome;
+    if (isAccepted(outcome)) {
+      this.accepted += 1;
+      return;
+    }
     this.verdicts[result.verdict] += 1;
     if (difference !== undefined) this.different += 1;
     // A limit of the language is the file's mistake and breaks no property; an assertion of ours is one.
@@ -40,17 +56,21 @@ export class Tally {
   }
 
   get tests(): number {
-    return Object.values(this.verdicts).reduce((sum, count) => sum + count, 0);
+    return Object.values(this.verdicts).reduce((sum, count) => sum + count, this.accepted);
   }
 
   get failures(): number {
-    return this.tests - this.verdicts.passed - this.verdicts.skipped + this.different;
+    return (
+      this.tests - this.accepted - this.verdicts.passed - this.verdicts.skipped + this.different
+    );
   }
 
   summary(files: number, interrupted: boolean): Omit<RunSummary, 'runTwice'> {
     const { verdicts, badFiles, different, notRun, filesNotReached } = this;
     return {
       verdicts,
+      accepted: this.accepted,
+      gaps: this.gaps,
       files,
       badFiles,
       different,

@@ -10,7 +10,7 @@ import {
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import type { EditionName } from '../../sim/index.ts';
+import type { EditionName, Gap, Level } from '../../sim/index.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import type { Finished } from '../../system/page/carry.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
@@ -42,6 +42,10 @@ export interface WhitewaterTaskMeta {
   readonly ticks: number;
   /** The hash that `whitewater run` prints. */
   readonly hash: string;
+  /** How much its failure matters. */
+  readonly level?: Level;
+  /** What it skipped, excused or left unchecked; absent if nothing. */
+  readonly gaps?: readonly Gap[];
   /** The HTML file that shows its failure. */
   readonly page?: string;
 }
@@ -129,10 +133,19 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   }
   if (signal?.aborted === true) run.interrupt();
   const result = withCause(test, run.result(), options);
-  const { seed, verdict, ticks, hash, output, notes } = result;
-  task.meta.whitewater = { seed, verdict, ticks, hash };
+  const { seed, verdict, ticks, hash, output, notes, gaps } = result;
+  const level = result.failure?.level;
+  task.meta.whitewater = {
+    seed,
+    verdict,
+    ticks,
+    hash,
+    ...(level && { level }),
+    ...(gaps && { gaps }),
+  };
   for (const line of output.flatMap(({ text }) => text)) console.log(`> ${visible(line)}`);
   for (const note of notes) console.log(`note: ${visible(note)}`);
+  for (const { kind, text } of gaps ?? []) console.log(`${kind}: ${visible(text)}`);
   if (verdict === 'passed') return;
   const replay = await withPage(
     { test, result, replay: replayOf(result, test, tests, { edition: setup.edition }) },

@@ -4,7 +4,7 @@
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../protocol/index.ts';
 import { UsageError } from '../exit.ts';
-import { AdapterProcess } from './process.ts';
+import { AdapterProcess, type Taps } from './process.ts';
 
 /** Seconds that an adapter may take for an answer. */
 export const TIMEOUT_SECONDS = 30;
@@ -21,7 +21,7 @@ export interface AdapterOptions {
  * started or does not say what it is. `isStopped` is asked while an answer is late.
  */
 export function openAdapter(
-  { adapter, adapterTimeout = TIMEOUT_SECONDS }: AdapterOptions,
+  { adapter, adapterTimeout = TIMEOUT_SECONDS, ...taps }: AdapterOptions & Taps,
   isStopped?: () => boolean,
 ): Adapter {
   if (process.platform === 'win32') {
@@ -30,7 +30,13 @@ export function openAdapter(
   }
   const command = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
   try {
-    const opened = new Adapter(() => new AdapterProcess(command, adapterTimeout * 1000, isStopped));
+    const opened = new Adapter(
+      () =>
+        new AdapterProcess(command, adapterTimeout * 1000, isStopped, {
+          onWarning: warnOnce,
+          ...taps,
+        }),
+    );
     process.once('exit', () => opened.end());
     return opened;
   } catch (error) {
@@ -42,6 +48,13 @@ export function openAdapter(
       HINTS[error.kind],
     );
   }
+}
+
+const warned = new Set<string>();
+
+function warnOnce(warning: string): void {
+  if (!warned.has(warning)) process.stderr.write(`warning: ${warning}\n`);
+  warned.add(warning);
 }
 
 export const HINTS = {

@@ -6,16 +6,23 @@
 // A last line says how the adapter ended. Both end in a NUL, which no line of JSON has.
 
 import { spawn } from 'node:child_process';
-import { write, writeSync } from 'node:fs';
+import { appendFileSync, write, writeSync } from 'node:fs';
 import { setInterval, setTimeout } from 'node:timers';
 
 /** Milliseconds after Ctrl-C in which the simulator can end its runs in order. */
 const GRACE_MS = 200;
-/** Characters of standard error that are kept. */
-const KEPT = 20_000;
+/** Characters of standard error that are kept for reports. */
+const KEPT = 200_000;
+/** Characters of standard error from which the user is warned, and from which its file stops growing. */
+const LOUD = 2 ** 21;
+const LOGGED_MAX = 2 ** 30;
 
-const [interval, program, ...parameters] = process.argv.slice(2);
+const [interval, log, program, ...parameters] = process.argv.slice(2);
 let said = '';
+let written = 0;
+let isLogging = log !== '';
+/** A sentence for the user that has not been passed on yet. @type {string | undefined} */
+let warning;
 let isBusy = false;
 
 process.on('SIGTERM', endAll);
@@ -24,9 +31,7 @@ for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => setTimeout(e
 process.stdin.on('close', endAll).resume();
 
 const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: true });
-adapter.stderr.setEncoding('utf8').on('data', (text) => {
-  said = (said + text).slice(-KEPT);
-});
+adapter.stderr.setEncoding('utf8').on('data', keep);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);
 adapter.once('close', (code, signal) => report({ code, signal }));
@@ -34,10 +39,31 @@ adapter.once('close', (code, signal) => report({ code, signal }));
 setInterval(() => {
   if (isBusy) return;
   isBusy = true;
-  write(1, '\0\0\n', () => {
+  const text = warning === undefined ? '' : JSON.stringify({ warning });
+  warning = undefined;
+  write(1, `\0${text}\0\n`, () => {
     isBusy = false;
   });
 }, Number(interval));
+
+/** @param {string} text */
+function keep(text) {
+  said += text;
+  if (said.length > 2 * KEPT) said = said.slice(-KEPT);
+  if (log === '' && written < LOUD && written + text.length >= LOUD) {
+    warning =
+      'the adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log';
+  }
+  written += text.length;
+  if (!isLogging) return;
+  try {
+    if (written > LOGGED_MAX) throw new Error('it has 1 GB; lower the log level of the adapter');
+    appendFileSync(log, text);
+  } catch (error) {
+    isLogging = false;
+    warning = `the file of --stderr-out is incomplete: ${error instanceof Error ? error.message : ''}`;
+  }
+}
 
 function endAll() {
   try {
@@ -47,9 +73,13 @@ function endAll() {
   }
 }
 
+/** @param {object} how */
 function report(how) {
+  // A long line is written in pieces, and nothing may come between them.
+  if (isBusy) return void setTimeout(report, 1, how);
+  const last = said.slice(-KEPT);
   try {
-    writeSync(1, `\0${JSON.stringify({ ...how, said })}\0\n`);
+    writeSync(1, `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > KEPT })}\0\n`);
   } catch {
     // The simulator does not read any more.
   }

@@ -16,6 +16,7 @@ import {
   type Connection,
 } from '../../protocol/index.ts';
 import { counted } from '../../view/index.ts';
+import { crashWordsIn, excerptOf } from './standard-error.ts';
 
 /** The longest answer, in bytes. */
 const ANSWER_MAX = 16 * 2 ** 20;
@@ -27,8 +28,6 @@ const INTERVAL_MS = 250;
 const START_MS = 5000;
 /** Milliseconds in which an adapter can end by itself. */
 const GRACE_MS = 500;
-/** Lines of standard error that are reported. */
-const SHOWN_LINES = 10;
 const NEWLINE = 10;
 const NUL = 0;
 
@@ -40,12 +39,25 @@ interface Ending {
   readonly error?: string;
   /** The end of what it wrote to standard error. */
   readonly said: string;
+  /** Whether it wrote more than that. */
+  readonly isCut?: boolean;
+}
+
+/** What else is kept of a process. */
+export interface Taps {
+  /** The path of a file to which its standard error is appended. */
+  readonly stderrPath?: string | undefined;
+  /** Hears calls as they are sent. */
+  readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
+  /** Hears a sentence for the user. */
+  readonly onWarning?: (warning: string) => void;
 }
 
 export class AdapterProcess implements Connection {
   private readonly program: string;
   private readonly silenceMs: number;
   private readonly isStopped: () => boolean;
+  private readonly taps: Taps;
   private readonly guard: ChildProcess;
   private readonly to: number;
   private readonly from: number;
@@ -67,11 +79,13 @@ export class AdapterProcess implements Connection {
     command: readonly string[],
     silenceMs: number,
     isStopped: () => boolean = () => false,
+    taps: Taps = {},
   ) {
     const [program = ''] = command;
     this.program = program;
     this.silenceMs = silenceMs;
     this.isStopped = isStopped;
+    this.taps = taps;
     const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
     const [stdin, to] = openPipe(join(folder, 'in'), constants.O_NONBLOCK);
     const [from, stdout] = openPipe(join(folder, 'out'));
@@ -80,9 +94,13 @@ export class AdapterProcess implements Connection {
     this.from = from;
     const file = fileURLToPath(new URL('./guard.js', import.meta.url));
     const interval = Math.min(INTERVAL_MS, silenceMs / 4);
-    this.guard = spawn(process.execPath, [file, String(interval), ...command], {
-      stdio: ['pipe', stdout, 'ignore', stdin],
-    });
+    this.guard = spawn(
+      process.execPath,
+      [file, String(interval), taps.stderrPath ?? '', ...command],
+      {
+        stdio: ['pipe', stdout, 'ignore', stdin],
+      },
+    );
     this.guard.unref();
     (this.guard.stdin as Socket).unref();
     closeSync(stdin);
@@ -121,9 +139,9 @@ export class AdapterProcess implements Connection {
 
   end(): string {
     closeSync(this.to);
-    const { said } = this.waitForEnd();
+    const { said, isCut = false } = this.waitForEnd();
     closeSync(this.from);
-    return said.trimEnd().split('\n').slice(-SHOWN_LINES).join('\n');
+    return excerptOf(said, isCut);
   }
 
   private exchange(text: string, count: number): readonly string[] {
@@ -133,6 +151,7 @@ export class AdapterProcess implements Connection {
 
   private send(text: string): void {
     const bytes = Buffer.from(text);
+    this.taps.onCalls?.(bytes, !this.hasAnswered);
     this.since = performance.now();
     for (let sent = 0; sent < bytes.length;) {
       try {
@@ -155,7 +174,9 @@ export class AdapterProcess implements Connection {
       this.refuseSilence();
       if (this.filled < ANSWER_MAX) continue;
       this.cut(0, this.filled);
-      throw unclear(`the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB`);
+      throw unclear(
+        `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB; if it carries a log, lower the log level`,
+      );
     }
   }
 
@@ -171,7 +192,7 @@ export class AdapterProcess implements Connection {
       // The guard has written this, maybe in the middle of a line.
       const begin = this.buffer.lastIndexOf(NUL, end - 2);
       const text = this.buffer.toString('utf8', begin + 1, end - 1);
-      if (text !== '') this.ending = JSON.parse(text) as Ending;
+      if (text !== '') this.hear(text);
       this.cut(begin, end + 1);
       return undefined;
     }
@@ -179,6 +200,13 @@ export class AdapterProcess implements Connection {
     const line = this.buffer.toString('utf8', 0, end);
     this.cut(0, end + 1);
     return line;
+  }
+
+  /** Takes a line of the guard: a warning, how the adapter ended, or both. */
+  private hear(text: string): void {
+    const { warning, said, ...how } = JSON.parse(text) as Partial<Ending> & { warning?: string };
+    if (warning !== undefined) this.taps.onWarning?.(warning);
+    if (said !== undefined) this.ending = { ...how, said };
   }
 
   private cut(begin: number, end: number): void {
@@ -208,7 +236,12 @@ export class AdapterProcess implements Connection {
 
   /** How the adapter has ended, which it has or is about to. */
   private failure(): AdapterFailure {
-    return new AdapterFailure('exited', howItEnded(this.program, this.waitForEnd()));
+    const ending = this.waitForEnd();
+    return new AdapterFailure(
+      'exited',
+      howItEnded(this.program, ending),
+      crashWordsIn(ending.said),
+    );
   }
 
   /** Waits until the adapter has ended, and ends it if that takes too long. */

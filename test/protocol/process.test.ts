@@ -73,7 +73,7 @@ test('an endless answer', () => {
   const program = `const text = 'x'.repeat(2 ** 20); for (;;) require('fs').writeSync(1, text)`;
   expect(failureOf(program)).toEqual({
     kind: 'unclear',
-    message: 'the adapter’s answer has more than 16 MB',
+    message: 'the adapter’s answer has more than 16 MB; if it carries a log, lower the log level',
   });
 });
 

@@ -16,6 +16,8 @@ export interface Tested {
   readonly adapterTimeout?: number | undefined;
   /** The edition of tests without an `edition` line. */
   readonly edition?: EditionName | undefined;
+  /** The file of known findings. */
+  readonly known?: string | undefined;
 }
 
 /** A test to repeat. */
@@ -92,8 +94,8 @@ function runLine({ file, seed, line, name, tested, isStrict }: Replay, command =
 }
 
 /** What is tested, without other options. */
-export function testedIn({ bug, adapter, adapterTimeout, edition }: Tested): Tested {
-  return { bug, adapter, adapterTimeout, edition };
+export function testedIn({ bug, adapter, adapterTimeout, edition, known }: Tested): Tested {
+  return { bug, adapter, adapterTimeout, edition, known };
 }
 
 /** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
@@ -103,12 +105,19 @@ export function testedName({ bug }: Tested = {}, about?: Implementation): string
 }
 
 /** The options that test the same again, with a space before each. Empty for what ships. */
-export function testedOptions({ bug, adapter, adapterTimeout, edition }: Tested = {}): string {
+export function testedOptions({
+  bug,
+  adapter,
+  adapterTimeout,
+  edition,
+  known,
+}: Tested = {}): string {
   return [
     ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
     ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
+    ...(known === undefined ? [] : [` --known ${quoted(known)}`]),
   ].join('');
 }
 

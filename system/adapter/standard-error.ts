@@ -1,0 +1,36 @@
+// What reports show of an adapter's standard error. `--stderr-out` keeps all of it.
+
+/** Longer output is shown in part. */
+const LINES_MAX = 60;
+const LENGTH_MAX = 500;
+/** Lines of the end that are shown in any case. */
+const LAST_LINES = 10;
+
+/** How Go, Rust, Java, Python and JavaScript say why a program crashed. */
+const CRASH =
+  /^(?:panic|fatal error): (.+)|^thread .{0,200} panicked at .*\n(.+)|^(?:Exception in thread ".{0,200}" )?([\w.]{0,200}(?:Error|Exception)\b.+)/gm;
+
+/** The reason that a program gave last for a crash; empty if it gave none. */
+export function crashWordsIn(said: string): string {
+  return lastCrash(said)?.slice(1).join('') ?? '';
+}
+
+/** All of a short output. Of a long one, the end and the start of a crash, which a long stack may follow. */
+export function excerptOf(said: string, isCut: boolean): string {
+  const lines = said.trimEnd().split('\n');
+  const isLong = (line: string): boolean => line.length > LENGTH_MAX;
+  if (!isCut && lines.length <= LINES_MAX && !lines.some(isLong)) return lines.join('\n');
+  const end = Math.max(0, lines.length - LAST_LINES);
+  const start = said.slice(0, lastCrash(said)?.index).split('\n').length - 1;
+  return [
+    ...lines.slice(start, Math.min(end, start + LINES_MAX - LAST_LINES)),
+    '(this is a part of its standard error; to keep all of it, add --stderr-out stderr.log)',
+    ...lines.slice(end),
+  ]
+    .map((line) => (isLong(line) ? `${line.slice(0, LENGTH_MAX)}…` : line))
+    .join('\n');
+}
+
+function lastCrash(said: string): RegExpMatchArray | undefined {
+  return [...said.matchAll(CRASH)].at(-1);
+}

@@ -1,0 +1,53 @@
+// Every reporter names the level of a finding, and says what was not tested.
+
+import { expect, test } from 'vitest';
+import { CAMPAIGN_REPORTERS, REPORTERS } from '../../cli/run/options.ts';
+import { loadModules } from '../../system/engine-loader.ts';
+import { campaign, localSetup } from './fuzz/local-workers.ts';
+import { folderWith, hostIn, whitewater } from './surroundings.ts';
+
+const REFUSES = `
+import { createInterface } from 'node:readline';
+const hello = { protocol: 1, name: 'refuses', version: '1', can: [], options: [] };
+for await (const line of createInterface({ input: process.stdin }))
+  console.log(JSON.stringify({ hello, start: { refused: 'no' } }[JSON.parse(line).call] ?? {}));
+`;
+const FAILING = 'cluster of 3\ncrash 0 1\ntick 50\ncheck one leader\n';
+
+test.each(REPORTERS)('run as %s has the level, and counts excuses', async (reporter) => {
+  const lost = 'cluster of 3\ntick 50\nwipe 0 1\n';
+  const folder = folderWith({ 'a.raft': lost, 'b.raft': lost, 'c.raft': FAILING });
+  const { out } = await whitewater(folder, ['run', '--no-cause', '--reporter', reporter]);
+  expect(out).toContain('expectation');
+  expect(out).toMatch(
+    reporter === 'json'
+      ? /"kind":"excused","code":"convergence[^}]*"runs":2/
+      : /excused in 2 runs: convergence/,
+  );
+});
+
+test('--no-cause leaves out the search', async () => {
+  const folder = folderWith({ 'a.raft': FAILING });
+  expect((await whitewater(folder, ['run', '--json'])).out).toContain('"cause":{');
+  expect((await whitewater(folder, ['run', '--json', '--no-cause'])).out).not.toContain(
+    '"cause":{',
+  );
+});
+
+test.each(CAMPAIGN_REPORTERS)(
+  'a campaign as %s that tested nothing does not pass',
+  async (reporter) => {
+    const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
+    const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
+    const setup = { ...localSetup(undefined, true), loadModules };
+    await expect(campaign(host, { adapter, runs: 5, reporter }, setup)).rejects.toThrow(
+      'nothing was tested',
+    );
+    const expected = {
+      text: /skipped in 5 runs[^]*0 of 5 runs of refuses 1 held, 5 skipped/,
+      json: /"skipped":5,.*"status":2.*"kind":"skipped"/,
+      markdown: /✗ 0 random runs on refuses 1 passed, 5 skipped[^]*skipped in 5 runs/,
+    };
+    expect(host.out.text()).toMatch(expected[reporter]);
+  },
+);

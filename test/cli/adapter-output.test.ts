@@ -1,0 +1,125 @@
+// Standard error and the calls of an adapter, and adapters that log too much or never answer.
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { AdapterProcess } from '../../system/adapter/process.ts';
+import { crashWordsIn } from '../../system/adapter/standard-error.ts';
+import { loadModules } from '../../system/engine-loader.ts';
+import { campaign, localSetup } from './fuzz/local-workers.ts';
+import { folderWith, hostIn, whitewater } from './surroundings.ts';
+
+const LOG = 'a line of the log\n'.repeat(200_000);
+const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
+const ADAPTER = `
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+const hello = { protocol: 1, name: 'odd', version: '1', can: [], options: [] };
+for await (const line of createInterface({ input: process.stdin })) {
+  const { call } = JSON.parse(line);
+  while (call === 'start' && process.argv[2] === 'loop');
+  if (call === 'tick') {
+    const said = readFileSync(new URL('said.txt', import.meta.url));
+    await new Promise((done) => process.stderr.write(said, done));
+    process.exit(2);
+  }
+  console.log(JSON.stringify(call === 'hello' ? hello : {}));
+}
+`;
+
+function project(said = '', mode = '') {
+  const folder = folderWith({
+    'odd.mjs': ADAPTER,
+    'said.txt': said,
+    'a.raft': 'for n in 1..5\ncluster of 1\ntick 3\n',
+  });
+  const program = join(folder, 'odd.mjs');
+  const adapter = `"${process.execPath}" "${program}" ${mode}`;
+  const run = (...words: string[]) =>
+    whitewater(folder, ['run', '--no-cause', '--adapter', adapter, ...words]);
+  return {
+    folder,
+    program,
+    adapter,
+    run,
+    read: (name: string) => readFileSync(join(folder, name), 'utf8'),
+  };
+}
+
+test('a report finds the panic between megabytes and a stack, and the file has everything', async () => {
+  const { run, read } = project(LOG + PANIC);
+  const { out } = await run('--bail', '--trace', '--stderr-out', 'all.log');
+  expect(out).toMatch(/level +harm[^]*observed +panic: no entry 7[^]*add --stderr-out/);
+  expect(out.length).toBeLessThan(5_000);
+  expect(read('all.log') === LOG + PANIC).toBe(true);
+});
+
+test('megabytes that nothing keeps get one warning', () => {
+  const warnings: string[] = [];
+  const onWarning = (text: string) => warnings.push(text);
+  const adapter = new AdapterProcess([process.execPath, project(LOG).program], 60_000, undefined, {
+    onWarning,
+  });
+  expect(() => adapter.call({ call: 'tick', nodes: [1], count: 1 })).toThrow('status 2');
+  adapter.end();
+  expect(warnings).toEqual([expect.stringContaining('lower its log level')]);
+});
+
+test.each([
+  ['panic: no entry\n\ngoroutine 1 [running]:', 'no entry'],
+  ["thread 'main' panicked at src/log.rs:1:2:\nno entry\nnote: run with", 'no entry'],
+  ['Traceback (most recent call last):\n  File "a.py"\nKeyError: 7', 'KeyError: 7'],
+  ['Exception in thread "main" java.io.IOException: gone\n\tat A', 'java.io.IOException: gone'],
+  ['became leader', ''],
+])('the reason in %j', (said, words) => {
+  expect(crashWordsIn(said)).toBe(words);
+});
+
+test('saved calls are those of one run, and crash the adapter without Whitewater', async () => {
+  const { run, read, program } = project(PANIC);
+  expect((await run('--bail', '--calls-out', 'calls.jsonl')).err).toContain('< calls.jsonl');
+  const input = read('calls.jsonl');
+  expect(input.match(/(?<="call":")\w+/g)).toEqual(['hello', 'start', 'tick']);
+  expect(spawnSync(process.execPath, [program], { input, encoding: 'utf8' })).toMatchObject({
+    status: 2,
+    stderr: PANIC,
+  });
+});
+
+test.each(['--calls-out', '--stderr-out'])(
+  '%s needs an adapter and a place, and spares scenarios',
+  async (option) => {
+    const { folder, run } = project();
+    expect((await whitewater(folder, ['run', option, 'x'])).err).toContain(
+      'name it with --adapter',
+    );
+    expect((await run(option, 'none/x')).err).toContain('cannot write none/x');
+    expect((await run(option, 'a.raft')).err).toContain('That is a scenario');
+  },
+);
+
+test('run gives up on an adapter that loops', async () => {
+  const { out, err, status } = await project('', 'loop').run(
+    '--adapter-timeout',
+    '0.05',
+    '--trace',
+  );
+  expect(status).toBe(1);
+  expect(out).toContain('3 stalled, 2 not run');
+  expect(out).toContain('--calls-out');
+  expect(err).toContain('did not answer in 3 runs in a row');
+});
+
+test('so does a campaign', async () => {
+  const { folder, adapter } = project('', 'loop');
+  const setup = { ...localSetup(undefined, true), loadModules };
+  const { out, err, status } = await campaign(
+    hostIn(folder),
+    { adapter, adapterTimeout: 0.05, jobs: 1 },
+    setup,
+  );
+  expect(status).toBe(1);
+  expect(out).toContain('0 of 3 runs');
+  expect(err).toContain('did not answer in 3 runs in a row');
+});

@@ -1,0 +1,160 @@
+// `run --known`: failing tests, the reports about them, and lists that cannot be used.
+
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FORMAT, type KnownFile } from '../../../system/known/format.ts';
+import { folderWith, whitewater } from '../surroundings.ts';
+import { readXml } from '../xml.ts';
+
+const FAILING = 'test "early"\ncluster of 3\ncheck one leader\n';
+const CASE = { property: 'statement', rule: 'check one leader', scenario: 'a.raft', test: 'early' };
+const LIST: KnownFile = {
+  ...FORMAT,
+  implementation: { name: 'whitewater' },
+  findings: [{ reason: 'it is slow', cases: [CASE] }],
+};
+
+function project(files: Record<string, string> = {}) {
+  const folder = folderWith({ 'a.raft': FAILING, 'known.json': JSON.stringify(LIST), ...files });
+  const text = () => readFileSync(join(folder, 'known.json'), 'utf8');
+  return {
+    folder,
+    text,
+    list: () => JSON.parse(text()) as KnownFile,
+    run: (...words: string[]) =>
+      whitewater(folder, ['run', '--known', 'known.json', '--no-cause', ...words]),
+  };
+}
+
+test('--update-known starts a list, and a second time changes nothing', async () => {
+  const { folder, run, list, text } = project();
+  rmSync(join(folder, 'known.json'));
+  expect((await run()).err).toContain('add --update-known');
+  expect((await run('--update-known')).out).toContain('wrote known.json with 1 new case');
+  expect(list().findings).toEqual([
+    { reason: 'Not explained yet: `check one leader` fails', cases: [CASE] },
+  ]);
+  const first = text();
+  expect((await run('--update-known')).status).toBe(0);
+  expect(text()).toBe(first);
+});
+
+test.each([
+  ['text', '0 passed, 1 known to fail'],
+  ['tap', 'not ok 1 - a.raft: early # TODO known expectation: it is slow'],
+  ['junit', '<skipped message="known expectation: it is slow"/>'],
+  ['markdown', '✓ 0 tests passed, 1 known to fail'],
+])('%s counts a known failure', async (reporter, line) => {
+  const { out, status } = await project().run('--reporter', reporter);
+  expect(status).toBe(0);
+  expect(out).toContain(line);
+  expect(out).toContain('known in 1 run: it is slow');
+  if (reporter === 'junit') expect(() => readXml(out)).not.toThrow();
+});
+
+test('JSON keeps the verdict, and every seed is counted', async () => {
+  const { out } = await project().run('--json', '--seeds', '1..4');
+  expect(
+    out
+      .trim()
+      .split('\n')
+      .map((line): unknown => JSON.parse(line)),
+  ).toMatchObject([
+    {
+      verdict: 'failed',
+      level: 'expectation',
+      accepted: true,
+      known: ['it is slow'],
+      seeds: { passed: 0 },
+    },
+    { failed: 0, accepted: 1, status: 0, knownFindings: { seen: [{ runs: 4 }], stale: [] } },
+  ]);
+});
+
+test.each([
+  ['another file', { 'b.raft': FAILING }],
+  ['another test', { 'a.raft': FAILING + FAILING.replace('early', 'other') }],
+  ['another line', { 'a.raft': FAILING.replace('check', 'check 0.term is 7\ncheck') }],
+  [
+    'an equal line below',
+    { 'a.raft': FAILING.replace('check', 'tick 100\ncheck one leader\ncrash all\ncheck') },
+  ],
+])('a failure in %s is new', async (_, files) => {
+  const { status, out } = await project(files).run();
+  expect(status).toBe(1);
+  expect(out).toContain('--known known.json --trace');
+});
+
+test('a case that passes is reported, and removed with its reason', async () => {
+  const { run, list } = project({ 'a.raft': FAILING.replace('check', 'tick 100\ncheck') });
+  const said =
+    'a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow';
+  const { status, out } = await run();
+  expect(status).toBe(0);
+  expect(out).toContain(`stale: ${said}`);
+  expect((await run('--update-known')).out).toContain(`removed: ${said}`);
+  expect(list().findings).toEqual([]);
+});
+
+test('an update keeps reasons: of a renamed test, of one that did not run, and of a missing file', async () => {
+  const { folder, run, list } = project({ 'b.raft': 'cluster of 1\n' });
+  await run('b.raft', '--update-known');
+  expect(list()).toEqual(LIST);
+  rmSync(join(folder, 'a.raft'));
+  expect((await run('--update-known')).out).toContain('restore its scenario');
+  expect(list()).toEqual(LIST);
+  writeFileSync(join(folder, 'a.raft'), FAILING.replace('early', 'renamed'));
+  await run('--update-known');
+  expect(list().findings).toEqual([
+    { reason: 'it is slow', cases: [{ ...CASE, test: 'renamed' }] },
+  ]);
+});
+
+const withCase = (fields: object) => ({
+  ...LIST,
+  findings: [{ reason: 'x', cases: [{ ...CASE, ...fields }] }],
+});
+
+test.each([
+  ['is damaged: it is not JSON', ''],
+  ['is damaged: it is not JSON', JSON.stringify(LIST).slice(0, -9)],
+  ['is not a list of known findings', null],
+  ['is not a list of known findings', { name: 'a package' }],
+  ['has version 2 of the format', { ...LIST, version: 2 }],
+  ['is damaged: adapter is not a field', { ...LIST, adapter: './mine' }],
+  ['is damaged: findings[0].reason is missing', { ...LIST, findings: [{ cases: [CASE] }] }],
+  [
+    'is damaged: findings[0].reason must be a text',
+    { ...LIST, findings: [{ reason: ' ', cases: [CASE] }] },
+  ],
+  ['is damaged: findings[0].cases[0].property must be the id', withCase({ property: 'speed' })],
+  [
+    'is damaged: findings[0].cases[0].scenario must be the path of a .raft',
+    withCase({ scenario: 'a.sh' }),
+  ],
+  [
+    'lists findings of mine 2, but this command tests whitewater',
+    { ...LIST, implementation: { name: 'mine', version: '2' } },
+  ],
+])('a list that %s is refused, and not overwritten', async (problem, content) => {
+  const before = typeof content === 'string' ? content : JSON.stringify(content);
+  const { run, text } = project({ 'known.json': before });
+  const { status, out, err } = await run('--update-known');
+  expect({ status, out, text: text() }).toEqual({ status: 2, out: '', text: before });
+  expect(err).toContain(`known.json ${problem}`);
+  expect(err).toContain('\nhint: ');
+});
+
+test('a list for another version is refused until it is updated', async () => {
+  const old = { ...LIST, implementation: { name: 'whitewater', version: '0' } };
+  const { run, list } = project({ 'known.json': JSON.stringify(old) });
+  expect((await run()).err).toContain('to move the list to this version, add --update-known');
+  await run('--update-known');
+  expect(list()).toEqual(LIST);
+});
+
+test('--update-known needs --known', async () => {
+  const { err } = await whitewater(project().folder, ['run', '--update-known']);
+  expect(err).toContain('add --known known.json');
+});
