@@ -1,0 +1,64 @@
+package findings
+
+import (
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// With the default of 10,240, these stories need as many more entries.
+func shortLogs(config *raft.Config) { config.TrailingLogs = 2 }
+
+// leaveUncommitted cuts the leader n0 off with entries that only it has, and elects n1.
+func (c *cluster) leaveUncommitted(commands ...string) {
+	c.partition([]int{1, 2})
+	for _, command := range commands {
+		c.nodes[0].Raft.Apply([]byte(command), 0)
+	}
+	c.elect(1)
+}
+
+// installSnapshot keeps entries that conflict with the snapshot.
+func TestAFollowerInstallsTheSameSnapshotForEver(t *testing.T) {
+	run(t, "VVV", shortLogs, func(c *cluster) {
+		c.leaveUncommitted("V", "W", "X", "Y", "Z")
+		c.write(1, "a", "b", "c")
+		c.must(c.nodes[1].Raft.Snapshot().Error())
+		c.write(1, "d")
+		c.heal()
+		time.Sleep(time.Minute)
+		n := c.nodes[0]
+		c.harm(n.applied() != "abcd" && n.restores.Load() > 100,
+			"after a minute, n0 has installed %d snapshots, and has %q of \"abcd\"", n.restores.Load(), n.applied())
+	})
+}
+
+// installSnapshot does not compare the snapshot with what the node has applied.
+func TestALateSnapshotTakesTheStateBack(t *testing.T) {
+	run(t, "VVV", shortLogs, func(c *cluster) {
+		deliver := c.overtakeSnapshot()
+		c.must(deliver())
+		time.Sleep(time.Minute)
+		c.harm(c.nodes[2].applied() == "abc", "n2 had applied \"abcdefg\", and a minute later it has %q", c.nodes[2].applied())
+	})
+}
+
+// overtakeSnapshot lets a snapshot for n2 time out. It returns a function that delivers it after all.
+func (c *cluster) overtakeSnapshot() func() error {
+	c.partition([]int{0, 1})
+	c.write(0, "a", "b", "c")
+	c.must(c.nodes[0].Raft.Snapshot().Error())
+	var late atomic.Pointer[func() error]
+	c.intercept(func(_, _ int, request any, deliver func() error) error {
+		if is[raft.InstallSnapshotRequest](request) && late.CompareAndSwap(nil, &deliver) {
+			return errLost
+		}
+		return deliver()
+	})
+	c.partition([]int{0, 1, 2})
+	c.write(0, "d", "e", "f", "g")
+	c.await("n2 catches up", func() bool { return c.nodes[2].applied() == "abcdefg" })
+	return *late.Load()
+}
