@@ -32,7 +32,8 @@ export function checkSnapshot(
   }
   if (server.machine.lastApplied === index) checkState(history, server, index);
   checkSnapshotMembers(history, server, snapshot);
-  checkLogStart(history, server, node, index);
+  // A newer snapshot may have arrived while the node took this one.
+  checkLogStart(history, server, node, Math.max(index, node.snapshot?.index ?? 0));
 }
 
 function checkSnapshotMembers(history: History, server: Server, snapshot: Snapshot): void {
