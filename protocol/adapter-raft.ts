@@ -23,8 +23,6 @@ import {
 } from '../core/index.ts';
 import {
   type Ahead,
-  CAPABILITIES,
-  type Capability,
   designOf,
   type Implementation,
   isSameRequest,
@@ -217,19 +215,19 @@ export class AdapterRaft implements Raft {
   }
 
   attach(): AttachOutcome {
-    throw unable('read-only-peers');
+    throw Unsupported.of('read-only-peers');
   }
 
   damageEntry(): void {
-    throw unable('damaged-memory');
+    throw Unsupported.of('damaged-memory');
   }
 
   forgetLeader(): boolean {
-    throw unable('forget-leader');
+    throw Unsupported.of('forget-leader');
   }
 
   setOptions(node: Node, options: Options): void {
-    if (!this.about.can.has('changing-options')) throw unable('changing-options');
+    if (!this.about.can.has('changing-options')) throw Unsupported.of('changing-options');
     const lacking = unfollowed(node.options, options, this.about);
     if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
     const refused = ask(node, { call: 'configure', options: settingsOf(options, this.adapter) });
@@ -238,7 +236,7 @@ export class AdapterRaft implements Raft {
   }
 
   stepDown(node: Node, out: Output): boolean {
-    if (!this.about.can.has('step-down')) throw unable('step-down');
+    if (!this.about.can.has('step-down')) throw Unsupported.of('step-down');
     const { currentTerm: term } = node;
     const isAccepted = act(node, { call: 'stepDown' }, out) === undefined;
     const offset = [...out.events].findIndex(({ kind }) => kind === 'stepped-down');
@@ -307,10 +305,6 @@ function unfollowed(
 ): string | undefined {
   const names = Object.keys(after) as (keyof Options)[];
   return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
-}
-
-function unable(capability: Capability): Unsupported {
-  return new Unsupported(`it cannot ${CAPABILITIES[capability]}`);
 }
 
 /** The index of a new entry, if the node has already written it into its log. */

@@ -278,6 +278,11 @@ export const CAPABILITIES = {
   'step-down': 'the call `stepDown`',
   'lease-reads': '`lease` in the call `read`',
   'changing-options': 'the call `configure`',
+  'exact-leader': 'a stricter check: `leader` in the status is never that of an earlier term',
+  'exact-snapshots':
+    'a check that the log stays short, for a library that takes every offer of a snapshot or a compaction',
+  'stalled-disks':
+    'a check that, with check-quorum, a leader steps down if its disk holds up commits',
   'lost-messages': 'the call `lost`',
 } as const;
 

@@ -23,15 +23,15 @@ import {
 } from '../../protocol/messages.ts';
 import { type Cells, code, table } from './table.ts';
 
-/** Objects with a table of their own, by their descriptions, because optional fields have copies. */
-const OBJECTS = new Map(
+/** Objects with a table of their own, by their fields, because optional fields have copies. */
+const OBJECTS = new Map<unknown, string>(
   Object.entries({
     status: StatusSchema,
     message: MessageSchema,
     entry: EntrySchema,
     snapshot: SnapshotSchema,
     member: MembersSchema,
-  }).map(([name, { description }]) => [description, name]),
+  }).map(([name, { properties }]) => [properties, name]),
 );
 
 export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
@@ -67,7 +67,7 @@ export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
 function parameter(field: string, schema: TSchema): string {
   if (field === 'node') return code(field);
   const { description = '' } = schema;
-  const isExplained = !OBJECTS.has(description) && description !== '';
+  const isExplained = !OBJECTS.has(schema.properties) && description !== '';
   return isExplained ? `${code(field)}: ${description}` : `${code(field)}, ${typeOf(schema)}`;
 }
 
@@ -82,7 +82,7 @@ function rowsOf({ properties, required = [] }: TObject, path = ''): Cells[] {
     const meaning = schema.description ?? '';
     const row = [required.includes(field) ? name : `${name}, optional`, typeOf(schema), meaning];
     const inner = (schema.items ?? schema) as TSchema;
-    if (OBJECTS.has(inner.description) || inner.properties === undefined) return [row];
+    if (OBJECTS.has(inner.properties) || inner.properties === undefined) return [row];
     const own = rowsOf(inner as TObject, `${path}${field}.`);
     return [row, ...own.filter(([name]) => !isOfOutput(name))];
   });
@@ -96,8 +96,8 @@ function isOfOutput(name = ''): boolean {
 }
 
 function typeOf(schema: TSchema): string {
-  const { type, const: constant, anyOf, items, description } = schema;
-  const name = OBJECTS.get(description);
+  const { type, const: constant, anyOf, items, properties } = schema;
+  const name = OBJECTS.get(properties);
   if (name !== undefined) return `[${name}](#${name}-fields)`;
   if (anyOf !== undefined) return (anyOf as TSchema[]).map(typeOf).join(', ');
   if (constant !== undefined) return code(String(constant));

@@ -22,7 +22,7 @@ import {
   membersOf,
   readRequest,
 } from '../../protocol/translate.ts';
-import { drawBetween } from '../../sim/common/random.ts';
+import { drawBetween, saltOf } from '../../sim/common/random.ts';
 
 type Core = typeof cleanCore;
 
@@ -41,12 +41,15 @@ const HELLO: HelloAnswer = {
   },
 };
 
-/** The core's own assertions are passed over, so only the checks can find a bug in it. */
-export function coreAdapter(core: Core = cleanCore): Adapter {
-  return new Adapter(() => connectionTo(() => answerer(core)));
+/**
+ * The core's own assertions are passed over, so only the checks can find a bug in it. With the `seed`
+ * of the run, nodes draw the same election timeouts as on the direct path, until they restart.
+ */
+export function coreAdapter(core: Core = cleanCore, seed?: string): Adapter {
+  return new Adapter(() => connectionTo(() => answerer(core, seed)));
 }
 
-export function answerer(core: Core = cleanCore): (call: Call) => unknown {
+export function answerer(core: Core = cleanCore, seed?: string): (call: Call) => unknown {
   const nodes: (CoreNode | undefined)[] = [];
   const answer = (call: Call): unknown => {
     if (call.call === 'hello') return HELLO;
@@ -57,7 +60,7 @@ export function answerer(core: Core = cleanCore): (call: Call) => unknown {
         if (outputs.length > 0 || ticks === call.count) return { ticks, outputs };
       }
     }
-    if (call.call === 'start') nodes[call.node] = new CoreNode(core, call);
+    if (call.call === 'start') nodes[call.node] = new CoreNode(core, call, seed);
     if (call.call === 'stop') nodes[call.node] = undefined;
     return nodes[call.node]?.answer(call) ?? {};
   };
@@ -73,6 +76,7 @@ class CoreNode {
   private readonly node: Node;
   private readonly out: cleanCore.Output;
   private readonly seed: number;
+  private readonly timerSalt: number;
   private readonly writes: WritePosition[] = [];
   /** The names of reads. To the core, a read is its offset here. */
   private readonly reads: string[] = [];
@@ -81,7 +85,8 @@ class CoreNode {
   private base: LogBase;
   private ticks = 0;
 
-  constructor(core: Core, call: Call<'start'>) {
+  constructor(core: Core, call: Call<'start'>, seed?: string) {
+    this.timerSalt = seed === undefined ? call.seed : saltOf(seed, `timer/${call.id}`);
     this.core = core;
     this.out = new core.Output();
     this.seed = call.seed;
@@ -98,7 +103,7 @@ class CoreNode {
   tick(): AdapterOutput {
     const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = this.node.options;
     this.ticks += 1;
-    this.core.tick(this.node, drawBetween(this.seed, this.ticks, 0, min, max), this.out);
+    this.core.tick(this.node, drawBetween(this.timerSalt, this.ticks, 0, min, max), this.out);
     return this.output();
   }
 

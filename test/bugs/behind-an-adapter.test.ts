@@ -1,0 +1,80 @@
+// The planted bugs of the core are also found if the checks see only what the protocol reports.
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import * as dsl from '../../dsl/index.ts';
+import * as fuzz from '../../fuzz/index.ts';
+import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { coreAdapter } from '../protocol/core-adapter.ts';
+import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+
+/** By feature that the protocol does not have. */
+const LEFT_OUT = {
+  'read-only peers': [
+    'ro-peer-ignores-upstream-truncation',
+    'ro-peer-stuck-on-dead-or-looping-upstream',
+    'ro-peer-trusts-upstream-last-index-as-commit',
+  ],
+  'automatic promotion': [
+    'promote-before-addition-committed',
+    'promotion-needs-the-whole-log',
+    'promotion-never-fires-after-snapshot-only-catchup',
+  ],
+  'client sessions': ['expired-session-treated-as-new', 'response-discarded-too-early'],
+  'the check of a disk': [
+    'corrupt-snapshot-falls-back-silently',
+    'corruption-treated-as-torn-tail',
+    'stale-last-entry-accepted',
+    'vote-not-covered-by-checksum',
+    'zeroed-entry-ends-the-log',
+    'zeroed-term-taken-for-new-disk',
+  ],
+  'node numbers that are used again': ['reused-number-campaigns-by-old-members'],
+};
+
+/** These also edit the simulated host, which is no part of a library. */
+const OF_THE_HOST = ['compacted-before-snapshot-durable', 'lost-write-not-detected'];
+
+const MISSED = {
+  'forwarded-read-carries-term-and-is-dropped': 'a message does not say which read it forwards',
+  'lagging-learner-promoted': 'a library cannot claim that it refuses such a promotion',
+  'proposals-accepted-during-transfer': 'a transfer is checked only once its target has caught up',
+  'reads-dropped-on-stepdown': 'the host refuses the reads of a node that loses its leader',
+  'reconfig-does-not-release-waiting-reads': 'a library may drop reads when its members change',
+  'truncate-below-commit': 'it shortens the log only in memory, and the protocol shows writes',
+};
+
+const leftOut = [...Object.values(LEFT_OUT).flat(), ...OF_THE_HOST];
+const bugs = bugIds
+  .map((id) => loadBug(join(BUGS, id)))
+  .filter(
+    ({ id, edits }) => edits.some(({ file }) => file.startsWith('core/')) && !leftOut.includes(id),
+  );
+const engine = { ...dsl, ...fuzz };
+
+test.each(bugs)('$id', async (bug) => {
+  const text = cleanTwin(scenarioOf(bug.id));
+  const { seed } = runText(engine, text);
+  const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
+  expect([clean.verdict, clean.failure?.message]).toEqual(['passed', undefined]);
+  const { verdict } = runText(engine, text, { raft: coreAdapter(await plantInCore(bug), seed) });
+  expect(bug.id in MISSED ? ['passed'] : ['violated', 'stalled']).toContain(verdict);
+});
+
+test('at least 95% are found', () => {
+  expect(bugIds).toEqual(expect.arrayContaining([...leftOut, ...Object.keys(MISSED)]));
+  expect(Object.keys(MISSED).length / bugs.length).toBeLessThanOrEqual(0.05);
+});
+
+test('the clean core holds in random runs', () => {
+  const raft = coreAdapter();
+  for (let index = 0; index < 30; index++) {
+    const run = new fuzz.RandomRun(
+      { seed: `1.${index}`, profile: 'everything', overrides: {} },
+      { raft },
+    );
+    while (!run.advance(1000));
+    const { verdict, failure } = run.result();
+    expect([index, verdict, failure?.message]).toEqual([index, 'passed', undefined]);
+  }
+});
