@@ -190,8 +190,13 @@ export class CampaignFolder {
 }
 
 /** The files of a failed run, named after what broke and which run it was. */
-export function filesOf(run: FailedRun, { seed }: Campaign): { plan: string; shrunk: string } {
+export function filesOf(
+  run: FailedRun,
+  { seed, known }: Campaign,
+): { plan: string; shrunk: string } {
   const check = run.ticket.slice(run.ticket.lastIndexOf(':') + 1);
-  const name = `${run.property}-${seed}.${run.index}-${check}`;
+  // With another list of known findings, the same run ends in another failure.
+  const list = known === undefined ? '' : `-${known.slice(0, 4)}`;
+  const name = `${run.property}-${seed}.${run.index}-${check}${list}`;
   return { plan: `${name}${PLAN}`, shrunk: `${name}${SCENARIO}` };
 }

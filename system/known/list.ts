@@ -87,9 +87,12 @@ export class KnownFindings {
   async verify(): Promise<void> {
     const { findings } = this.file;
     const known = findings.flatMap(({ cases }) => cases.map(patternOf)).filter(isSpecific);
+    const results = new Map<string, TestResult | string>();
     for (const [entry, { cases }] of findings.entries()) {
       for (const one of cases) {
-        const result = await this.scenarios.run(one, this.modules, known);
+        const key = JSON.stringify([one.scenario, one.test, one.seed, one.edition]);
+        const result = results.get(key) ?? (await this.scenarios.run(one, this.modules, known));
+        results.set(key, result);
         if (typeof result === 'string')
           this.stale.set(one, { entry, problem: result, hasRun: false });
         else if (findingsOf(result).some((found) => matchesFinding(patternOf(one), found)))
