@@ -148,7 +148,9 @@ export class AdapterRaft implements Raft {
     }
     const { lastIndex } = node.log;
     const name = this.isFirstVersion ? {} : { request: requestText(by) };
-    const refused = act(node, { call: 'change', members: membersOf(target), ...name }, out);
+    const refused =
+      act(node, { call: 'change', members: membersOf(target), ...name }, out) ??
+      takeFailure(node, by);
     if (refused !== undefined) return changeRefusalOf(node, target, refused);
     const index = placeOf(node, lastIndex, ({ kind }) => kind === 'configuration');
     return { ok: true, index, term: node.currentTerm } as const;
@@ -280,6 +282,17 @@ function act(node: Node, call: NodeCall, out: Output, turn?: Turn): string | und
   const refused = ask(node, call, turn);
   handOut(mirrored(node), out);
   return refused;
+}
+
+/** A call that fails in its own answer is refused, although the library may have done something else. */
+function takeFailure(node: Node, request: RequestId): string | undefined {
+  const { mirror } = mirrored(node);
+  for (const notice of mirror.notices) {
+    if (notice.kind !== 'failed' || !isSameRequest(notice.request, request)) continue;
+    mirror.notices = mirror.notices.filter((other) => other !== notice);
+    return notice.why;
+  }
+  return undefined;
 }
 
 /** A snapshot that leaves the node as it is. Null if the library has seen it, and does not ask for it. */
