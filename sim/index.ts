@@ -16,7 +16,7 @@ export {
   matchesFinding,
   type Tolerated,
 } from './common/finding.ts';
-export type { Violation } from './common/violation.ts';
+export type { Subjects, Violation } from './common/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
 export { checkClientHistory } from './clients/client-history.ts';
 export { clientOf, retryLast, submit } from './clients/simulated-clients.ts';
@@ -37,17 +37,33 @@ export {
   SITUATIONS,
 } from './coverage/catalogue.ts';
 export { answerText, askText, refusedText, configurationText } from './common/describe-requests.ts';
-export { entryText, isHeartbeat, packetText } from './trace/describe.ts';
+export {
+  entriesText,
+  entryText,
+  isForeign,
+  isHeartbeat,
+  packetBody,
+  packetDetails,
+  packetText,
+} from './trace/describe.ts';
 export {
   explainStall,
   electionReasons,
   newestConfiguration,
   obstacleOf,
   sayOnce,
+  clientReasons,
+  memberFacts,
+  commandFacts,
+  keyFacts,
+  nodeFacts,
+  victoryFact,
 } from './explain/explain.ts';
-export { clientReasons, memberFacts } from './explain/clients.ts';
-export { commandFacts, keyFacts } from './explain/data.ts';
-export { nodeFacts, type Topic, victoryFact } from './explain/facts.ts';
+export type { Topic } from './explain/facts.ts';
+export * from './explain/index.ts';
+export { fateOf, FATES, type MessageFate } from './trace/fates.ts';
+export { faultVerb, findEvent } from './trace/find-event.ts';
+export { sentenceOf, subjectOf } from './trace/sentence.ts';
 export { Disk, type PendingWrite } from './server/disk.ts';
 export {
   clientEndpoint,

@@ -6,7 +6,15 @@ export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
 export { HeartbeatFilter } from './text/heartbeats.ts';
-export { factsOf, type FailureLook, failureSections, headlineOf, stepsOf } from './text/failure.ts';
+export {
+  factsOf,
+  type FailureLook,
+  failureSections,
+  headlineOf,
+  reasonsOf,
+  stepsOf,
+} from './text/failure.ts';
+export { logsBeside, logText } from './text/library-lines.ts';
 export {
   quoted,
   type Replay,

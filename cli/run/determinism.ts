@@ -35,7 +35,8 @@ export async function checkDeterminism(
 }
 
 function eventsOf({ trace, failure }: ComparedRun): readonly TraceEvent[] {
-  return trace ?? failure?.events ?? [];
+  // A library's log may have real times and addresses, which change no run.
+  return (trace ?? failure?.events ?? []).filter(({ said }) => said === undefined);
 }
 
 function isSame(first: ComparedRun, second: ComparedRun): boolean {

@@ -1,10 +1,11 @@
 // The findings of a search for the cause, in words.
 
-import { type Divergence, endpointNames, grouped } from '../../sim/index.ts';
+import { type Divergence, endpointNames, faultVerb, grouped } from '../../sim/index.ts';
 import type { BlamedLine, Cause, Failure } from '../run/result.ts';
 
 /** A cause without its words. */
-export type Findings = Omit<Cause, 'sentence' | 'facts'>;
+export type Findings = Omit<Cause, Words>;
+type Words = 'sentence' | 'symptom' | 'covered' | 'facts';
 
 /** The most items of a list. The others are counted. */
 const LISTED = 6;
@@ -14,21 +15,39 @@ export function wordsOf(
   findings: Findings,
   failure: Failure,
   obstacle: string | undefined,
-): Pick<Cause, 'sentence' | 'facts'> {
-  const isBlocked =
-    obstacle !== undefined && failure.why.some((reason) => reason.includes(obstacle));
+): Pick<Cause, Words> {
+  const clauses = failure.reasons?.flat() ?? [];
+  const isBlocked = clauses.some(({ text }) => text === obstacle);
   const symptom = `${symptomOf(failure)}${isBlocked ? ` (${obstacle})` : ''}`;
   const blame =
     findings.lines.length > 0
       ? blameOf(findings, failure)
       : acquittalOf(findings, failure, obstacle);
   const sentence = `${symptom}${symptom.includes(': ') ? ';' : ':'} ${blame}`;
-  return { sentence, facts: factsOf(findings, failure) };
+  const [only, ...others] = findings.lines;
+  const isDeed =
+    only !== undefined &&
+    others.length === 0 &&
+    findings.plan.length === 0 &&
+    findings.reference?.passes !== true &&
+    deedOf(only, failure) !== undefined;
+  const crashes = isDeed
+    ? failure.events.filter((event) => event.line === only.line && faultVerb(event) === 'crash')
+    : [];
+  const covered = clauses
+    .filter(
+      ({ code, event, text }) =>
+        text === obstacle ||
+        (code === 'down' &&
+          crashes.some(({ node, tick }) => node === event?.node && tick === event.tick)),
+    )
+    .map(({ text }) => text);
+  return { sentence, symptom, covered, facts: factsOf(findings, failure) };
 }
 
 /** What went wrong. The message about a condition only points at its line. */
-function symptomOf({ message, observed, statement }: Failure): string {
-  if (!/^this (is|was|became) /.test(message)) return message;
+function symptomOf({ message, symptom, observed, statement }: Failure): string {
+  if (symptom === undefined) return message;
   return observed.length <= 80 && !/[;\n]/.test(observed) ? observed : `\`${statement}\` fails`;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Client, Ended } from '../../client/index.ts';
 import { NOBODY } from '../../core/index.ts';
-import { askText, clientName, clientReasons, requestName } from '../../sim/index.ts';
+import { askText, clientName, requestName, whyWaiting } from '../../sim/index.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest, suggestion } from '../syntax/diagnostics.ts';
@@ -65,9 +65,9 @@ export const client = term({
     ];
   },
   explain({ number }, scope) {
-    const prefix = `${clientName(clientNumberOf(number, scope))}.`;
+    const client = scope.world.clients.get(clientNumberOf(number, scope));
     return {
-      facts: clientReasons(scope.world).filter((reason) => reason.startsWith(prefix)),
+      facts: client === undefined ? [] : whyWaiting(scope.world, [client]),
       cause: 'replication',
     };
   },

@@ -1,11 +1,11 @@
 // `one leader`, `2 followers`, `at least 3 nodes have committed foo`
 
 import {
-  commandFacts,
+  whereIsCommand,
   newestConfiguration,
-  nodeFacts,
+  whyNode,
   type Server,
-  victoryFact,
+  whyLeading,
 } from '../../sim/index.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -48,18 +48,19 @@ const reported: Pick<TermKind<Counted>, 'observe' | 'explain'> = {
     const { world } = scope;
     if (term.which?.kind === 'have')
       return {
-        facts: commandFacts(world, textOf(term.which.command, scope)),
+        facts: whereIsCommand(world, textOf(term.which.command, scope)),
         cause: 'replication',
       };
-    const victory = victoryFact(world);
+    const leader = world.leader();
     const servers =
       singular(term.role.text) === 'node'
         ? world.nodes.filter(({ isLive }) => !isLive)
         : counted(term, scope);
-    const facts = servers
-      .slice(0, NODES_EXPLAINED)
-      .flatMap(({ id }) => nodeFacts(world, id, 'role'));
-    return { facts: victory === undefined ? facts : [...facts, victory], cause: 'elections' };
+    const facts = servers.slice(0, NODES_EXPLAINED).flatMap(({ id }) => whyNode(world, id, 'role'));
+    return {
+      facts: leader === undefined ? facts : [...facts, whyLeading(world, leader)],
+      cause: 'elections',
+    };
   },
 };
 

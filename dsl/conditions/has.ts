@@ -1,7 +1,7 @@
 // `0 has committed foo`, `quorum of {0 1 2} has foo`
 
 import { majorityOf } from '../../core/index.ts';
-import { commandFacts, commandText, nodeFacts, type Server } from '../../sim/index.ts';
+import { whereIsCommand, commandText, whyNode, type Server } from '../../sim/index.ts';
 import { nodesOf, type Scope, textOf } from '../run/scope.ts';
 import { beforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
@@ -33,8 +33,8 @@ export const has = term({
     const down = nodesOf(selector, scope)
       .slice(0, NODES_EXPLAINED)
       .filter((id) => world.node(id).core === null);
-    const facts = commandFacts(world, textOf(command, scope));
-    const reasons = down.flatMap((id) => nodeFacts(world, id, 'log'));
+    const facts = whereIsCommand(world, textOf(command, scope));
+    const reasons = down.flatMap((id) => whyNode(world, id, 'log'));
     return { facts: [...facts, ...reasons], cause: 'replication' };
   },
 });

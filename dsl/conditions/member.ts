@@ -1,6 +1,6 @@
 // `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`
 
-import { nodeFacts } from '../../sim/index.ts';
+import { whyNode } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
 import { operandText } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
@@ -62,7 +62,7 @@ export const member = term({
   },
   explain({ selector }, scope) {
     const ids = nodesOf(selector, scope).slice(0, NODES_EXPLAINED);
-    return { facts: ids.flatMap((id) => nodeFacts(scope.world, id, 'role')), cause: 'elections' };
+    return { facts: ids.flatMap((id) => whyNode(scope.world, id, 'role')), cause: 'elections' };
   },
 });
 

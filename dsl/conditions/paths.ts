@@ -1,6 +1,6 @@
 // The paths of conditions, such as `leader.commitIndex`: what can be wrong with them, what they are now, and why.
 
-import { endpointName, endpointNames, keyFacts, memberFacts, nodeFacts } from '../../sim/index.ts';
+import { endpointName, endpointNames, whyValue, whyMembers, whyNode } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import { nearest, suggestion } from '../syntax/diagnostics.ts';
@@ -145,11 +145,11 @@ export function explainPath(
   if (isOfCluster(path) || second !== undefined || property?.name === 'data') {
     const name = (second ?? first)?.text ?? '';
     const key = name.toLowerCase() === 'data' ? null : name;
-    return { facts: ids.flatMap((id) => keyFacts(world, id, key)), cause: 'replication' };
+    return { facts: ids.flatMap((id) => whyValue(world, id, key)), cause: 'replication' };
   }
   const topic = property?.topic;
   if (topic === undefined) return { facts: [], cause: null };
-  if (topic === 'members') return { facts: memberFacts(world), cause: 'replication' };
-  const facts = ids.flatMap((id) => nodeFacts(world, id, topic));
+  if (topic === 'members') return { facts: whyMembers(world), cause: 'replication' };
+  const facts = ids.flatMap((id) => whyNode(world, id, topic));
   return { facts, cause: topic === 'log' || topic === 'commit' ? 'replication' : 'elections' };
 }

@@ -1,5 +1,6 @@
 // All there is to say about a kind of term: what the words `and`, `or` and `not` join in a condition.
 
+import type { Reason } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
@@ -21,7 +22,7 @@ export interface Question {
 
 /** Why a term is true or false. */
 export interface Explanation {
-  readonly facts: readonly string[];
+  readonly facts: readonly Reason[];
   /** What it depends on besides the nodes it names: replication, elections, or neither. */
   readonly cause: 'replication' | 'elections' | null;
 }

@@ -2,11 +2,12 @@
 // making progress, if the condition depends on that.
 
 import {
-  clientName,
-  clientReasons,
-  electionReasons,
-  explainStall,
-  sayOnce,
+  clause,
+  type Reason,
+  whyWaiting,
+  whyNoLeader,
+  whyStalled,
+  distinct,
   type World,
 } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
@@ -21,10 +22,10 @@ export function why(
   value: boolean,
   scope: Scope,
   marks: EventMarks = new Map(),
-): readonly string[] {
+): readonly Reason[] {
   const { world } = scope;
   const hasBegun = world.now > 0 || world.nodes.some(({ campaigned }) => campaigned !== null);
-  if (!hasBegun) return ['no tick has passed yet'];
+  if (!hasBegun) return [[clause('no-time', [])]];
   const explanations: Explanation[] = [];
   const visit = (each: Condition, its: boolean): void => {
     switch (each.kind) {
@@ -44,15 +45,15 @@ export function why(
   const depends = (on: Explanation['cause']): boolean =>
     explanations.some(({ cause }) => cause === on);
   // Without a leader, nothing is replicated either. With one, elections are over.
-  if (depends('replication')) reasons.push(...explainStall(world));
+  if (depends('replication')) reasons.push(...whyStalled(world));
   else if (depends('elections') && world.leader() === undefined) {
-    reasons.push(...electionReasons(world));
+    reasons.push(...whyNoLeader(world));
   }
-  return sayOnce(reasons);
+  return distinct(reasons);
 }
 
 /** Why a client has no answer. */
-export function whyUnanswered(world: World, client: number): readonly string[] {
-  const own = clientReasons(world).filter((reason) => reason.startsWith(`${clientName(client)}.`));
-  return sayOnce([...own, ...explainStall(world)]);
+export function whyUnanswered(world: World, client: number): readonly Reason[] {
+  const own = whyWaiting(world, [world.clients.get(client) ?? []].flat());
+  return distinct([...own, ...whyStalled(world)]);
 }

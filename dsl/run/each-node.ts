@@ -1,17 +1,11 @@
 // Carries something out on every node that a selector matches, and explains why not.
 
 import type { NodeId } from '../../core/index.ts';
-import {
-  electionReasons,
-  endpointName,
-  nodeFacts,
-  type Server,
-  type World,
-} from '../../sim/index.ts';
+import { whyNoLeader, endpointName, whyNode, type Server, type World } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { noMatchSentence } from '../conditions/paths.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
-import type { Problem } from './result.ts';
+import type { Problem, Why } from './result.ts';
 import { endpointsOf, nodesOf, type Scope } from './scope.ts';
 
 /** Does something to every selected node. It cannot fail, except that no node matches. */
@@ -35,7 +29,7 @@ export function eachNode(
   scope: Scope,
   state: string,
   act: (id: NodeId) => boolean,
-  why = (server: Server): readonly string[] => whyOfRole(scope.world, server),
+  why = (server: Server): Why => whyOfRole(scope.world, server),
 ): Problem | undefined {
   // Select all nodes first: crashing the leader must not change which nodes are `followers`.
   const selected = selectors.map((selector) => ({ selector, ids: nodesOf(selector, scope) }));
@@ -78,8 +72,8 @@ export function instruct(
 }
 
 /** Why a node is in its role. */
-export function whyOfRole(world: World, server: Server): readonly string[] {
-  return nodeFacts(world, server.id, 'role');
+export function whyOfRole(world: World, server: Server): Why {
+  return whyNode(world, server.id, 'role');
 }
 
 /** A node's state after `is`: `a follower that knows no leader`, `down`. */
@@ -95,7 +89,7 @@ export function noMatch(selector: Operand, scope: Scope): Problem {
   const observed = noMatchSentence(selector, scope);
   const { world, variables } = scope;
   const isLeader = operandText(resolved(selector, variables)).toLowerCase() === 'leader';
-  const reasons = (): readonly string[] => (isLeader ? electionReasons(world) : []);
+  const reasons = (): Why => (isLeader ? whyNoLeader(world) : []);
   return {
     message: `this needs a node, but ${observed}`,
     expected: isLeader ? 'a leader, or a node by its name' : 'at least one node',

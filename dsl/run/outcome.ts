@@ -4,7 +4,6 @@ import {
   answersTo,
   clientOf,
   crashFacts,
-  explainStall,
   findProperty,
   gapsOf,
   grouped,
@@ -30,6 +29,7 @@ import { Doubts } from '../doubts/doubts.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import { classify } from './classify.ts';
+import { explained } from './explained.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
 import { Operations } from './operations.ts';
@@ -371,7 +371,6 @@ export class Outcome {
       refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
-    const why = problem.why ?? (problem.isOfCluster === true ? explainStall(world) : []);
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
     this.failure = {
@@ -382,7 +381,7 @@ export class Outcome {
       message,
       expected,
       observed,
-      why: [...(typeof why === 'function' ? why() : why), ...hints],
+      ...explained(problem, hints, world),
       ...(refusal === undefined ? {} : { refusal }),
       state: stateRows(world),
       ...(property === undefined ? {} : { property }),

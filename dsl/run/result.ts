@@ -7,8 +7,11 @@ import type {
   Gap,
   Finding,
   Level,
+  Reason,
   StateRow,
   Step,
+  Subjects,
+  ToldClause,
   Tolerated,
   TraceEvent,
 } from '../../sim/index.ts';
@@ -24,6 +27,9 @@ import type { Span } from '../syntax/diagnostics.ts';
 export type Verdict =
   'passed' | 'failed' | 'violated' | 'stalled' | 'broken' | 'skipped' | 'interrupted';
 
+/** Reasons, and hints in words. */
+export type Why = readonly (Reason | string)[];
+
 /** What keeps a statement from being carried out, or a test from passing. */
 export interface Problem {
   /** Of a property: see `Violation`. */
@@ -34,7 +40,11 @@ export interface Problem {
   readonly expected: string;
   readonly observed: string;
   /** Reasons, the most important first. As a function, they are computed only if the problem is reported. */
-  readonly why?: readonly string[] | (() => readonly string[]);
+  readonly why?: Why | (() => Why);
+  /** See `Failure`. `node` is where a property broke. */
+  readonly symptom?: string;
+  readonly about?: Subjects;
+  readonly node?: number;
   /** Whether the state of the cluster explains the problem, so that the report contains its diagnosis. */
   readonly isOfCluster?: boolean;
   /** Golden lines and what was printed instead, see `goldenDifference`. */
@@ -67,6 +77,12 @@ export interface Failure {
   readonly observed: string;
   /** Reasons, the most important first. */
   readonly why: readonly string[];
+  /** The clauses of each of them, with a code, nodes and an event. Hints have the code `remark`. */
+  readonly reasons?: readonly (readonly ToldClause[])[];
+  /** The nodes, the entry and the term that it is about. */
+  readonly about?: Subjects;
+  /** If a condition failed: the message with that condition in place of `this`. */
+  readonly symptom?: string;
   /** The violated property; absent for other failures. */
   readonly property?: {
     readonly name: string;
@@ -100,6 +116,10 @@ export interface BlamedLine {
 export interface Cause {
   /** What went wrong, and which line did it. */
   readonly sentence: string;
+  /** The start of that sentence, which says what went wrong. */
+  readonly symptom?: string;
+  /** The clauses of the failure's reasons that the sentence makes needless. */
+  readonly covered?: readonly string[];
   /** The other findings in words, each with its label. */
   readonly facts: readonly (readonly [label: string, text: string])[];
   /** The lines that are responsible; empty if none is. */

@@ -6,7 +6,7 @@ import {
   clientOf,
   endpointName,
   grouped,
-  keyFacts,
+  whyValue,
   requestName,
   type World,
 } from '../../sim/index.ts';
@@ -42,9 +42,12 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
     const scope = { world, variables: place.variables };
     if (holds(condition, scope, 'check', marks)) return 'over';
     if (world.now - since < most) return 'waiting';
+    const expected = outcome.textOf(condition.span, place);
+    const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;
     return {
-      message: `this was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`,
-      expected: outcome.textOf(condition.span, place),
+      message: `this ${verdict}`,
+      symptom: `\`${expected}\` ${verdict}`,
+      expected,
       observed: observe(condition, scope, marks).join('; '),
       why: why(condition, false, scope, marks),
     };
@@ -89,7 +92,7 @@ export function untilRead(value: string, awaited: Awaited): Wait {
       message: 'the read returned another value',
       expected: value,
       observed: read === '' ? 'nothing' : read,
-      why: leader === undefined || key === null ? [] : keyFacts(world, leader.id, key),
+      why: leader === undefined || key === null ? [] : whyValue(world, leader.id, key),
     };
   });
 }

@@ -220,8 +220,10 @@ export class Watcher {
     const scope = { world, variables: place.variables };
     const isAlways = kind === 'always';
     const text = this.outcome.textOf(condition.span, place);
+    const verdict = `became ${isAlways ? 'false' : 'true'} at tick ${world.now}`;
     this.outcome.fail('failed', place, {
-      message: `this became ${isAlways ? 'false' : 'true'} at tick ${world.now}`,
+      message: `this ${verdict}`,
+      symptom: `\`${text}\` ${verdict}`,
       expected: isAlways ? text : `never ${text}`,
       observed: observe(condition, scope, marks).join('; '),
       why: why(condition, !isAlways, scope, marks),

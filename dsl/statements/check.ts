@@ -10,9 +10,11 @@ export const check = statement({
   example: 'check all.log match',
   act: ({ condition }, run) => {
     if (holds(condition, run)) return;
+    const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
       message: 'this is false',
-      expected: run.outcome.textOf(condition.span, run.place),
+      symptom: `\`${expected}\` is false`,
+      expected,
       observed: observe(condition, run).join('; '),
       why: why(condition, false, run),
     });

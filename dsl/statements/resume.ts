@@ -1,5 +1,6 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { eachNode, whyOfRole } from '../run/each-node.ts';
+import type { Why } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodes, oneOf, optional, statement } from '../syntax/index.ts';
 
@@ -21,7 +22,7 @@ export const resume = statement({
     ),
 });
 
-function whyNotPaused(server: Server, { world }: Run): readonly string[] {
+function whyNotPaused(server: Server, { world }: Run): Why {
   if (server.core === null) return whyOfRole(world, server);
   return [`${endpointName(server.id)} was not paused; pause it first: \`pause ${server.id}\``];
 }

@@ -8,6 +8,7 @@ export interface Subjects {
   readonly nodes?: readonly NodeId[] | undefined;
   readonly index?: LogIndex | undefined;
   readonly term?: Term | undefined;
+  readonly requests?: readonly RequestId[];
 }
 
 /** A property that broke, in words. */
@@ -32,7 +33,10 @@ export interface Violation {
 }
 
 /** A violation in words. */
-export type Words = Pick<Violation, 'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'>;
+export type Words = Pick<
+  Violation,
+  'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'
+>;
 
 /** Takes note of a violation. */
 export type ReportViolation = (violation: Omit<Violation, 'tick'>) => void;

@@ -1,125 +1,129 @@
 // Which entry wrote a value, and where a command is: in a log, or still with its client.
 
+import type { Ask } from '../../client/index.ts';
 import type { Entry, NodeId } from '../../core/index.ts';
 import { commandText, decodeCommand } from '../common/command.ts';
 import { askText } from '../common/describe-requests.ts';
-import { clientName, endpointNames, positionName, requestName } from '../common/endpoint.ts';
-import { isRunning, type RunningServer, type Server } from '../server/server.ts';
+import { positionName } from '../common/endpoint.ts';
+import { isRunning, type Server } from '../server/server.ts';
 import { StateMachine } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
-
-/** Keys that a sentence lists at most. */
-const KEYS_LISTED = 8;
+import { endOf } from './clients.ts';
+import { type Clause, clause, type Reason, separately } from './reason.ts';
+import { commitOf, type Seen } from './seen.ts';
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
-export function keyFacts(world: World, id: NodeId, key: string | null): readonly string[] {
+export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
   if (!isRunning(server) || world.setup.machine !== undefined) return [];
+  const { lastApplied: applied } = server.machine;
+  const { committedIndex: committed } = world.checker;
   const writes = writesOf(server);
-  const last = writes.findLast((write) => key === null || write.key === key);
-  const fact =
-    last === undefined ? unwritten(writes, key) : writtenText(world, server, last.entry, key);
-  const { lastApplied } = server.machine;
-  const { committedIndex } = world.checker;
-  if (lastApplied >= committedIndex) return [fact];
-  return [
-    fact,
-    `${server.name} has applied entries up to ${lastApplied}, and ${committedIndex} are committed`,
-  ];
+  const last = writes.findLast((entry) => isWriteOf(key, entry));
+  const commit = last && commitOf(world, last);
+  const written = last && clause('written', [id], { ...last, key, tick: commit?.tick }, commit);
+  const missed = missedWrite(world, server, key);
+  return separately(
+    missed ?? written ?? unwritten(server, writes, key),
+    applied < committed
+      ? clause('applied', [id], { applied, committed }, { kind: 'apply', node: id })
+      : undefined,
+  );
 }
 
-interface Write {
-  readonly entry: Entry;
-  /** Null for a plain value. */
-  readonly key: string | null;
-}
-
-/** The commands that took effect at a node, found by applying its log again. */
-function writesOf({ core, machine }: RunningServer): readonly Write[] {
-  const replayed = new StateMachine();
-  const writes: Write[] = [];
-  for (const entry of core.log.entriesFrom(core.log.baseIndex + 1)) {
-    if (entry.index > machine.lastApplied) break;
+/** The commands that took effect at a node after its snapshot, found by applying them again. */
+function writesOf(server: Seen): readonly Entry[] {
+  const { log, snapshot } = server.core;
+  const replayed =
+    log.baseIndex > 0 && snapshot !== null
+      ? StateMachine.ofText(snapshot.data)
+      : new StateMachine();
+  return entriesOf(server).filter((entry) => {
+    if (entry.index <= replayed.lastApplied || entry.index > server.machine.lastApplied)
+      return false;
     const { effects } = replayed;
-    replayed.apply(entry);
-    if (replayed.effects === effects) continue;
-    const command = decodeCommand(entry.command);
-    writes.push({ entry, key: command.kind === 'value' ? null : command.key });
-  }
-  return writes;
+    return replayed.apply(entry).outcome === 'done' && replayed.effects > effects;
+  });
 }
 
-function writtenText(world: World, { name }: Server, entry: Entry, key: string | null): string {
-  const { index, term, request, command } = entry;
-  const what =
-    key === null ? `the last command that took effect at ${name} is` : `${key} was last written by`;
-  const source = request.sequence > 0 ? requestName(request) : 'an entry without a client';
-  const commit = world.checker.commitOf(index);
-  const when = commit === undefined ? '' : `, committed in tick ${commit.tick}`;
-  return `${what} ${source} (${commandText(command)}), entry ${positionName(index, term)}${when}`;
+function keyOf(entry: Entry): string | null {
+  const command = decodeCommand(entry.command);
+  return command.kind === 'value' ? null : command.key;
 }
 
-function unwritten(writes: readonly Write[], key: string | null): string {
-  if (key === null) return 'no command has taken effect yet';
-  const keys = [...new Set(writes.flatMap((write) => write.key ?? []))];
+function isWriteOf(key: string | null, entry: Entry): boolean {
+  return entry.kind === 'command' && (key === null || keyOf(entry) === key);
+}
+
+/** The last committed write that a node has not applied. */
+function missedWrite(
+  world: World,
+  { id, core, machine }: Seen,
+  key: string | null,
+): Clause | undefined {
+  const isMissed = (entry: Entry): boolean =>
+    entry.index > machine.lastApplied &&
+    isWriteOf(key, entry) &&
+    commitOf(world, entry) !== undefined;
+  const entry = world.nodes
+    .flatMap((server) => entriesOf(server).findLast(isMissed) ?? [])
+    .sort((one, other) => other.index - one.index)
+    .at(0);
+  if (entry === undefined) return undefined;
+  const isInLog = core.log.termAt(entry.index) === entry.term;
+  return clause('unapplied', [id], { ...entry, isInLog }, commitOf(world, entry));
+}
+
+function unwritten({ id, core }: Seen, writes: readonly Entry[], key: string | null): Clause {
+  if (core.log.baseIndex > 0)
+    return clause('compacted', [id], { key, index: core.snapshot?.index ?? 0 });
+  if (key === null) return clause('no-effect', [id]);
+  const keys = [...new Set(writes.flatMap((entry) => keyOf(entry) ?? []))];
   const twin = keys.find((each) => each.toLowerCase() === key.toLowerCase());
-  if (twin !== undefined)
-    return `there is a key ${twin}, but none called ${key}, because case matters in keys`;
-  if (keys.length === 0) return 'no key has been written yet';
-  const more = keys.length > KEYS_LISTED ? ', …' : '';
-  return `no client has written ${key}; the keys are ${keys.slice(0, KEYS_LISTED).join(', ')}${more}`;
+  return twin === undefined
+    ? clause('unwritten', [id], { key, keys })
+    : clause('other-case', [], { key, twin });
 }
 
 /** Which logs hold a command as reports print it, or why it is still with its client. */
-export function commandFacts(world: World, text: string): readonly string[] {
-  const places = new Map<string, { readonly holders: NodeId[]; readonly committed: string }>();
+export function whereIsCommand(world: World, command: string): readonly Reason[] {
+  const places = new Map<string, { readonly entry: Entry; readonly holders: NodeId[] }>();
   for (const server of world.nodes) {
-    const entry = entryOf(server, text);
+    const entry = entriesOf(server).find(
+      (each) => each.kind === 'command' && commandText(each.command) === command,
+    );
     if (entry === undefined) continue;
     const position = positionName(entry.index, entry.term);
-    const committed = commitText(world, server, entry);
-    const place = places.get(position) ?? { holders: [], committed };
-    place.holders.push(server.id);
-    places.set(position, place);
+    places.set(position, { entry, holders: [...(places.get(position)?.holders ?? []), server.id] });
   }
-  if (places.size === 0) return unsentFacts(world, text);
-  return [...places].map(
-    ([position, { holders, committed }]) =>
-      `${text} is entry ${position} on ${endpointNames(holders)}, ${committed}`,
-  );
+  if (places.size === 0) return separately(...requestsFor(world, command));
+  return [...places.values()].map(({ entry: { index, term }, holders }) => {
+    const commit = commitOf(world, { index, term });
+    const event = commit ?? { kind: 'append', node: holders[0], index };
+    return [
+      clause('in-logs', holders, { command, index, term, holders, tick: commit?.tick }, event),
+    ];
+  });
 }
 
-function entryOf({ core, disk }: Server, text: string): Entry | undefined {
-  const entries =
-    core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
-  return entries.find(({ kind, command }) => kind === 'command' && commandText(command) === text);
-}
-
-function commitText(world: World, server: Server, { index }: Entry): string {
-  const commit = world.checker.commitOf(index);
-  const isSame = commit?.chain === server.chain[index];
-  if (commit === undefined || (server.core !== null && !isSame)) return 'not committed';
-  return `committed in tick ${commit.tick}`;
+function entriesOf({ core, disk }: Server | Seen): readonly Entry[] {
+  return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
 
 /** What became of a command that is in no log. */
-function unsentFacts(world: World, text: string): readonly string[] {
+function requestsFor(world: World, command: string): readonly Clause[] {
   const clients = [...world.clients.values()];
-  const facts = clients.flatMap(({ number, ended, queue }) => [
-    ...ended.flatMap(({ request, operation, outcome, endedAt }) =>
-      askText(operation.ask) === text && outcome.status !== 'ok'
-        ? `${requestName(request)} (${text}) ended in tick ${endedAt}: ${outcome.reason}`
-        : [],
-    ),
-    ...queue.flatMap(({ operation, sequence }) =>
-      askText(operation.ask) === text
-        ? `${requestName({ client: number, sequence })} (${text}) waits for the end of an earlier request from ${clientName(number)}`
-        : [],
-    ),
+  const isIt = ({ operation }: { operation: { ask: Ask } }): boolean =>
+    askText(operation.ask) === command;
+  const facts = clients.flatMap(({ number: client, ended, queue }) => [
+    ...ended.filter(isIt).map(endOf),
+    ...queue
+      .filter(isIt)
+      .map(({ operation: { ask }, sequence }) =>
+        clause('queued', [], { request: { client, sequence }, ask }),
+      ),
   ]);
-  const isWaiting = clients.some(
-    ({ outstanding }) => outstanding !== null && askText(outstanding.operation.ask) === text,
-  );
-  return facts.length > 0 || isWaiting ? facts : [`no client has sent ${text}`];
+  const isWaiting = clients.some(({ outstanding }) => outstanding !== null && isIt(outstanding));
+  return facts.length > 0 || isWaiting ? facts : [clause('unsent', [], { command })];
 }

@@ -1,148 +1,185 @@
 // Why one node is in the state it is in: since when, and what keeps it there. For the whole
-// cluster, see explain.ts.
+// cluster, see stall.ts.
 
-import { NOBODY, type ReadOnly } from '../../core/index.ts';
-import { endpointName, positionName, requestName } from '../common/endpoint.ts';
-import { isRunning, type RunningServer } from '../server/server.ts';
-import { entryText } from '../trace/describe.ts';
+import { NOBODY, type NodeId } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import { type Campaigned, isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { campaignReason, refusedText, stepDownReason, waitingReason } from './explain.ts';
-import { linkProblem, nodeProblem } from './links.ts';
+import {
+  isCampaigning,
+  lateStepDown,
+  whyNotCampaigning,
+  whyNotElected,
+  whyRefused,
+} from './elections.ts';
+import { nodeObstacle } from './links.ts';
+import { type Clause, clause, type Reason, separately } from './reason.ts';
+import { followerObstacle } from './replication.ts';
+import { commitOf, roleEvent, type Seen } from './seen.ts';
 
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
 
 /** Why a part of a node's state is as it is, most important first. */
-export function nodeFacts(world: World, id: number, topic: Topic): readonly string[] {
+export function whyNode(world: World, id: NodeId, topic: Topic): readonly Reason[] {
   const server = world.node(id);
-  const problem = nodeProblem(server);
-  if (!isRunning(server)) return [`${server.name} ${problem ?? 'does not run'}`];
-  const facts = factsOf(world, server, topic);
-  return problem === undefined ? facts : [...facts, `${server.name} ${problem}`];
+  const facts = isRunning(server) ? factsOf(world, server, topic) : [];
+  return [...facts, ...separately(nodeObstacle(server))];
 }
 
-function factsOf(world: World, server: RunningServer, topic: Topic): readonly string[] {
+function factsOf(world: World, server: Seen, topic: Topic): readonly Reason[] {
   switch (topic) {
     case 'role':
     case 'leader':
-      return roleFacts(world, server);
+      return whyRole(world, server);
     case 'term':
-      return termFacts(world, server);
+      return whyTerm(world, server);
     case 'vote':
-      return voteFacts(server);
+      return whyVote(world, server);
     case 'log':
-      return [logFact(server)];
+      return separately(logEnd(server.core));
     case 'commit':
-      return [commitFact(world, server)];
+      return separately(knownCommit(world, server.core));
   }
 }
 
-/** How the leader was elected, and which node campaigned since; undefined without a leader. */
-export function victoryFact(world: World): string | undefined {
-  const leader = world.leader();
-  return leader === undefined ? undefined : victoryOf(world, leader);
-}
-
-function victoryOf(world: World, { id, name, core, roleSince }: RunningServer): string {
+/** How a leader was elected, and which node has challenged it since. */
+export function whyLeading(world: World, server: Seen): Reason {
+  const { id, core, roleSince: tick, campaigned, since } = server;
   const term = core.currentTerm;
-  const isFirst = world.checker.elections === 1;
-  const election = isFirst
-    ? `the first election, of term ${term},`
-    : `the election of term ${term}`;
-  const won = `${name} won ${election} in tick ${roleSince}`;
-  const [last] = world.nodes
-    .flatMap((other) =>
-      other.id !== id && other.campaigned !== null ? { name: other.name, ...other.campaigned } : [],
-    )
-    .sort((one, other) => other.tick - one.tick);
-  if (last === undefined || last.tick <= roleSince) {
-    return `${won}; no other node has campaigned since`;
+  const isFirst = term === 1 && world.checker.elections === 1;
+  // A sole voter may lead without an election, and a leader may resume its term after a restart.
+  const hasWon = campaigned?.term === term && campaigned.tick >= since;
+  const start = clause(
+    hasWon ? 'won' : 'leads-since',
+    [id],
+    { term, tick, isFirst },
+    roleEvent(server),
+  );
+  return [start, challengeOf(world, server) ?? []].flat();
+}
+
+function challengeOf(world: World, { id, core, roleSince }: Seen): Clause | undefined {
+  const newest = world.leader();
+  if (newest !== undefined && newest.core.currentTerm > core.currentTerm) {
+    return clause(
+      'replaced',
+      [id, newest.id],
+      { term: newest.core.currentTerm, own: core.currentTerm },
+      roleEvent(newest),
+    );
   }
-  const what = last.pre ? 'asked for pre-votes for' : 'campaigned for';
-  return `${won}; ${last.name} ${what} term ${last.term} in tick ${last.tick}`;
+  const others = world.nodes.filter((other) => other.id !== id);
+  const last = others
+    .flatMap((other) => lastCampaignOf(world, other) ?? [])
+    .sort((one, other) => other.tick - one.tick || other.term - one.term)
+    .at(0);
+  // Much can happen within one tick, in either order.
+  if (last !== undefined && last.tick >= roleSince) return campaignClause('campaigned', last);
+  // The requests that a node sent before a crash are forgotten.
+  const isUnknown =
+    insideOf(core) === undefined && others.some(({ since }) => since > 0 && since >= roleSince);
+  return isUnknown ? undefined : clause('unchallenged', []);
 }
 
-function roleFacts(world: World, server: RunningServer): readonly string[] {
-  const { role } = server.core;
-  if (role.kind === 'leader') return [victoryOf(world, server)];
+type Candidacy = Campaigned & { readonly id: NodeId };
+
+/** A status shows only the first of several rounds of pre-votes, but the requests show all. */
+function lastCampaignOf(
+  world: World,
+  { id, campaigned, core }: Server | Seen,
+): Candidacy | undefined {
+  const asked = insideOf(core) === undefined ? world.evidence.campaignOf(id) : undefined;
+  const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
+  if (asked !== undefined && tick > (campaigned?.tick ?? -1)) {
+    return { id, tick, term: asked.term, pre: asked.pre, isOrdered: false };
+  }
+  return campaigned === null ? undefined : { id, ...campaigned };
+}
+
+function campaignClause(
+  code: 'campaigned' | 'ordered' | 'timed-out' | 'own-vote',
+  { id, tick, term, pre }: Candidacy,
+): Clause {
+  return clause(code, [id], { tick, term, pre }, { kind: 'send', node: id, tick });
+}
+
+function whyRole(world: World, server: Seen): readonly Reason[] {
+  if (server.core.role.kind === 'leader') return [whyLeading(world, server)];
   return [
-    role.kind === 'follower' ? waitingReason(world, server) : [],
-    role.kind === 'read-only' ? sourceFact(server, role) : [],
-    campaignFact(server) ?? [],
-    campaignReason(world, server) ?? [],
-    stepDownReason(world, server) ?? [],
-    otherLeaderFacts(world, server),
-  ].flat();
+    ...whyNotLeading(world, server),
+    ...separately(lateStepDown(world, server)),
+    ...whyNotFollowing(world, server),
+  ];
 }
 
-function sourceFact({ name }: RunningServer, { source, silentTicks }: ReadOnly): string {
-  const what = `${name} is a read-only peer, which never campaigns`;
-  if (silentTicks === 0) return `${what}; its source is ${endpointName(source)}`;
-  const ago = `${silentTicks} tick${silentTicks === 1 ? '' : 's'} ago`;
-  return `${what}; its source, ${endpointName(source)}, last answered ${ago}`;
-}
-
-/** Why a node campaigns; undefined when it does not, or when that is unknown. */
-function campaignFact({ name, core, campaigned }: RunningServer): string | undefined {
-  const { role, options } = core;
-  if (role.kind !== 'candidate' && role.kind !== 'pre-candidate') return undefined;
-  if (campaigned === null) return undefined;
-  const { tick, term, pre, isOrdered } = campaigned;
-  const asks = pre ? `asks for pre-votes for term ${term}` : `campaigns for term ${term}`;
-  if (isOrdered) return `${name} ${asks}, as the scenario ordered in tick ${tick}`;
-  if (!pre && options.preVote) return `${name} won the pre-votes in tick ${tick}, so it ${asks}`;
-  return `${name}’s election timer ran out in tick ${tick}, so it ${asks}`;
+function whyNotLeading(world: World, server: Seen): readonly Reason[] {
+  const inside = insideOf(server.core);
+  if (inside?.role.kind === 'read-only') {
+    const { source, silentTicks: ticks } = inside.role;
+    return [[clause('read-only', [server.id]), clause('source', [], { source, ticks })]];
+  }
+  if (!isCampaigning(server)) return [whyNotCampaigning(world, server)];
+  const last = lastCampaignOf(world, server);
+  // An election may also follow pre-votes or a transfer.
+  const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
+  return [
+    ...separately(last && campaignClause(last.isOrdered ? 'ordered' : cause, last)),
+    whyNotElected(world, server),
+  ];
 }
 
 /** That another node leads, when this one does not follow it, and why. */
-function otherLeaderFacts(world: World, { id, name, core }: RunningServer): readonly string[] {
+function whyNotFollowing(world: World, { id, core }: Seen): readonly Reason[] {
   const leader = world.leader();
-  if (leader === undefined || leader.id === id) return [];
+  if (leader === undefined) return [];
   if (core.leaderId === leader.id && core.currentTerm === leader.core.currentTerm) return [];
-  const problem = linkProblem(world, leader.id, id);
-  return [victoryOf(world, leader), problem === undefined ? [] : `${name} ${problem}`].flat();
+  return [whyLeading(world, leader), ...separately(followerObstacle(world, leader.core, id))];
 }
 
-function termFacts(world: World, server: RunningServer): readonly string[] {
-  if (world.nodes.every(({ campaigned }) => campaigned === null)) {
-    return ['no node has campaigned yet', waitingReason(world, server)];
-  }
+function whyTerm(world: World, server: Seen): readonly Reason[] {
   const leader = world.leader();
-  return leader?.core.currentTerm === server.core.currentTerm
-    ? [victoryOf(world, leader)]
-    : roleFacts(world, server);
+  if (leader?.core.currentTerm === server.core.currentTerm) return [whyLeading(world, leader)];
+  const isQuiet =
+    world.checker.elections === 0 &&
+    world.nodes.every((each) => lastCampaignOf(world, each) === undefined);
+  return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, server)];
 }
 
-function voteFacts({ id, name, core, campaigned, voteRefusals }: RunningServer): readonly string[] {
+function whyVote(world: World, { id, core, campaigned, voteRefusals }: Seen): readonly Reason[] {
   const { currentTerm: term, votedFor } = core;
   if (votedFor === id && campaigned?.pre === false && campaigned.term === term) {
-    const { tick } = campaigned;
-    return [`${name} voted for itself when it campaigned for term ${term}, in tick ${tick}`];
+    return [[campaignClause('own-vote', { id, ...campaigned })]];
   }
   if (votedFor !== NOBODY) {
-    const candidate = votedFor === id ? 'itself' : endpointName(votedFor);
-    return [
-      `${name} gave its vote of term ${term} to ${candidate}, and a node votes once per term (5.2)`,
-    ];
+    // Some implementations store the winner in place of their vote.
+    const code = insideOf(core) === undefined ? 'stored-vote' : 'voted';
+    return [[clause(code, [id, votedFor], { term }, { kind: 'vote', node: id })]];
   }
-  if (voteRefusals.size === 0) return [`no node has asked ${name} for its vote in term ${term}`];
-  return [...voteRefusals].map(
-    ([candidate, refused]) => `${name} ${refusedText(refused, candidate)}`,
+  const refusals = [...voteRefusals].filter(([, refused]) => refused.term >= term);
+  if (refusals.length === 0)
+    return [[clause(term === 0 ? 'never-asked' : 'stored-vote', [id], { term })]];
+  return refusals.map(([candidate, refused]) => whyRefused(world, refused, candidate));
+}
+
+function logEnd({ id, log }: NodeView): Clause {
+  const index = log.lastIndex;
+  const last = log.entryAt(index);
+  if (last === undefined) return clause('log-empty', [id], { index });
+  return clause('log-end', [id], last, { kind: 'append', node: id, index });
+}
+
+function knownCommit(world: World, { id, commitIndex: index, log }: NodeView): Clause | undefined {
+  if (index === 0) return clause('no-commit', [id]);
+  const term = log.termAt(index) ?? 0;
+  const commit = commitOf(world, { index, term });
+  return (
+    commit &&
+    clause(
+      'knows-commit',
+      [id, commit.node],
+      { index, term, tick: commit.tick, last: log.lastIndex },
+      commit,
+    )
   );
-}
-
-function logFact({ name, core: { log } }: RunningServer): string {
-  const last = log.entryAt(log.lastIndex);
-  if (last === undefined) return `${name}’s log is empty`;
-  const of = last.request.sequence > 0 ? `, of ${requestName(last.request)}` : '';
-  return `${name}’s log ends with ${entryText(last)}${of}`;
-}
-
-function commitFact(world: World, { name, core: { commitIndex, log } }: RunningServer): string {
-  const committed = world.checker.commitOf(commitIndex);
-  if (committed === undefined) return `${name} does not know of any committed entry`;
-  const position = positionName(commitIndex, log.termAt(commitIndex) ?? 0);
-  const isAll = commitIndex === log.lastIndex;
-  const rest = isAll ? ', the end of its log' : `; its log ends at index ${log.lastIndex}`;
-  return `${name} knows that ${position} is committed, since ${endpointName(committed.by)} committed it in tick ${committed.tick}${rest}`;
 }

@@ -1,136 +1,179 @@
-// What keeps a node or a link from working, as clauses that follow the node's name.
+// What keeps a node or a link from working.
 
-import type { NodeId } from '../../core/index.ts';
-import { endpointName } from '../common/endpoint.ts';
-import { filterText, linkKey, type PacketFilter } from '../network/network.ts';
+import type { NodeId, Term } from '../../core/index.ts';
+import type { PacketKind } from '../common/packet.ts';
+import { linkKey, type PacketFilter } from '../network/network.ts';
 import type { Server } from '../server/server.ts';
+import type { EventPointer } from '../trace/find-event.ts';
 import type { World } from '../world.ts';
+import { type Clause, clause, told } from './reason.ts';
+import type { Seen } from './seen.ts';
 
-const OUT_OF_SERVICE = {
-  wiped: 'has been out',
-  fenced: 'has been fenced off',
-  corrupt: 'has refused to serve',
-};
+/** What one node wants of another. Rules and losses of other messages are not in its way. */
+export interface Exchange {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly term: Term;
+  readonly topics: readonly ('pre-vote' | 'vote' | 'append' | 'snapshot')[];
+}
 
-/** What keeps a node from working: `has been paused since tick 40`; undefined when nothing does. */
-export function nodeProblem(server: Server): string | undefined {
-  const { condition, disk, clock, since, reason, restartAt } = server;
-  if (condition === 'absent') return 'was never started';
+/** What keeps a node from working; undefined when nothing does. */
+export function nodeObstacle(server: Server | Seen): Clause | undefined {
+  const { id, condition, disk, clock, since: tick, reason, restartAt, pausedSince } = server;
+  const fault = (at: number, verb: string): EventPointer => ({
+    kind: 'fault',
+    node: id,
+    tick: at,
+    verbs: [verb],
+  });
+  if (condition === 'absent') return clause('absent', [id]);
   if (condition !== 'up' && condition !== 'down') {
-    return `${OUT_OF_SERVICE[condition]} since tick ${since}: ${reason}`;
+    const stop = { kind: 'refuse', node: id, tick } as const;
+    return clause(
+      condition,
+      [id],
+      { tick, reason },
+      condition === 'wiped' ? fault(tick, 'wipe') : stop,
+    );
   }
-  if (server.core === null) {
-    const restart = restartAt > 0 ? `, and restarts in tick ${restartAt}` : '';
-    return `has been down since tick ${since} (${reason})${restart}`;
+  if (server.core === null)
+    return clause('down', [id], { tick, reason, restartAt }, fault(tick, 'crash'));
+  if (pausedSince >= 0)
+    return clause('paused', [id], { tick: pausedSince }, fault(pausedSince, 'pause'));
+  const { fullSince, pending } = disk;
+  if (fullSince >= 0)
+    return clause('disk-full', [id], { tick: fullSince }, fault(fullSince, 'disk-full'));
+  if (pending.length > 0) {
+    return clause(
+      'writing',
+      [id],
+      { count: pending.length, until: pending[0].due },
+      { kind: 'write', node: id },
+    );
   }
-  if (server.pausedSince >= 0) return `has been paused since tick ${server.pausedSince}`;
-  if (disk.fullSince >= 0)
-    return `has had a full disk since tick ${disk.fullSince}, so none of its writes become durable`;
-  if (disk.pending.length > 0) {
-    return `waits for its disk: ${countIs(disk.pending.length, 'write')} not durable yet, the first until tick ${disk.pending[0].due}`;
+  const stop = { kind: 'fault', node: id, verbs: ['clock'] } as const;
+  if (clock.ratePercent === 0) return clause('clock-stopped', [id], undefined, stop);
+  return clock.stoppedUntil > server.lastTick
+    ? clause('clock-waits', [id], { until: clock.stoppedUntil }, stop)
+    : undefined;
+}
+
+/** The same in words that follow the node's name: `has been paused since tick 40`. */
+export function nodeProblem(server: Server): string | undefined {
+  const obstacle = nodeObstacle(server);
+  return obstacle && told(obstacle).text.slice(server.name.length + 1);
+}
+
+/** What stops the requests or the responses of an exchange; undefined if nothing does. */
+export function linkObstacle(world: World, exchange: Exchange): Clause | undefined {
+  const { from, to } = exchange;
+  const server = world.nodes.at(to);
+  if (server === undefined) return clause('absent', [to]);
+  const { generation } = world.nodes[from];
+  return (
+    nodeObstacle(server) ??
+    (generation === server.generation
+      ? undefined
+      : clause('left-out', [generation < server.generation ? from : to])) ??
+    cutBetween(world, exchange) ??
+    clogBetween(world, exchange) ??
+    ruleAgainst(world, exchange)
+  );
+}
+
+/** The fault that cut a link in a tick. */
+export function cutEvent(tick: number): EventPointer {
+  return { kind: 'fault', tick, verbs: ['cut', 'partition', 'isolate', 'heal-to'] };
+}
+
+function cutBetween({ network }: World, { from, to }: Exchange): Clause | undefined {
+  const there = network.cutSince(from, to) ?? -1;
+  const back = network.cutSince(to, from) ?? -1;
+  const tick = Math.max(there, back);
+  if (tick < 0) return undefined;
+  const code = back < 0 ? 'cut-inward' : there < 0 ? 'cut-outward' : 'cut';
+  return clause(code, [to, from], { tick }, cutEvent(tick));
+}
+
+function clogBetween({ network: { clogs } }: World, { from, to }: Exchange): Clause | undefined {
+  const until = Math.max(
+    clogs.untilOf(linkKey(from, to)) ?? -1,
+    clogs.untilOf(linkKey(to, from)) ?? -1,
+  );
+  return until < 0 ? undefined : clause('clogged', [to, from], { until });
+}
+
+/** The messages of an exchange that go one way. */
+interface Way {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly kinds: readonly PacketKind[];
+}
+
+function waysOf({ from, to, topics }: Exchange): readonly Way[] {
+  return [
+    { from, to, kinds: topics.map((topic) => `${topic}-request` as const) },
+    { from: to, to: from, kinds: topics.map((topic) => `${topic}-response` as const) },
+  ];
+}
+
+function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined {
+  const ways = waysOf(exchange);
+  const held = network.held.filter(({ packet }) =>
+    ways.some(
+      ({ from, to, kinds }) =>
+        packet.from === from && packet.to === to && kinds.includes(packet.kind),
+    ),
+  );
+  if (held.length > 0) {
+    return clause('held', [exchange.to, exchange.from], {
+      kinds: held.map(({ packet }) => packet.kind),
+    });
   }
-  if (clock.ratePercent === 0) return 'has a stopped clock';
-  if (clock.stoppedUntil > server.lastTick) {
-    return `has a clock that is stopped until tick ${clock.stoppedUntil}`;
+  // A rule that has caught nothing has not been in the way.
+  const rule = network.rules.find(
+    ({ filter, caught }) => caught > 0 && ways.some((way) => mayCatch(filter, way, exchange.term)),
+  );
+  return (
+    rule &&
+    clause(
+      'rule',
+      [exchange.to],
+      { ...rule },
+      { kind: 'fault', tick: rule.since, verbs: [rule.action] },
+    )
+  );
+}
+
+function mayCatch({ from, to, kind, term, entries }: PacketFilter, way: Way, own: Term): boolean {
+  const needsEntries = (entries?.min ?? 0) > 0;
+  return (
+    way.kinds.some(
+      (each) => each === (kind ?? each) && (!needsEntries || each === 'append-request'),
+    ) &&
+    (from?.includes(way.from) ?? true) &&
+    (to?.includes(way.to) ?? true) &&
+    (term === undefined || (term.min <= own && own <= term.max))
+  );
+}
+
+/** What makes an exchange unreliable, or has lately; undefined if nothing does. */
+export function linkWeakness(world: World, exchange: Exchange): Clause | undefined {
+  const { network, now } = world;
+  const { from, to } = exchange;
+  const percent = Math.max(network.chanceOn(from, to, 'lose'), network.chanceOn(to, from, 'lose'));
+  if (percent > 0) return clause('lossy', [to, from], { percent });
+  const trip = network.latencyOf(from, to).max + network.latencyOf(to, from).max;
+  const timeout = world.nodes[from].options.electionTimeoutTicksMin;
+  if (trip >= timeout) return clause('slow', [to, from], { trip, timeout });
+  for (const way of waysOf(exchange)) {
+    const loss = network.lastLoss(way.from, way.to);
+    if (loss === undefined || now - loss.tick > timeout || !way.kinds.includes(loss.kind)) continue;
+    return clause('lost', [way.from, way.to], loss, {
+      kind: 'lose',
+      tick: loss.tick,
+      link: [way.from, way.to],
+    });
   }
   return undefined;
-}
-
-/** `1 write is`, `2 writes are`. */
-export function countIs(count: number, noun: string): string {
-  return count === 1 ? `1 ${noun} is` : `${count} ${noun}s are`;
-}
-
-/** Why requests from `from` to `other`, or the responses, do not arrive; undefined if they do. */
-export function linkProblem(world: World, from: NodeId, other: NodeId): string | undefined {
-  const server = world.nodes[other];
-  return (
-    nodeProblem(server) ??
-    cutReason(world, from, other) ??
-    clogReason(world, from, other) ??
-    ruleReason(world, from, other) ??
-    refusalReason(server, from) ??
-    termReason(world.nodes[from], server) ??
-    chanceReason(world, from, other)
-  );
-}
-
-function cutReason({ network }: World, from: NodeId, other: NodeId): string | undefined {
-  const name = endpointName(from);
-  const there = network.cutSince(from, other);
-  const back = network.cutSince(other, from);
-  if (there !== undefined && back !== undefined) {
-    return `has been cut off from ${name} since tick ${Math.max(there, back)}`;
-  }
-  if (there !== undefined)
-    return `has received nothing from ${name} since that direction was cut in tick ${there}`;
-  return back === undefined
-    ? undefined
-    : `has not reached ${name} since that direction was cut in tick ${back}`;
-}
-
-function clogReason({ network }: World, from: NodeId, other: NodeId): string | undefined {
-  const there = network.clogs.untilOf(linkKey(from, other)) ?? -1;
-  const back = network.clogs.untilOf(linkKey(other, from)) ?? -1;
-  const until = Math.max(there, back);
-  return until < 0
-    ? undefined
-    : `has a link to ${endpointName(from)} that is clogged until tick ${until}`;
-}
-
-function ruleReason({ network }: World, from: NodeId, other: NodeId): string | undefined {
-  const ends = [from, other];
-  const held = network.held
-    .filter(({ packet }) => ends.includes(packet.from) && ends.includes(packet.to))
-    .map(({ packet }) => packet.kind);
-  if (held.length > 0) {
-    const kinds = [...new Set(held)].join(', ');
-    return `is held up on its link to ${endpointName(from)}: ${countIs(held.length, 'message')} held between them (${kinds})`;
-  }
-  const rule = network.rules.find(
-    ({ filter, remaining }) =>
-      remaining > 0 && (spans(filter, from, other) || spans(filter, other, from)),
-  );
-  if (rule === undefined) return undefined;
-  const { action, filter, remaining, since, caught } = rule;
-  const verb = action === 'drop' ? 'drops' : 'holds';
-  return `is subject to a rule from tick ${since} that ${verb} ${filterText(filter, remaining)} (${caught} so far)`;
-}
-
-function refusalReason({ appendRefused }: Server, leader: NodeId): string | undefined {
-  if (appendRefused?.leader !== leader || appendRefused.reason !== 'checksum-mismatch') {
-    return undefined;
-  }
-  const { index, tick } = appendRefused;
-  return `refused entry ${index} from ${endpointName(leader)} in tick ${tick}, because it does not match its checksum`;
-}
-
-function termReason({ core, name }: Server, other: Server): string | undefined {
-  const term = other.core?.currentTerm ?? 0;
-  if (core?.role.kind !== 'leader' || term <= core.currentTerm) return undefined;
-  return `no longer accepts ${name} as leader`;
-}
-
-function chanceReason(world: World, from: NodeId, other: NodeId): string | undefined {
-  const { network } = world;
-  const losing = Math.max(
-    network.chanceOn(from, other, 'lose'),
-    network.chanceOn(other, from, 'lose'),
-  );
-  if (losing > 0)
-    return `has a link to ${endpointName(from)} that loses ${losing} % of the messages`;
-  const trip = network.latencyOf(from, other).max + network.latencyOf(other, from).max;
-  const least = world.nodes[from].options.electionTimeoutTicksMin;
-  if (trip >= least) {
-    return `answers ${endpointName(from)} too late: a round trip may take ${trip} ticks, but elections begin after ${least}`;
-  }
-  const loss = network.lastLoss(from, other) ?? network.lastLoss(other, from);
-  if (loss === undefined || world.now - loss.tick > least) return undefined;
-  return `missed ${loss.kind.startsWith('append') ? 'an' : 'a'} ${loss.kind} in tick ${loss.tick} (${loss.reason})`;
-}
-
-/** Whether a rule catches messages between nodes on the way from one to another. */
-function spans({ from, to, kind }: PacketFilter, sender: NodeId, receiver: NodeId): boolean {
-  const isOfClients = kind === 'client-request' || kind === 'client-response';
-  return !isOfClients && (from?.includes(sender) ?? true) && (to?.includes(receiver) ?? true);
 }

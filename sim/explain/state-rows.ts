@@ -1,7 +1,8 @@
 // The state of all nodes as rows of text, for `show state` and failure reports.
 
-import { NOBODY, type Node } from '../../core/index.ts';
+import { NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -19,7 +20,7 @@ export interface StateRow {
   readonly log: string;
   readonly commit: string;
   readonly applied: string;
-  /** Election timer, `ticks waited / timeout`; `-` for leaders and nodes that do not run. */
+  /** Election timer, `ticks waited / timeout`; `-` for leaders and nodes that do not run, `?` if it is not shown. */
   readonly timer: string;
   /** Where its disk ends, with what is not durable: `3@2`, `3@2 (1 write pending)`. */
   readonly disk: string;
@@ -52,9 +53,11 @@ function stateRow(server: Server): StateRow {
   };
 }
 
-function timerText(core: Node | null): string {
+function timerText(core: NodeView | null): string {
   if (core === null || core.role.kind === 'leader') return '-';
-  return `${core.electionElapsed}/${core.electionTimeout < 0 ? '?' : core.electionTimeout}`;
+  const inside = insideOf(core);
+  if (inside === undefined) return '?';
+  return `${inside.electionElapsed}/${inside.electionTimeout < 0 ? '?' : inside.electionTimeout}`;
 }
 
 function remarkText({ core, since, reason, pausedSince, disk, clock }: Server): string {

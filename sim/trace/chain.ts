@@ -2,9 +2,13 @@
 // Lamport's sense, with a preference for those that a passing run does not have.
 
 import type { CoreEvent, RequestId } from '../../core/index.ts';
-import { endpointName, endpointNames, requestName, WORLD } from '../common/endpoint.ts';
+import { endpointNames, requestName, WORLD } from '../common/endpoint.ts';
 import { grouped } from '../common/grouped.ts';
-import { isHeartbeat, packetBody } from './describe.ts';
+import { isSameRequest } from '../common/packet.ts';
+import type { Subjects } from '../common/violation.ts';
+import { isHeartbeat } from './describe.ts';
+import { concernsEntry, concernsTerm, faultVerb, partiesOf } from './find-event.ts';
+import { deedOf, sentenceOf } from './sentence.ts';
 import type { TraceEvent, TraceKind } from './trace.ts';
 
 /** One step on the way to a failure. */
@@ -24,6 +28,8 @@ export interface Ending {
   readonly expected: string;
   readonly observed: string;
   readonly why: readonly string[];
+  /** What the failure is about. Events about the same are preferred. */
+  readonly about?: Subjects;
   /** The request whose answer was wrong. The steps then end with that answer. */
   readonly request?: RequestId;
 }
@@ -44,32 +50,31 @@ const STEPS_MAX = 5;
 
 /** The way to a failure in at most five steps, in order. */
 export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[] {
-  const { events } = ending;
+  const events = ending.events.filter(({ said }) => said === undefined);
   const { passing = [], lines = [], from = 0 } = contrast;
-  const last = lastEventOf(ending);
+  const last = lastEventOf({ ...ending, events });
   const isViolation = last?.kind === 'violation';
-  const past = last === undefined ? events : pastOf(last, events);
+  const past = new Set(last === undefined ? events : pastOf(last, events));
   const usual = new Set(passing.map(sentenceOf));
-  const named = namesIn(
-    `${ending.message} ${ending.expected} ${ending.observed} ${ending.why.at(0) ?? ''}`,
-  );
   const scoreOf = (event: TraceEvent): number => {
     if (event.change?.kind === 'fault' && lines.includes(event.line)) return 20;
     const weight = weightOf(event);
     if (weight === 0) return 0;
     if (event.i === contrast.divergence && weight > 2 && last === undefined) return 15;
     const sentence = sentenceOf(event);
-    const mentions = [...namesIn(sentence)].filter((name) => named.has(name)).length;
+    const mentions = mentionsIn(event, ending);
     return weight + Math.min(mentions, 3) + (usual.has(sentence) ? 0 : 3);
   };
   const final = isViolation ? reactionBefore(last, events) : [];
-  const until = final[0]?.i ?? Infinity;
+  const until = final[0]?.i ?? (last?.i ?? Infinity) + 1;
   const series = new Map<string, { readonly events: TraceEvent[]; score: number }>();
-  for (const event of past) {
+  for (const event of events) {
     const score = event.i < from || event.i >= until ? 0 : scoreOf(event);
     if (score === 0) continue;
-    const keys = seriesKeys(event, named);
+    const keys = seriesKeys(event);
     const known = keys.map((key) => series.get(key)).find(Boolean) ?? { events: [], score };
+    // Other events begin no step, but they count as repetitions.
+    if (known.events.length === 0 && !past.has(event)) continue;
     known.events.push(event);
     known.score = Math.max(known.score, score);
     for (const key of keys) series.set(key, known);
@@ -126,6 +131,17 @@ function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly Trace
   return past.reverse();
 }
 
+/** Faults that are followed by their effect, which tells more. */
+const ORDERS = [
+  'attach',
+  'campaign',
+  'compact',
+  'forget-leader',
+  'restart',
+  'snapshot',
+  'step-down',
+];
+
 const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
   'stepped-down': 6,
   'transfer-aborted': 7,
@@ -137,7 +153,8 @@ const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
 };
 
 /** How much an event tends to explain, from 0 for one that only carries or repeats another. */
-function weightOf({ kind, change, message, text, line }: TraceEvent): number {
+function weightOf(event: TraceEvent): number {
+  const { kind, node, change, message, line } = event;
   if (message !== null) {
     if (kind === 'lose' || kind === 'hold') return isHeartbeat(message) ? 2 : 3;
     if (kind === 'duplicate') return 2;
@@ -150,8 +167,7 @@ function weightOf({ kind, change, message, text, line }: TraceEvent): number {
     case 'truncate':
       return 7;
     case 'fault':
-      // An order or a restart is followed by its effect.
-      return line === 0 || /^is (instructed|restarted)/.test(text) ? 0 : 5;
+      return line === 0 || ORDERS.includes(faultVerb(event)) ? 0 : 5;
     case 'stop':
     case 'start':
     case 'install':
@@ -161,9 +177,9 @@ function weightOf({ kind, change, message, text, line }: TraceEvent): number {
     case 'ended':
       return change.status === 'unknown' ? 5 : 0;
     case 'append':
-      return !change.proposed ? 1 : text.endsWith('no-op') ? 1 : 4;
+      return change.proposed && change.entry !== 'no-op' ? 4 : 1;
     case 'vote':
-      return text.includes('itself') ? 1 : 3;
+      return change.candidate === node ? 1 : 3;
     case 'commit':
       return 3;
     case 'apply':
@@ -174,23 +190,36 @@ function weightOf({ kind, change, message, text, line }: TraceEvent): number {
   }
 }
 
-/** The nodes, requests, entries and terms that a text mentions. */
-function namesIn(text: string): ReadonlySet<string> {
-  return new Set(text.match(/\b(?:n\d+|c\d+(?:\.\d+)?|\d+@\d+|term \d+)\b/g));
+/** How many of the nodes, the entry, the term and the request of a failure an event is about. */
+function mentionsIn(event: TraceEvent, { about = {}, request }: Ending): number {
+  const { nodes = [], index, term } = about;
+  const requests = [...(about.requests ?? []), ...(request === undefined ? [] : [request])];
+  const isExchange = event.kind === 'client' || event.message?.kind === 'client-response';
+  return [
+    ...partiesOf(event).map((party) => nodes.includes(party)),
+    index !== undefined && concernsEntry(event, index),
+    term !== undefined && concernsTerm(event, term),
+    isExchange &&
+      requests.some((each) => event.request !== null && isSameRequest(each, event.request)),
+  ].filter(Boolean).length;
 }
 
 /** Events that share a key make one step: the same event at several nodes, and repetitions at one node. */
-function seriesKeys(event: TraceEvent, named: ReadonlySet<string>): readonly string[] {
-  const { kind, node, text, message, line } = event;
+function seriesKeys(event: TraceEvent): readonly string[] {
+  const { kind, node, text, message, change, line, fate } = event;
   if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
-    return [`${message.from} ${message.kind} ${fateOf(event)}`];
-  const isNamed = [...namesIn(text)].some((name) => name.includes('@') && named.has(name));
-  const isAttempt =
-    kind === 'note' ||
-    kind === 'refuse' ||
-    (message?.kind === 'client-response' && !message.answer.ok);
-  return isAttempt && !isNamed ? [text, `${node} ${text.replace(/\b\d+/g, '')}`] : [text];
+    return [`${message.from} ${message.kind} ${isHeartbeat(message)} ${kind} ${fate}`];
+  const attempt =
+    change?.kind === 'core'
+      ? change.event
+      : message?.kind === 'client-response'
+        ? message.answer
+        : undefined;
+  if (attempt === undefined || !('reason' in attempt)) return [text];
+  // A node that refuses the same peer for the same reason repeats itself, whatever the term or index.
+  const what = 'kind' in attempt ? [attempt.kind, 'pre' in attempt && attempt.pre] : [];
+  return [text, [...partiesOf(event), ...what, attempt.reason].join()];
 }
 
 function seriesStep(events: readonly TraceEvent[]): Step {
@@ -229,38 +258,6 @@ function reactionStep([first, ...rest]: readonly TraceEvent[]): Step {
   const deeds = rest.filter((event) => weightOf(event) > 0 || event === rest.at(-1)).slice(-2);
   const then = deeds.length === 0 ? '' : `, then ${deeds.map(deedOf).join(' and ')}`;
   return { event: first.i, tick: first.tick, text: `${sentenceOf(first)}${then}` };
-}
-
-/** An event as a sentence with a subject. */
-function sentenceOf(event: TraceEvent): string {
-  const { node, kind, text, message } = event;
-  if (message !== null && kind !== 'send' && kind !== 'deliver') {
-    const what = isHeartbeat(message) ? 'heartbeat' : message.kind;
-    return `${endpointName(message.from)}’s ${what} to ${endpointName(message.to)} ${fateOf(event)}`;
-  }
-  if (node === WORLD || kind === 'client' || /^(the|messages)\b/.test(text)) return text;
-  const name = endpointName(node);
-  if (kind === 'timer') return `${name} times out`;
-  if (text.startsWith('its ')) return `${name}’s ${text.slice('its '.length)}`;
-  return `${name}${text.startsWith('term ') ? ':' : ''} ${deedOf(event)}`;
-}
-
-/** What the node of an event does. */
-function deedOf(event: TraceEvent): string {
-  const { kind, message, text } = event;
-  if (message === null) return text;
-  const body = packetBody(message);
-  if (kind === 'deliver')
-    return `receives ${endpointName(message.from)}’s ${message.kind} (${body})`;
-  if (kind !== 'send') return sentenceOf(event);
-  if (message.kind === 'client-response') return `answers ${body.replace(' ', ': ')}`;
-  return `sends ${endpointName(message.to)} its ${message.kind} (${body})`;
-}
-
-/** `is lost: the link is cut`. */
-function fateOf({ message, text }: TraceEvent): string {
-  const body = message === null ? '' : packetBody(message);
-  return text.slice(text.indexOf(body) + body.length + 1);
 }
 
 /** Where a failing run first differs from a passing one. */
@@ -313,7 +310,8 @@ export function divergenceOf(
 }
 
 function isEffect(event: TraceEvent): boolean {
-  return event.node !== WORLD && event.kind !== 'violation' && !isOrdered(event);
+  const { node, kind, said } = event;
+  return node !== WORLD && kind !== 'violation' && said === undefined && !isOrdered(event);
 }
 
 /** Whether a statement did this directly. */
@@ -328,10 +326,14 @@ function keyOf(event: TraceEvent | undefined): string {
 /** Whether a node is still reacting to the same thing as in an earlier event. */
 function isSameCall(
   earlier: TraceEvent | undefined,
-  { node, tick, kind, message }: TraceEvent,
+  { node, tick, kind, message, change }: TraceEvent,
 ): boolean {
   return (
-    earlier?.node === node && earlier.tick === tick && kind !== 'timer' && message?.to !== node
+    earlier?.node === node &&
+    earlier.tick === tick &&
+    kind !== 'timer' &&
+    change?.kind !== 'start' &&
+    message?.to !== node
   );
 }
 

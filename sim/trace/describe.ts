@@ -12,7 +12,8 @@ export function entryText(entry: Entry): string {
   return `${positionName(entry.index, entry.term)} ${contentText(entry)}`;
 }
 
-function contentText(entry: Entry): string {
+/** The same without its position. */
+export function contentText(entry: Entry): string {
   switch (entry.kind) {
     case 'no-op':
       return 'no-op';
@@ -35,29 +36,69 @@ export function packetText(packet: Packet): string {
 
 /** The same without its ends and its kind. */
 export function packetBody(packet: Packet): string {
+  return `${'term' in packet ? `term ${packet.term}, ` : ''}${packetDetails(packet)}`;
+}
+
+/** The same without its term. */
+export function packetDetails(packet: Packet): string {
+  return (isForeign(packet) ? foreignDetails(packet) : undefined) ?? fullDetails(packet);
+}
+
+/** Whether a library made the packet. What its adapter does not describe is then 0 or empty. */
+export function isForeign(packet: Packet): boolean {
+  return 'body' in packet;
+}
+
+/** A packet without the hints, sizes and reasons that are only in its body; undefined if it has none. */
+function foreignDetails(packet: Packet): string | undefined {
+  switch (packet.kind) {
+    case 'append-request':
+      return isHeartbeat(packet) && packet.prevLogIndex === 0
+        ? `heartbeat, commit ${packet.leaderCommit}`
+        : undefined;
+    case 'append-response':
+      if (packet.success) return packet.matchIndex === 0 ? 'confirms no entry' : undefined;
+      return packet.rejectedIndex === 0 ? 'refused' : `refused at ${packet.rejectedIndex}`;
+    case 'snapshot-request':
+      return packet.index === 0
+        ? 'snapshot'
+        : `snapshot up to ${packet.indexTerm === 0 ? packet.index : positionName(packet.index, packet.indexTerm)}`;
+    case 'snapshot-response':
+      return packet.matchIndex === 0 ? 'confirms no entry' : undefined;
+    case 'read-request':
+      return 'from which index?';
+    case 'read-response':
+      if (!packet.ok) return 'refused';
+      return packet.readIndex === 0 ? 'granted' : `from index ${packet.readIndex}`;
+    default:
+      return undefined;
+  }
+}
+
+function fullDetails(packet: Packet): string {
   switch (packet.kind) {
     case 'pre-vote-request':
     case 'vote-request':
-      return `term ${packet.term}, log ends at ${positionName(packet.lastLogIndex, packet.lastLogTerm)}`;
+      return `log ends at ${positionName(packet.lastLogIndex, packet.lastLogTerm)}`;
     case 'pre-vote-response':
     case 'vote-response':
-      return `term ${packet.term}, ${packet.granted ? 'granted' : 'refused'}`;
+      return packet.granted ? 'granted' : 'refused';
     case 'append-request':
       return appendText(packet);
     case 'append-response':
       return packet.success
-        ? `term ${packet.term}, has all up to ${packet.matchIndex}`
-        : `term ${packet.term}, refused (${packet.refusal}) at ${packet.rejectedIndex}, may agree at ${positionName(packet.hintIndex, packet.hintTerm)}`;
+        ? `has all up to ${packet.matchIndex}`
+        : `refused (${packet.refusal}) at ${packet.rejectedIndex}, may agree at ${positionName(packet.hintIndex, packet.hintTerm)}`;
     case 'snapshot-request':
-      return `term ${packet.term}, ${pieceText(packet)}`;
+      return pieceText(packet);
     case 'snapshot-response':
       return packet.matchIndex > 0
-        ? `term ${packet.term}, has all up to ${packet.matchIndex}`
-        : `term ${packet.term}, has ${packet.offset} of the snapshot up to ${packet.index}`;
+        ? `has all up to ${packet.matchIndex}`
+        : `has ${packet.offset} of the snapshot up to ${packet.index}`;
     case 'timeout-now':
-      return `term ${packet.term}, campaign now`;
+      return 'campaign now';
     case 'other':
-      return `term ${packet.term}, ${JSON.stringify(packet.name.slice(0, 80))}`;
+      return JSON.stringify(packet.name.slice(0, 80));
     case 'read-request':
       return `${requestName(packet.request)} from which index?`;
     case 'read-response':
@@ -89,14 +130,28 @@ function pieceText({ index, indexTerm, offset, piece, size }: SnapshotPiece): st
 }
 
 function appendText(packet: Extract<Packet, { kind: 'append-request' }>): string {
-  const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = packet;
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = packet;
+  return `after ${positionName(prevLogIndex, prevLogTerm)}: ${entriesText(entries)}, commit ${leaderCommit}`;
+}
+
+/** The entries of an append-request: `heartbeat`, `4@2 foo`, `3 entries to 6@2`. */
+export function entriesText(entries: readonly Entry[]): string {
   const last = entries.at(-1);
-  let what = 'heartbeat';
-  if (last !== undefined) {
-    const end = positionName(last.index, last.term);
-    what = entries.length === 1 ? entryText(last) : `${entries.length} entries to ${end}`;
-  }
-  return `term ${term}, after ${positionName(prevLogIndex, prevLogTerm)}: ${what}, commit ${leaderCommit}`;
+  if (last === undefined) return 'heartbeat';
+  return entries.length === 1
+    ? entryText(last)
+    : `${entries.length} entries to ${positionName(last.index, last.term)}`;
+}
+
+/** How a request ended: `done`, `refused, not-leader`. */
+export function endingText({
+  status,
+  reason,
+}: {
+  readonly status: 'ok' | 'error' | 'unknown';
+  readonly reason: string;
+}): string {
+  return { ok: 'done', error: `refused, ${reason}`, unknown: `outcome unknown, ${reason}` }[status];
 }
 
 const STEP_DOWN: Readonly<Record<StepDownReason, string>> = {

@@ -33,17 +33,18 @@ export function eventPlace(event: TraceEvent, { tick, node }: EventWidths): stri
 }
 
 /** What happened, without the end of a message that the place names already. */
-export function eventText({ kind, node, message, text }: TraceEvent): string {
+export function eventText({ kind, node, message, text, said }: TraceEvent): string {
+  if (said !== undefined) return `${said === 'log' ? 'logs' : 'own view'}: ${text}`;
   if (kind === 'phase') return `— ${text} —`;
   if (message === null) return text;
   const ends = `${endpointName(message.from)} -> ${endpointName(message.to)} `;
   if (!text.startsWith(ends)) return text;
   const rest = text.slice(ends.length);
   if ((kind === 'send' || kind === 'lose') && node === message.from) {
-    return `to ${endpointName(message.to)}: ${rest.replace(/ is sent$/, '')}`;
+    return `to ${endpointName(message.to)}: ${kind === 'send' ? rest.slice(0, -' is sent'.length) : rest}`;
   }
   if (kind === 'deliver' && node === message.to) {
-    return `from ${endpointName(message.from)}: ${rest.replace(/ arrives$/, '')}`;
+    return `from ${endpointName(message.from)}: ${rest.slice(0, -' arrives'.length)}`;
   }
   return text;
 }

@@ -1,11 +1,17 @@
 // Why a node refused a vote or entries, in words and with the numbers that decided.
 
-import { type AppendRequest, type CoreEvent, type Node, NOBODY } from '../../core/index.ts';
+import { type AppendRequest, type CoreEvent, NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { VoteRefused } from '../server/server.ts';
 
-/** Why a vote was refused, as a clause about the refuser: `its log is longer, 3@2 over 2@2`. */
-export function refusalText(refused: VoteRefused): string {
+/** Why a vote was refused, as the end of a sentence: `: its log is longer, 3@2 over 2@2`. Empty if unknown. */
+export function voteRefusalText(refused: VoteRefused): string {
+  const reason = reasonText(refused);
+  return reason === undefined ? '' : `: ${reason}`;
+}
+
+function reasonText(refused: VoteRefused): string | undefined {
   const { reason, term, ours, theirs, refuser, ownTerm, votedFor } = refused;
   switch (reason) {
     case 'stale-term':
@@ -13,7 +19,7 @@ export function refusalText(refused: VoteRefused): string {
     case 'hears-leader':
       return hearingText(refused);
     case 'unknown':
-      return 'it gives no reason';
+      return undefined;
     case 'voted':
       return `it voted for ${votedFor === refuser ? 'itself' : endpointName(votedFor)} in term ${ownTerm}`;
     case 'log-behind': {
@@ -38,30 +44,38 @@ function hearingText({ leader, leads, unheardTicks, patienceTicks }: VoteRefused
  * the reason and the place are known.
  */
 export function appendRefusalText(
-  core: Node,
+  core: NodeView,
   event: Extract<CoreEvent, { kind: 'append-refused' }>,
   request: AppendRequest | undefined,
 ): string {
   const { index, reason } = event;
   const leader = endpointName(event.leader);
-  if (request === undefined) return `refuses entries of ${leader} (${reason}) at index ${index}`;
+  const isShown = insideOf(core) !== undefined;
+  const plain = `refuses entries of ${leader}`;
+  if (request === undefined) return isShown ? `${plain} (${reason}) at index ${index}` : plain;
   const { prevLogIndex, prevLogTerm, term } = request;
   switch (reason) {
     case 'stale-term':
-      return `refuses entries of ${leader}: its own term, ${core.currentTerm}, is higher than ${term}`;
+      return `${plain}: its own term, ${core.currentTerm}, is higher than ${term}`;
     case 'log-mismatch': {
+      const place = positionName(prevLogIndex, prevLogTerm);
+      const misfit = `${plain} after ${place}: ${misfitText(core, prevLogIndex)}`;
+      if (!isShown) {
+        const differs =
+          prevLogIndex >= core.log.baseIndex && core.log.termAt(prevLogIndex) !== prevLogTerm;
+        return differs ? misfit : plain;
+      }
       const hint = core.log.lastIndexWithTermAtMost(prevLogIndex, prevLogTerm);
       const agree = positionName(hint, core.log.termAt(hint) ?? 0);
-      const place = positionName(prevLogIndex, prevLogTerm);
-      return `refuses entries of ${leader} after ${place}: ${misfitText(core, prevLogIndex)}; they may agree up to ${agree}`;
+      return `${misfit}; they may agree up to ${agree}`;
     }
     default:
-      return `refuses entries of ${leader}: entry ${index} does not fit its checksum`;
+      return isShown ? `${plain}: entry ${index} does not fit its checksum` : plain;
   }
 }
 
 /** What stands where the leader means another entry to stand. */
-function misfitText({ log }: Node, index: number): string {
+function misfitText({ log }: NodeView, index: number): string {
   const { lastIndex, lastTerm } = log;
   if (lastIndex === 0) return 'its log is empty';
   return index > lastIndex

@@ -3,7 +3,10 @@
 
 import type { RequestId } from '../../core/index.ts';
 import { answerText, askText } from '../common/describe-requests.ts';
-import { packetText } from './describe.ts';
+import { endingText } from './describe.ts';
+import { fateOf } from './fates.ts';
+import { faultVerb } from './find-event.ts';
+import { outcomeText } from './trace-step.ts';
 import { type Endpoint, endpointName } from '../common/endpoint.ts';
 import { isSameRequest, type Packet } from '../common/packet.ts';
 import { RequestPlace, type Stage } from './request-places.ts';
@@ -112,7 +115,7 @@ export class RequestPath {
     if (event.kind !== 'send' && event.kind !== 'deliver') {
       const what = message.kind.endsWith('request') ? 'request' : 'answer';
       const from = endpointName(message.from);
-      const text = `the ${what} from ${from} to ${to} ${fate(event, message)}`;
+      const text = `the ${what} from ${from} to ${to} ${fateOf(event).text}`;
       this.note(event, text, 'trouble');
       return;
     }
@@ -175,7 +178,7 @@ export class RequestPath {
       } else if (event.kind === 'send') {
         if (!place.holders.has(to)) this.noteSending(event, place, to);
       } else if (!place.holders.has(to) && this.isWorthTelling(place, to)) {
-        this.note(event, `${place.name} to ${endpointName(to)} ${fate(event, message)}`, 'trouble');
+        this.note(event, `${place.name} to ${endpointName(to)} ${fateOf(event).text}`, 'trouble');
       }
     }
   }
@@ -228,7 +231,7 @@ export class RequestPath {
       } else if ((event.kind === 'lose' || event.kind === 'hold') && !stages.has('counted')) {
         stages.delete('acknowledged');
         const what = `the acknowledgement of ${place.name} to ${leader}`;
-        this.note(event, `${what} ${fate(event, message)}`, 'trouble');
+        this.note(event, `${what} ${fateOf(event).text}`, 'trouble');
       }
     }
   }
@@ -243,7 +246,7 @@ export class RequestPath {
         return;
       case 'ended':
         if (!this.isOurs(event.request)) return;
-        this.outcome = change.status === 'ok' ? 'done' : event.text.replace(/^.*? ends: /, '');
+        this.outcome = endingText(change);
         this.milestones.ended = event.tick;
         this.note(event, `ends: ${this.outcome}`, 'outcome');
         return;
@@ -258,7 +261,7 @@ export class RequestPath {
       }
       default:
         for (const place of this.places) this.takeProgress(event, change, place);
-        this.noteCrash(event, change);
+        this.noteCrash(event);
     }
   }
 
@@ -282,7 +285,7 @@ export class RequestPath {
     const { index, term, outcome } = change;
     const place = this.places.find((known) => known.index === index && known.term === term);
     place?.holders.get(event.node)?.add('applied');
-    const [, without = ''] = /(, without effect: .*)$/s.exec(event.text) ?? [];
+    const without = outcomeText(this.request, outcome, change.found);
     const text = `applies ${index}@${term}${without}`;
     this.note(event, text, outcome === 'done' ? 'progress' : 'trouble');
   }
@@ -332,8 +335,8 @@ export class RequestPath {
   }
 
   /** A crash matters to a request that is under way, and to the copies of its entries. */
-  private noteCrash(event: TraceEvent, change: TraceChange): void {
-    if (change.kind !== 'fault' || !/^(crash|wipe|pause|resume)( |$)/.test(change.code)) return;
+  private noteCrash(event: TraceEvent): void {
+    if (!['crash', 'wipe', 'pause', 'resume'].includes(faultVerb(event))) return;
     const isHolder = this.places.some(({ holders }) => holders.has(event.node));
     const isAsked = this.isUnderWay && this.milestones.takenBy === event.node;
     if (isAsked || (isHolder && this.isUnderWay)) this.note(event, event.text, 'trouble');
@@ -342,9 +345,3 @@ export class RequestPath {
 
 /** Words for an entry that is sent, by how often it was sent before. Further times get no line. */
 const AGAIN: readonly string[] = ['', ' again', ' again and again'];
-
-/** What became of a message, in words: `is lost: the link is cut`. */
-function fate(event: TraceEvent, message: Packet): string {
-  const text = packetText(message);
-  return event.text.startsWith(text) ? event.text.slice(text.length + 1) : event.text;
-}

@@ -1,7 +1,7 @@
 // What a trace event changed, as data: pictures and programs read this, people read the event's
 // text.
 
-import type { CoreEvent, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
+import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
 
 /** A place in a log. Index 0 is the start of an empty log. */
 export interface LogEnd {
@@ -32,6 +32,9 @@ export type TraceChange =
       readonly index: LogIndex;
       readonly term: Term;
       readonly proposed: boolean;
+      /** Its kind, and what it holds as reports print that. */
+      readonly entry?: Entry['kind'];
+      readonly content?: string;
     }
   /** The entries from `from` to `to` are gone, and the log ends at `end`. */
   | {
@@ -46,6 +49,8 @@ export type TraceChange =
       readonly index: LogIndex;
       readonly term: Term;
       readonly outcome: ApplyOutcome;
+      /** The value that a compare-and-set found instead; empty if the key is unset. */
+      readonly found?: string;
     }
   /** A write began, or is durable: this term, the vote in it, and the log up to here. */
   | { readonly kind: 'write' | 'sync'; readonly term: Term; readonly lastIndex: LogIndex }

@@ -1,9 +1,10 @@
 // Tells the trace what a call of the core changed, by comparing the node before and after (never by
 // asking it).
 
-import { type Entry, type LogIndex, type Node, NOBODY, type RequestId } from '../../core/index.ts';
-import { entryText } from './describe.ts';
+import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../core/index.ts';
+import { contentText, entryText } from './describe.ts';
 import { endpointName, requestName } from '../common/endpoint.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { requestsOf } from '../common/packet.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
@@ -15,7 +16,7 @@ import type { TraceLog } from './trace.ts';
 export function traceStep(
   trace: TraceLog,
   server: Server,
-  core: Node,
+  core: NodeView,
   before: Before,
   changedFrom: LogIndex,
 ): void {
@@ -32,7 +33,15 @@ export function traceStep(
   }
   if (candidate !== before.votedFor && candidate !== NOBODY) {
     const whom = candidate === server.id ? 'itself' : endpointName(candidate);
-    const text = `votes for ${whom} in term ${term}`;
+    // Some implementations store the winner in place of their vote.
+    const isWinner =
+      insideOf(core) === undefined &&
+      trace.arrived?.kind !== 'vote-request' &&
+      candidate !== server.id &&
+      candidate === core.leaderId;
+    const text = isWinner
+      ? `stores ${whom} as its vote of term ${term}`
+      : `votes for ${whom} in term ${term}`;
     trace.note(server.id, 'vote', text, { kind: 'vote', candidate, term });
   }
   if (core.role.kind !== before.role) {
@@ -45,14 +54,16 @@ export function traceStep(
 }
 
 /** Why a node follows, where the comparison shows it; empty otherwise. */
-function whyRole(before: Before, core: Node): string {
+function whyRole(before: Before, core: NodeView): string {
   const { role, currentTerm, leaderId } = core;
   if (role.kind !== 'follower') return '';
-  if (leaderId !== NOBODY) return `: ${endpointName(leaderId)} leads it`;
+  // Some implementations go on naming the leader of an earlier term.
+  const isCurrent = insideOf(core) !== undefined || leaderId !== before.leaderId;
+  if (leaderId !== NOBODY && isCurrent) return `: ${endpointName(leaderId)} leads it`;
   return currentTerm > before.term ? `: it is higher than ${before.term}` : '';
 }
 
-function traceCommit(trace: TraceLog, server: Server, core: Node, before: Before): void {
+function traceCommit(trace: TraceLog, server: Server, core: NodeView, before: Before): void {
   const { commitIndex: from } = before;
   const { commitIndex: to } = core;
   trace.record({
@@ -65,7 +76,11 @@ function traceCommit(trace: TraceLog, server: Server, core: Node, before: Before
 }
 
 /** The requests of a node's entries after `from`, up to `to`. */
-export function requestsAfter({ log }: Node, from: LogIndex, to: LogIndex): readonly RequestId[] {
+export function requestsAfter(
+  { log }: NodeView,
+  from: LogIndex,
+  to: LogIndex,
+): readonly RequestId[] {
   const entries: Entry[] = [];
   for (let index = Math.max(from, log.baseIndex) + 1; index <= to; index++) {
     const entry = log.entryAt(index);
@@ -75,14 +90,14 @@ export function requestsAfter({ log }: Node, from: LogIndex, to: LogIndex): read
 }
 
 /** Where a node's log ends. */
-export function logEnd({ log }: Node): LogEnd {
+export function logEnd({ log }: NodeView): LogEnd {
   return { index: log.lastIndex, term: log.lastTerm };
 }
 
 function traceLog(
   trace: TraceLog,
   server: Server,
-  core: Node,
+  core: NodeView,
   before: Before,
   changedFrom: LogIndex,
 ): void {
@@ -105,13 +120,20 @@ function traceLog(
       node: server.id,
       text: `appends ${entryText(entry)}`,
       request: entry.request,
-      change: { kind: 'append', index, term: entry.term, proposed },
+      change: {
+        kind: 'append',
+        index,
+        term: entry.term,
+        proposed,
+        entry: entry.kind,
+        content: contentText(entry),
+      },
     });
   }
 }
 
 /** Tells how a node starts, unless it is new and knows nothing. */
-export function traceStart(trace: TraceLog, server: Server, core: Node): void {
+export function traceStart(trace: TraceLog, server: Server, core: NodeView): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);
   const isFirst = server.incarnation === 1;
@@ -130,7 +152,7 @@ export function traceStart(trace: TraceLog, server: Server, core: Node): void {
   trace.note(server.id, isFirst ? 'note' : 'fault', text, change);
 }
 
-function logShape({ log }: Node): { base: LogIndex; terms: LogEnd[] } {
+function logShape({ log }: NodeView): { base: LogIndex; terms: LogEnd[] } {
   const terms: LogEnd[] = [];
   for (let index = log.baseIndex + 1; index <= log.lastIndex; index++) {
     const term = log.termAt(index) ?? 0;
@@ -146,12 +168,12 @@ export function outcomeOf(entry: Entry, result: ApplyResult, hadEffect: boolean)
 }
 
 /** The same, as the end of a sentence; empty when it was simply done. */
-export function outcomeText(entry: Entry, outcome: ApplyOutcome, { value }: ApplyResult): string {
+export function outcomeText(request: RequestId, outcome: ApplyOutcome, value = ''): string {
   switch (outcome) {
     case 'done':
       return '';
     case 'again':
-      return `, without effect: ${requestName(entry.request)} was done before`;
+      return `, without effect: ${requestName(request)} was done before`;
     case 'mismatch':
       return `, without effect: the value is ${value === '' ? 'unset' : value}`;
     case 'expired':

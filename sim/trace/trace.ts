@@ -6,6 +6,7 @@ import type { RequestId } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { WorldView } from '../listener.ts';
+import type { MessageFate } from './fates.ts';
 import type { TraceChange } from './trace-change.ts';
 
 /**
@@ -56,6 +57,10 @@ export interface TraceEvent {
   readonly requests?: readonly RequestId[];
   /** What changed, as data; absent when nothing did. */
   readonly change?: TraceChange;
+  /** What becomes of the message, for `lose`, `duplicate` and `hold`. */
+  readonly fate?: MessageFate;
+  /** Set on a `note` whose text is the library's own: a line of its log, or its view of its state. */
+  readonly said?: 'log' | 'view';
   /** The event in words, without node and tick, such as `votes for n1 in term 3`. */
   readonly text: string;
 }
@@ -70,6 +75,8 @@ export interface Recorded {
   /** The requests of several entries: one becomes the event's `request`. */
   readonly requests?: readonly RequestId[];
   readonly change?: TraceChange | undefined;
+  readonly fate?: MessageFate | undefined;
+  readonly said?: 'log' | 'view';
 }
 
 /** A growing trace. */
@@ -91,7 +98,7 @@ export class TraceLog {
     const i = this.count;
     this.count += 1;
     const { now, cause } = this.world;
-    const { kind, node, text, message = null, requests = [], change } = recorded;
+    const { kind, node, text, message = null, requests = [], change, fate, said } = recorded;
     const request = recorded.request ?? (requests.length === 1 ? requests[0] : null);
     this.events.push({
       i,
@@ -105,6 +112,8 @@ export class TraceLog {
       text,
       ...(requests.length > 1 ? { requests } : {}),
       ...(change === undefined ? {} : { change }),
+      ...(fate && { fate }),
+      ...(said && { said }),
     });
     return i;
   }
@@ -117,6 +126,11 @@ export class TraceLog {
   /** The event of a number, unless it was forgotten or there is none. */
   at(i: number): TraceEvent | undefined {
     return this.events[i - this.count + this.events.length];
+  }
+
+  /** The message that caused what happens now, if one did. */
+  get arrived(): Packet | undefined {
+    return this.at(this.world.cause)?.message ?? undefined;
   }
 
   /** The events from number `i` on. */

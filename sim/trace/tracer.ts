@@ -2,8 +2,9 @@
 // data.
 
 import type { Ended } from '../../client/index.ts';
-import type { AppendRequest, CoreEvent, Entry, LogIndex, Node } from '../../core/index.ts';
+import type { CoreEvent, Entry, LogIndex } from '../../core/index.ts';
 import { clientEndpoint, type Endpoint, isClient, requestName, WORLD } from '../common/endpoint.ts';
+import type { NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/properties.ts';
 import type { Violation } from '../common/violation.ts';
@@ -13,8 +14,10 @@ import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import { coreEventText, entryText, packetText } from './describe.ts';
-import { appendRefusalText, refusalText } from './refusals.ts';
+import { coreEventText, endingText, entryText, packetText } from './describe.ts';
+import { FATES, type MessageFate } from './fates.ts';
+import { LibraryText } from './library-text.ts';
+import { appendRefusalText, voteRefusalText } from './refusals.ts';
 import {
   logEnd,
   outcomeOf,
@@ -25,26 +28,20 @@ import {
 } from './trace-step.ts';
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
 
-/** What becomes of a packet that does not simply arrive. */
-const ROUTES: Readonly<Record<Exclude<Sending, 'once'>, string>> = {
-  twice: 'is duplicated',
-  replayed: 'will arrive once more, much later',
-  cut: 'is lost: the link is cut',
-  lost: 'is lost by chance',
-  overflow: 'is lost: too much is under way on the link',
-};
-
-/** Why a packet is lost where it should arrive. */
-const LOSSES: Readonly<Partial<Record<LossReason, string>>> = {
-  cut: 'the link is cut',
-  dropped: 'a rule drops it',
-  down: 'the node is down',
-  refused: 'a recovery has put the two nodes into different clusters',
-};
-
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
-  started(server: Server, core: Node): void {
+  private library = new LibraryText();
+
+  said({ id }: Server, said: 'log' | 'view', foreign: string): void {
+    const text = this.library.admit(id, said, foreign, this.world.now + this.count);
+    if (text !== undefined) this.record({ kind: 'note', node: id, text, said });
+  }
+
+  crashing({ id }: Server): void {
+    this.library.forget(id);
+  }
+
+  started(server: Server, core: NodeView): void {
     traceStart(this, server, core);
   }
 
@@ -69,33 +66,32 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   sent(packet: Packet): void {
-    this.world.cause = this.recordPacket(packet.from, 'send', packet, 'is sent');
+    this.world.cause = this.recordPacket(packet.from, 'send', packet);
   }
 
-  diverted(packet: Packet, sending: keyof typeof ROUTES): void {
+  diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void {
     const arrives = sending === 'twice' || sending === 'replayed';
-    this.recordPacket(packet.from, arrives ? 'duplicate' : 'lose', packet, ROUTES[sending]);
+    this.recordPacket(packet.from, arrives ? 'duplicate' : 'lose', packet, sending);
   }
 
   held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void {
     if (why === 'paused') return;
-    const text = why === 'clogged' ? 'waits: the link is clogged' : 'is held back';
-    this.recordPacket(packet.to, 'hold', packet, text);
+    this.recordPacket(packet.to, 'hold', packet, why === 'rule' ? 'held' : why);
   }
 
   lost(packet: Packet, reason: LossReason): void {
-    this.recordPacket(packet.to, 'lose', packet, `is lost: ${LOSSES[reason] ?? reason}`);
+    this.recordPacket(packet.to, 'lose', packet, reason);
   }
 
   delivered(packet: Packet): void {
-    this.world.cause = this.recordPacket(packet.to, 'deliver', packet, 'arrives');
+    this.world.cause = this.recordPacket(packet.to, 'deliver', packet);
   }
 
   timedOut({ id }: Server): void {
     this.note(id, 'timer', 'its election timer runs out');
   }
 
-  changed(server: Server, core: Node, before: Before, changedFrom: LogIndex): void {
+  changed(server: Server, core: NodeView, before: Before, changedFrom: LogIndex): void {
     traceStep(this, server, core, before, changedFrom);
   }
 
@@ -113,30 +109,25 @@ export class Tracer extends TraceLog implements Listener {
   private textOf({ core, voteRefusals }: Server, event: CoreEvent): string {
     if (event.kind === 'vote-refused') {
       const refused = voteRefusals.get(event.candidate);
-      return `${coreEventText(event)}${refused === undefined ? '' : `: ${refusalText(refused)}`}`;
+      return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
     }
     if (event.kind !== 'append-refused' || core === null) return coreEventText(event);
-    return appendRefusalText(core, event, this.refusedRequest());
+    const { arrived } = this;
+    return appendRefusalText(core, event, arrived?.kind === 'append-request' ? arrived : undefined);
   }
 
-  /** The entries that are being refused: what just arrived. */
-  private refusedRequest(): AppendRequest | undefined {
-    const message = this.at(this.world.cause)?.message;
-    return message?.kind === 'append-request' ? message : undefined;
-  }
-
-  writing(server: Server, core: Node, write: PendingWrite): void {
+  writing(server: Server, core: NodeView, write: PendingWrite): void {
     write.cause = this.recordWrite(server, core, 'write', write.fromIndex);
   }
 
-  synced(server: Server, core: Node, fromIndex: LogIndex): void {
+  synced(server: Server, core: NodeView, fromIndex: LogIndex): void {
     this.recordWrite(server, core, 'sync', fromIndex);
   }
 
   /** Records a write of the node's present state, with the requests whose entries are in it. */
   private recordWrite(
     { id }: Server,
-    core: Node,
+    core: NodeView,
     kind: 'write' | 'sync',
     fromIndex: LogIndex,
   ): number {
@@ -148,7 +139,7 @@ export class Tracer extends TraceLog implements Listener {
     return this.record({ kind, node: id, text, requests, change: { kind, term, lastIndex } });
   }
 
-  written({ id }: Server, _core: Node, { term, lastIndex, entries }: PendingWrite): void {
+  written({ id }: Server, _core: NodeView, { term, lastIndex, entries }: PendingWrite): void {
     this.world.cause = this.record({
       kind: 'sync',
       node: id,
@@ -161,8 +152,14 @@ export class Tracer extends TraceLog implements Listener {
   applied({ id }: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     const outcome = outcomeOf(entry, result, hadEffect);
     const { index, term, request } = entry;
-    const text = `applies ${entryText(entry)}${outcomeText(entry, outcome, result)}`;
-    const change = { kind: 'apply', index, term, outcome } as const;
+    const text = `applies ${entryText(entry)}${outcomeText(request, outcome, result.value)}`;
+    const change = {
+      kind: 'apply',
+      index,
+      term,
+      outcome,
+      ...(outcome === 'mismatch' && { found: result.value }),
+    } as const;
     this.record({ kind: 'apply', node: id, text, request, change });
   }
 
@@ -177,23 +174,29 @@ export class Tracer extends TraceLog implements Listener {
   requestEnded({ request, outcome, submittedAt }: Ended): void {
     const { status } = outcome;
     const reason = outcome.status === 'ok' ? 'done' : outcome.reason;
-    const how = { ok: reason, error: `refused, ${reason}`, unknown: `outcome unknown, ${reason}` };
     this.record({
       kind: 'client',
       node: clientEndpoint(request.client),
-      text: `${requestName(request)} ends: ${how[status]}`,
+      text: `${requestName(request)} ends: ${endingText({ status, reason })}`,
       request,
       change: { kind: 'ended', status, reason, ticks: this.world.now - submittedAt },
     });
   }
 
-  private recordPacket(node: Endpoint, kind: TraceKind, packet: Packet, what: string): number {
+  private recordPacket(
+    node: Endpoint,
+    kind: TraceKind,
+    packet: Packet,
+    fate?: MessageFate,
+  ): number {
+    const what = fate === undefined ? (kind === 'send' ? 'is sent' : 'arrives') : FATES[fate].text;
     const carries = packet.kind === 'append-request' || packet.kind === 'fetch-response';
     const recorded: Recorded = {
       kind,
       node,
       text: `${packetText(packet)} ${what}`,
       message: packet,
+      fate,
       request: requestOf(packet),
       requests: carries ? requestsOf(packet.entries) : [],
     };
@@ -204,6 +207,7 @@ export class Tracer extends TraceLog implements Listener {
     const copy = new Tracer(world);
     copy.events = this.events.slice();
     copy.count = this.count;
+    copy.library = this.library.copy();
     copy.line = this.line;
     return copy;
   }

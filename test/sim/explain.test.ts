@@ -124,14 +124,14 @@ describe('explains what clients wrote:', () => {
       'there is a key X, but none called x, because case matters in keys',
     ]);
     expect(why(`${text}check stateMachine.y is 5\n`)).toEqual([
-      'no client has written y; the keys are X',
+      'y has not been written at n0, whose keys are X',
     ]);
   });
 
   it('an uncommitted write, by its entry and the nodes that it waits for', () => {
     const text = `${LED}crash 1 2\nclient 1 writes x = 5\ntick 5\ncheck stateMachine.x is 5\n`;
     const reasons = why(text).join('\n');
-    expect(reasons).toContain('no key has been written yet');
+    expect(reasons).toContain('no key has been written at n0 yet');
     expect(reasons).toContain('n0’s entry 1@1 is not committed');
     expect(reasons).toContain('c1.1 (x = 5) has been waiting since tick 5');
   });

@@ -100,7 +100,7 @@ describe('no leader', () => {
     faults.cut(world, { from: 1, to: 2, bothWays: false });
     run(world, 60);
     expect(explainStall(world).join('\n')).toMatch(
-      /n1 has not reached n2 since that direction was cut in tick 15|n2 has received nothing from n1 since that direction was cut in tick 15/,
+      /n1 cannot reach n2: that direction was cut in tick 15|n2 cannot hear n1: that direction was cut in tick 15/,
     );
   });
 
@@ -167,7 +167,7 @@ describe('no leader', () => {
     faults.setLatency(world, { min: 30, max: 30 });
     run(world, 100);
     expect(explainStall(world).join('\n')).toContain(
-      'answers n0 too late: a round trip may take 60 ticks, but elections begin after 10',
+      'may answer n0 too late: a round trip may take 60 ticks, but elections begin after 10',
     );
   });
 
@@ -246,7 +246,7 @@ describe('a leader that cannot commit', () => {
     write(world, 'x');
     run(world, 10);
     expect(explainStall(world)[0]).toMatch(
-      /^n2 has entries up to 1 and commitIndex 0, and the leader n0 has 2 and 2; n2 has been down since tick 15 \(crashed by the scenario\)/,
+      /^n2 has entries up to 1 on its disk, and the leader n0 has 2; n2 has been down since tick 15 \(crashed by the scenario\)/,
     );
   });
 
@@ -283,7 +283,7 @@ describe('a client that waits', () => {
     write(world, 'x');
     run(world, 5);
     expect(explainStall(world).at(-1)).toContain(
-      'n0 proposed it as entry 2, which is not applied yet',
+      'n0 proposed it as entry 2, and has not applied that yet',
     );
   });
 });

@@ -115,8 +115,8 @@ describe('what a diagram shows', () => {
   test('a message is shown when its fate is known, with the tick it was sent in', () => {
     const events = [
       ...sent(vote(1), 3, { kind: 'deliver', tick: 8 }),
-      ...sent(vote(2), 3, { kind: 'lose', tick: 3, text: 'x is lost: the link is cut' }),
-      ...sent(vote(3), 4, { kind: 'lose', tick: 9, text: 'x is lost by chance' }),
+      ...sent(vote(2), 3, { kind: 'lose', tick: 3, fate: 'cut' }),
+      ...sent(vote(3), 4, { kind: 'lose', tick: 9, fate: 'lost' }),
       ...sent(vote(4), 9),
     ];
     const shown = itemsOf(events).map((item) =>
@@ -134,7 +134,7 @@ describe('what a diagram shows', () => {
     const [send, held, arrives] = sent(
       vote(1),
       1,
-      { kind: 'hold', tick: 2, text: 'x is held back' },
+      { kind: 'hold', tick: 2, fate: 'held' },
       { kind: 'deliver', tick: 7 },
     );
     const twice = sent(
@@ -159,7 +159,7 @@ describe('what a diagram shows', () => {
   test('heartbeats and their responses are folded, except for one that causes something', () => {
     const plain = [
       ...sent(heartbeat(1), 1, { kind: 'deliver', tick: 2 }),
-      ...sent(answer(1), 2, { kind: 'lose', tick: 3, text: 'x is lost by chance' }),
+      ...sent(answer(1), 2, { kind: 'lose', tick: 3, fate: 'lost' }),
     ];
     const [send, arrives] = sent(heartbeat(2), 4, { kind: 'deliver', tick: 5 });
     const follows = event({ tick: 5, node: 1, kind: 'commit', cause: arrives?.i ?? 0 });
@@ -172,15 +172,15 @@ describe('what a diagram shows', () => {
   });
 
   test('repeated losses are drawn once, and again if the message or the reason changes', () => {
-    const lost = (id: number, why: string, term = 1): TraceEvent[] =>
+    const lost = (id: number, fate: 'down' | 'cut', term = 1): TraceEvent[] =>
       sent({ ...vote(id), term } as TraceEvent['message'], id, {
-        ...{ kind: 'lose', tick: id, text: `x is lost: ${why}` },
+        ...{ kind: 'lose', tick: id, fate },
       });
     const events = [
-      ...[...lost(1, 'the node is down'), ...lost(2, 'the node is down')],
-      ...[...sent(heartbeat(3), 3, { kind: 'deliver', tick: 3 }), ...lost(4, 'the node is down')],
-      ...[...lost(5, 'the link is cut'), ...lost(6, 'the link is cut', 2)],
-      ...[...sent(vote(7), 7, { kind: 'deliver', tick: 7 }), ...lost(8, 'the link is cut')],
+      ...[...lost(1, 'down'), ...lost(2, 'down')],
+      ...[...sent(heartbeat(3), 3, { kind: 'deliver', tick: 3 }), ...lost(4, 'down')],
+      ...[...lost(5, 'cut'), ...lost(6, 'cut', 2)],
+      ...[...sent(vote(7), 7, { kind: 'deliver', tick: 7 }), ...lost(8, 'cut')],
     ];
     const items = itemsOf(events);
     expect(items.map(({ kind, tick }) => [kind, tick])).toEqual([

@@ -103,16 +103,22 @@ describe('a failure after a long wait', () => {
     expect(related.at(-1)).toBe(0);
   });
 
-  it('links each clause to its event', () => {
-    const failure = resultOf(text).failure!;
-    const message = 'n0 leads term 1, but n1 is down since tick 20; n2 committed 1@1; it rains';
-    const links = explain({ ...failure, message }, failure.events, 'a.raft').headline.filter(
-      ({ row }) => row >= 0,
+  it('links each clause to its event, whatever its words are', () => {
+    const failure = resultOf(`cluster of 3
+campaign 0
+tick 20
+crash 1
+check 0.term is 9 or 1.term is 9 or 2.commitIndex is 9`).failure!;
+    const reasons = failure.reasons!.map((reason) =>
+      reason.map((each) => ({ ...each, text: 'it rains' })),
     );
-    expect(links.map(({ row }) => sentenceOf(timeline, row))).toEqual([
+    const links = explain({ ...failure, reasons }, failure.events, 'a.raft')
+      .facts.flatMap(({ clauses }) => clauses)
+      .flatMap(({ row }) => failure.events[row] ?? []);
+    expect(links.map(({ node, text }) => `n${node} ${text}`)).toEqual([
       'n0 becomes leader in term 1',
       'n1 crashes',
-      'n2 commits up to 1, from 0',
+      'n0 commits up to 1, from 0',
     ]);
   });
 });

@@ -44,10 +44,18 @@ export interface Fact {
   /** The text of the event, without its node. */
   readonly text: string;
   readonly change: LaneChange | null;
+  readonly event: TraceEvent;
 }
 
-/** The fact of an event. Null for messages, which are drawn as arrows. */
+/** The fact of an event. Null for messages, which are drawn as arrows, and for a library's own text. */
 export function factOf(event: TraceEvent): Fact | null {
+  const drawn = event.said === undefined ? drawingOf(event) : null;
+  return drawn && { ...drawn, event };
+}
+
+type Drawing = Omit<Fact, 'event'>;
+
+function drawingOf(event: TraceEvent): Drawing | null {
   const { kind, text, change } = event;
   switch (kind) {
     case 'send':
@@ -85,7 +93,7 @@ const UP: LaneChange = { kind: 'mode', mode: 'up' };
 /**
  * What the scenario did. The first word of the event's code names it, and the rest is its object.
  */
-function faultOf({ text, change }: TraceEvent): Fact {
+function faultOf({ text, change }: TraceEvent): Drawing {
   if (change?.kind === 'start') {
     const role = { kind: 'role', role: change.role, term: change.term } as const;
     return { sort: 'up', text, change: role };
@@ -101,8 +109,8 @@ function faultOf({ text, change }: TraceEvent): Fact {
     case 'resume':
       return { sort: 'up', text, change: UP };
     case 'restart':
-      // Other restarts take some ticks, and report the start themselves.
-      return { sort: 'up', text, change: text === 'is restarted' ? UP : null };
+      // A restart may take some ticks, and the start is an event of its own.
+      return { sort: 'up', text, change: null };
     case 'start':
     case 'renew':
       return { sort: 'up', text, change: UP };

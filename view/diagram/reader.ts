@@ -1,7 +1,7 @@
 // Turns the events of a trace into the items of a diagram. It remembers only messages that have not
 // arrived, so a trace can have any length.
 
-import { type Endpoint, isHeartbeat, type TraceEvent, WORLD } from '../../sim/index.ts';
+import { type Endpoint, fateOf, isHeartbeat, type TraceEvent, WORLD } from '../../sim/index.ts';
 import { type Fact, factOf } from './facts.ts';
 import { dropFirst, HeartbeatFilter } from '../text/heartbeats.ts';
 import { LaneStates } from './lane-states.ts';
@@ -206,7 +206,7 @@ export class DiagramReader {
       sentAfter: isWithin ? sentAfter : -1,
       heldAt,
       fate,
-      why: fate === 'arrives' ? '' : reasonOf(event, fate),
+      why: fate === 'arrives' ? '' : fate === 'open' ? 'has not arrived' : fateOf(event).why,
       copy,
       packet,
     };
@@ -253,11 +253,12 @@ export class DiagramReader {
 
   /** The fact of an event, unless the message before it already shows it. */
   private factOf(event: TraceEvent): Fact | null {
-    const { kind, cause, text } = event;
+    const { kind, cause, change } = event;
     const message = cause === this.delivered.i ? this.delivered.kind : '';
     const carries = message === 'append-request' || message === 'fetch-response';
     if (kind === 'append' && carries) return null;
-    if (kind === 'client' && message === 'client-response' && text.endsWith(' done')) return null;
+    if (message === 'client-response' && change?.kind === 'ended' && change.status === 'ok')
+      return null;
     const fact = factOf(event);
     return fact?.sort === 'storage' && this.options.storage !== true ? null : fact;
   }
@@ -312,13 +313,4 @@ function foldItem({
   lost,
 }: Fold): FoldItem {
   return { kind: 'fold', id, tick, firstTick, count, responses, again, lost };
-}
-
-/** Why a message was lost or held. The reason is the end of the event's text. */
-function reasonOf({ text, kind }: TraceEvent, fate: Fate): string {
-  if (fate === 'open') return 'has not arrived';
-  const words = kind === 'lose' ? ' is lost' : kind === 'hold' ? ' waits: ' : '';
-  const at = words === '' ? -1 : text.lastIndexOf(words);
-  if (at < 0) return fate === 'held' ? 'is held back' : 'is lost';
-  return text.slice(at + words.length).replace(/^:? /, '');
 }

@@ -2,20 +2,24 @@
 
 import {
   endpointName,
+  entriesText,
+  isForeign,
   isHeartbeat,
   type Packet,
-  packetText,
+  packetBody,
+  packetDetails,
   positionName,
+  type TraceEvent,
 } from '../../sim/index.ts';
 import { counted } from '../text/words.ts';
+import type { Fact, FactSort } from './facts.ts';
 import type { LaneState } from './lane-states.ts';
 import type { FoldItem, LeftOut, MessageItem, NoteItem, DiagramWindow } from './model.ts';
 import { printable } from '../text/printable.ts';
 
 /** A message in full, without its endpoints: `vote-request term 3, log ends at 4@2`. */
 export function messageText(packet: Packet): string {
-  const ends = `${endpointName(packet.from)} -> ${endpointName(packet.to)} `;
-  return printable(packetText(packet).slice(ends.length));
+  return printable(`${packet.kind} ${packetBody(packet)}`);
 }
 
 /** The same in short pieces, for pictures: `append t2`, `3@2 x = 5`, `commit 2`. */
@@ -34,6 +38,8 @@ export function shortMessage(packet: Packet): readonly string[] {
     case 'append-request':
       return shortAppend(packet);
     case 'append-response':
+      if (isForeign(packet) && packet.matchIndex === 0)
+        return [`${packetDetails(packet)} t${packet.term}`];
       return packet.success
         ? [`ack t${packet.term}`, `up to ${packet.matchIndex}`]
         : [`refused at ${packet.rejectedIndex} t${packet.term}`, packet.refusal];
@@ -41,27 +47,26 @@ export function shortMessage(packet: Packet): readonly string[] {
     case 'client-response':
     case 'read-request':
     case 'read-response':
-      return [messageText(packet).slice(packet.kind.length + 1)];
+      return [printable(packetBody(packet))];
     default:
-      return [messageText(packet).replace(/\bterm (\d+), /, 't$1 ')];
+      return [
+        'term' in packet
+          ? `${packet.kind} t${packet.term} ${printable(packetDetails(packet))}`.trim()
+          : messageText(packet),
+      ];
   }
 }
 
 function shortAppend(packet: Extract<Packet, { kind: 'append-request' }>): readonly string[] {
   const { term, leaderCommit } = packet;
   if (isHeartbeat(packet)) return [`heartbeat t${term}`, `commit ${leaderCommit}`];
-  // The entries are in the middle of `term 2, after 1@1: 2@2 x = 5, commit 1`. Their values may
-  // contain any text.
-  const text = messageText(packet);
-  const begin = text.indexOf(': ') + 2;
-  const entries = text.slice(begin, text.lastIndexOf(', commit '));
-  return [`append t${term}`, entries, `commit ${leaderCommit}`];
+  return [`append t${term}`, printable(entriesText(packet.entries)), `commit ${leaderCommit}`];
 }
 
 /** What happened to a message. Empty if it simply arrived. */
 export function fateText(item: MessageItem): string {
   const { fate, why, copy, sentTick, tick } = item;
-  if (fate === 'lost') return why === 'is lost' ? 'lost' : `lost: ${printable(why)}`;
+  if (fate === 'lost') return why === '' ? 'lost' : `lost: ${printable(why)}`;
   if (fate === 'held') return `held: ${printable(why)}`;
   if (fate === 'open') return `still under way at tick ${tick}`;
   const again = copy > 1 ? 'once more' : '';
@@ -70,29 +75,44 @@ export function fateText(item: MessageItem): string {
   return '';
 }
 
-/** The lines of a note, without those that another line implies. */
-export function noteLines({ facts }: NoteItem): string[] {
-  const shown = facts.filter(({ sort, text }) => {
-    const others = facts.filter((other) => other.text !== text);
-    const isRole = others.some((other) => other.sort === 'role');
-    if (sort === 'term') return !others.some((other) => other.sort === 'vote') && !isRole;
-    return !(sort === 'note' && isRole && /^(campaigns|asks for pre-votes) /.test(text));
+/** The facts of a note, without those that another one implies. */
+function shownFacts({ facts }: NoteItem): readonly Fact[] {
+  const has = (wanted: FactSort): boolean => facts.some(({ sort }) => sort === wanted);
+  return facts.filter(({ sort, event: { change } }) => {
+    if (sort === 'term') return !has('vote') && !has('role');
+    return !(change?.kind === 'core' && change.event.kind === 'campaign-started' && has('role'));
   });
-  return shown.map(({ text }) => printable(text));
+}
+
+/** The lines of a note. */
+export function noteLines(note: NoteItem): string[] {
+  return shownFacts(note).map(({ text }) => printable(text));
 }
 
 /** The same lines in short, for pictures, which show the term as a badge. */
 export function shortNoteLines(note: NoteItem): string[] {
-  return noteLines(note).map((text) =>
-    text
-      .replace(/^its election timer/, 'election timer')
-      .replace(/^becomes (\S+) in term (\d+)/, '$1, term $2')
-      .replace(/^(asks for pre-votes) for/, '$1,')
-      .replace(/^(votes for \S+) in term (\d+)/, '$1, term $2')
-      .replace(/^commits up to (\d+), from (\d+)/, (_, to: string, from: string) =>
-        Number(from) + 1 === Number(to) ? `commits ${to}` : `commits ${Number(from) + 1}..${to}`,
-      ),
-  );
+  return shownFacts(note).map(({ event }) => printable(shortText(event)));
+}
+
+function shortText({ kind, node, change, text }: TraceEvent): string {
+  switch (change?.kind) {
+    case 'role':
+      return `${change.to}, term ${change.term}`;
+    case 'vote':
+      return `votes for ${change.candidate === node ? 'itself' : endpointName(change.candidate)}, term ${change.term}`;
+    case 'commit':
+      return change.from + 1 === change.to
+        ? `commits ${change.to}`
+        : `commits ${change.from + 1}..${change.to}`;
+    case 'core': {
+      const { event } = change;
+      return event.kind === 'campaign-started' && event.pre
+        ? `asks for pre-votes, term ${event.term}`
+        : text;
+    }
+    default:
+      return kind === 'timer' ? 'election timer runs out' : text;
+  }
 }
 
 /** The text of a fold: `12 heartbeats, 3 messages lost, 4 repeats lost`. */

@@ -86,6 +86,7 @@ function narrowLines(event: TraceEvent, { width, style }: Layout, namesCause: bo
 }
 
 function markOf(event: TraceEvent, style: Style): (text: string) => string {
+  if (event.said !== undefined) return style.faint;
   switch (event.kind) {
     case 'violation':
       return style.bad;

@@ -6,9 +6,11 @@ import {
   type StateRow,
   type Step,
   stepsTo,
+  type ToldClause,
   type Tolerated,
 } from '../../sim/index.ts';
 import { type Fact, renderFacts } from './facts.ts';
+import { lastWords, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
@@ -38,11 +40,14 @@ export interface ShownFailure extends Ending {
   };
   readonly level?: Level;
   readonly after?: readonly Tolerated[];
+  readonly symptom?: string;
+  readonly reasons?: readonly (readonly ToldClause[])[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
   readonly state: readonly StateRow[];
   readonly cause?: {
     readonly sentence: string;
+    readonly covered?: readonly string[];
     readonly lines: readonly { readonly file: string; readonly line: number }[];
     readonly facts: readonly Fact[];
     readonly steps: readonly Step[];
@@ -53,18 +58,9 @@ export interface ShownFailure extends Ending {
 const REASONS_MAX = 2;
 
 /** The first line of a report: the place to look at, and the cause if it is known. */
-export function headlineOf({
-  file,
-  span,
-  message,
-  expected,
-  refusal,
-  cause,
-}: ShownFailure): string {
+export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
   const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
-  const sentence = printable(
-    cause?.sentence ?? message.replace(/^this(?= is | was )/, () => `\`${expected}\``),
-  );
+  const sentence = printable(cause?.sentence ?? symptom ?? message);
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
 }
 
@@ -87,7 +83,11 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
     const title = hanging('- golden lines, + what `show` prints now:', width);
     return [[...title, ...indented(lines)]];
   }
-  const steps = stepsOf(failure).map(({ tick, text }): Fact => [`tick ${tick}`, text]);
+  const way = stepsOf(failure);
+  const logs = logsBeside(way, failure.events);
+  const steps = way.flatMap(({ tick, text }, at) =>
+    [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
+  );
   const { state, request, message, expected, observed } = failure;
   // A wrong answer is found at the end, when the nodes have long moved on.
   const isTelling = state.length > 0 && request === undefined;
@@ -95,27 +95,15 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
     renderFacts(factsOf(failure), columns, style, width),
     renderFacts(steps, columns, style, width),
     isTelling ? renderState(state, `${message} ${expected} ${observed}`, style, width) : [],
+    isTelling ? renderFacts(lastWords(failure.events, logs.flat()), columns, style, width) : [],
   ];
   return sections.filter((section) => section.length > 0);
 }
 
 /** The facts that the first line does not have yet. */
 export function factsOf(failure: ShownFailure): readonly Fact[] {
-  const { statement, span, property, expected, observed, why, cause } = failure;
+  const { statement, span, property, expected, observed, cause } = failure;
   const headline = headlineOf(failure);
-  const crashed = /[^:]* crashed at line/.exec(headline)?.[0].match(/n\d+/g) ?? [];
-  const isToldCrash = (clause: string): boolean =>
-    clause.endsWith('(crashed by the scenario)') &&
-    crashed.some((node) => clause.startsWith(`${node} `));
-  const reasons = why.map((reason) =>
-    reason
-      .split('; ')
-      .filter((clause) => !headline.includes(`(${clause})`) && !isToldCrash(clause))
-      .join('; '),
-  );
-  const shapeOf = (reason: string): string => reason.replace(/\d+/g, '');
-  const isRepeated = (reason: string, at: number): boolean =>
-    reasons.slice(0, at).map(shapeOf).includes(shapeOf(reason));
   // After the last statement, failures are reported at `cluster of`.
   const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
   const isSaid = (text: string): boolean =>
@@ -135,11 +123,28 @@ export function factsOf(failure: ShownFailure): readonly Fact[] {
     ]),
     ['expected', isPlain ? '' : expected],
     ['observed', isSaid(observed) ? '' : observed],
-    ...reasons
-      .filter((reason, at) => reason !== '' && (cause === undefined || !isRepeated(reason, at)))
-      .slice(0, cause === undefined || failure.refusal !== undefined ? Infinity : REASONS_MAX)
-      .map((reason): Fact => ['why', reason]),
+    ...reasonsOf(failure).map((reason): Fact => ['why', reason.map(({ text }) => text).join('; ')]),
     ...(cause?.facts ?? []),
   ];
   return facts.filter(([, text]) => text !== '');
+}
+
+/** The reasons of a report. Beside a cause, they are few, and repeat neither it nor each other. */
+export function reasonsOf({
+  why,
+  reasons,
+  cause,
+  refusal,
+}: ShownFailure): readonly (readonly ToldClause[])[] {
+  const all = why.map((text, at) => reasons?.[at] ?? [{ code: 'remark', nodes: [], text }]);
+  if (cause === undefined) return all;
+  const untold = all.map((reason) =>
+    reason.filter(({ text }) => cause.covered?.includes(text) !== true),
+  );
+  const shapes = untold.map((reason) =>
+    reason.map(({ code, text }) => (code === 'remark' ? text : code)).join(),
+  );
+  return untold
+    .filter((reason, at) => reason.length > 0 && shapes.indexOf(shapes[at]) === at)
+    .slice(0, refusal === undefined ? REASONS_MAX : Infinity);
 }

@@ -44,6 +44,8 @@ export function eventObject(event: TraceEvent): object {
     ...(requests === undefined ? {} : { requests: requests.map(requestName) }),
     message: message === null ? null : messageObject(message),
     change: change ?? null,
+    ...(event.fate && { fate: event.fate }),
+    ...(event.said && { said: event.said }),
     text,
   };
 }

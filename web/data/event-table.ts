@@ -9,7 +9,7 @@ export interface EventTable {
   readonly values: readonly unknown[];
 }
 
-const WIDTH = 11;
+const WIDTH = 13;
 
 /** The table of some events. */
 export function tableOf(events: readonly TraceEvent[]): EventTable {
@@ -23,9 +23,9 @@ export function tableOf(events: readonly TraceEvent[]): EventTable {
     return position;
   };
   const cells = events.flatMap(
-    ({ i, tick, node, cause, line, kind, request, message, text, change, requests }) =>
+    ({ i, tick, node, cause, line, kind, request, message, text, change, requests, fate, said }) =>
       [i, tick, node, cause, line].concat(
-        [kind, request, message, text, change, requests].map(positionOf),
+        [kind, request, message, text, change, requests, fate, said].map(positionOf),
       ),
   );
   return { cells, values };
@@ -48,6 +48,8 @@ export function eventsOf({ cells, values }: EventTable): TraceEvent[] {
       text: valueAt(at + 8),
       change: valueAt(at + 9),
       requests: valueAt(at + 10),
+      fate: valueAt(at + 11),
+      said: valueAt(at + 12),
     });
   }
   return events as TraceEvent[];

@@ -6,9 +6,11 @@ import {
   type Command,
   encodeCommand,
   endpointNamed,
+  FATES,
   requestNamed,
   type TraceEvent,
 } from '../../sim/index.ts';
+import { completeEvent, completeFailure } from './older-traces.ts';
 
 /** A JSON object. */
 export type Line = Record<string, unknown>;
@@ -72,12 +74,15 @@ export function eventOf(line: Line): TraceEvent | undefined {
       request: requestNamed(renamed(String(request))) ?? null,
       message: message ? packetOf(message) : null,
       text,
+      ...(typeof line.fate === 'string' && Object.hasOwn(FATES, line.fate) && { fate: line.fate }),
+      ...((line.said === 'log' || line.said === 'view') && { said: line.said }),
       ...(requests ? { requests: checked(requests, ['']).map(requestOf) } : {}),
       ...(change
         ? { change: checked(change, CHANGES[checked(change, { kind: '' }).kind] ?? {}) }
         : {}),
     };
-    return event.cause < i ? (event as unknown as TraceEvent) : undefined;
+    checked(event.change?.content ?? '', '');
+    return event.cause < i ? completeEvent(event as unknown as TraceEvent) : undefined;
   } catch {
     return undefined;
   }
@@ -86,7 +91,24 @@ export function eventOf(line: Line): TraceEvent | undefined {
 /** The `failure` of a last line. Undefined if it is none. */
 export function failureOf(value: unknown): Failure | undefined {
   if (!fits(value, FAILURE) || !fits(value.cause ?? CAUSE, CAUSE)) return undefined;
-  return { ...(value as unknown as Failure), events: [] };
+  const failure = { ...(value as unknown as Failure), events: [] };
+  return hasSoundData(failure) ? completeFailure(failure) : undefined;
+}
+
+/** Checks the fields that older traces lack. */
+function hasSoundData({ reasons = [], about = {}, symptom = '', cause }: Failure): boolean {
+  return (
+    fits([symptom, cause?.symptom ?? ''], ['']) &&
+    fits(cause?.covered ?? [], ['']) &&
+    fits(cause?.others ?? [], CAUSE.lines) &&
+    fits(about, {}) &&
+    fits(about.nodes ?? [], [0]) &&
+    fits(about.requests ?? [], [NO_REQUEST]) &&
+    fits<unknown>(reasons, [[{ code: '', text: '' }]]) &&
+    reasons
+      .flat()
+      .every(({ event }) => fits({ verbs: [], link: [], ...event }, { verbs: [''], link: [0] }))
+  );
 }
 
 function packetOf(message: unknown): Line {

@@ -20,6 +20,7 @@ const ABSENT: NodeState = {
   base: 0,
   head: -1,
   members: null,
+  view: '',
 };
 
 /** The most entries that are drawn of those that a node starts with. */
@@ -39,7 +40,7 @@ export class ClusterHistory {
   }
 
   /** Applies the next event. With row -1, the state before it is forgotten. */
-  take({ node: id, kind, change, message, text }: TraceEvent, row: number): void {
+  take({ node: id, kind, change, message, text, said }: TraceEvent, row: number): void {
     this.row = row;
     if (change?.kind === 'fault') this.changeLinks(id, change);
     if (id < 0 || isClient(id)) return;
@@ -47,7 +48,8 @@ export class ClusterHistory {
     if (id >= LANES_MAX) return;
     const node = this.current(id);
     let update: Update;
-    if (change !== undefined) update = this.changed(id, change, text);
+    if (change !== undefined) update = this.changed(id, change);
+    else if (said === 'view') update = { view: printable(text.slice(0, 1_000)) };
     else if (message !== null && kind === 'deliver') update = counted(node, message);
     if (update !== undefined) supersede(this.lanes[id].states, { ...node, ...update, row });
   }
@@ -63,7 +65,7 @@ export class ClusterHistory {
       this.lanes.push({ states: [state], lost: new Map() });
   }
 
-  private changed(id: number, change: TraceChange, text: string): Update {
+  private changed(id: number, change: TraceChange): Update {
     const node = this.current(id);
     switch (change.kind) {
       case 'term':
@@ -77,7 +79,7 @@ export class ClusterHistory {
       case 'append': {
         const previous = this.upTo(node.head, change.index - 1);
         return {
-          head: this.append(previous, change.index, change.term, text.replace(/^appends \S+ /, '')),
+          head: this.append(previous, change),
         };
       }
       case 'truncate':
@@ -91,7 +93,7 @@ export class ClusterHistory {
       case 'start':
         return this.started(id, change);
       case 'stop':
-        return { state: change.condition, isPaused: false };
+        return { state: change.condition, isPaused: false, view: '' };
       case 'fault':
         return faulted(change.code);
       case 'core':
@@ -120,17 +122,24 @@ export class ClusterHistory {
       index <= end.index;
       index++
     ) {
-      head = this.append(head, index, termAt(index) ?? (index === end.index ? end.term : 0), '');
+      head = this.append(head, {
+        index,
+        term: termAt(index) ?? (index === end.index ? end.term : 0),
+      });
     }
     return { state: role, term, vote: votedFor, commit: commitIndex, base, head };
   }
 
-  private append(previous: number, index: number, term: number, text: string): number {
+  private append(
+    previous: number,
+    { index, term, entry, content = '' }: Omit<Change<'append'>, 'kind' | 'proposed'>,
+  ): number {
     return (
       this.entries.push({
         index,
         term,
-        text: printable(text.slice(0, 200)),
+        text: printable(content.slice(0, 200)),
+        isConfiguration: entry === 'configuration',
         previous,
         row: this.row,
       }) - 1
@@ -188,7 +197,7 @@ function supersede<Item extends { readonly row: number }>(list: Item[], item: It
 }
 
 function faulted(code: string): Update {
-  if (code === 'crash') return { state: 'down', isPaused: false };
+  if (code === 'crash') return { state: 'down', isPaused: false, view: '' };
   if (code === 'wipe') return { ...ABSENT, state: 'wiped' };
   if (code === 'start') return { state: 'follower' };
   if (code === 'pause') return { isPaused: true };

@@ -2,13 +2,22 @@
 
 import type { Failure } from '../../dsl/index.ts';
 import {
-  endpointName,
+  findEvent,
   isClient,
-  requestName,
+  isSameRequest,
+  sentenceOf,
   type Step,
   type TraceEvent,
 } from '../../sim/index.ts';
-import { factsOf, headlineOf, printable, stepsOf } from '../../view/index.ts';
+import {
+  factsOf,
+  headlineOf,
+  logsBeside,
+  logText,
+  printable,
+  reasonsOf,
+  stepsOf,
+} from '../../view/index.ts';
 
 /** A part of a sentence, and the row of its event; -1 for none. */
 export interface Clause {
@@ -17,9 +26,11 @@ export interface Clause {
 }
 
 export interface Explanation {
-  readonly headline: readonly Clause[];
+  /** What went wrong, and which lines did it. */
+  readonly symptom: Clause;
+  readonly blame: readonly Clause[];
   readonly facts: readonly { readonly label: string; readonly clauses: readonly Clause[] }[];
-  readonly steps: readonly (Clause & { readonly tick: number })[];
+  readonly steps: readonly (Clause & { readonly tick: number; readonly logs: readonly string[] })[];
   readonly property: Failure['property'];
   /** Golden lines, and what `show` printed instead. */
   readonly difference: readonly string[];
@@ -36,39 +47,6 @@ export interface Explanation {
   };
 }
 
-/** Words, and the events that they describe. */
-const TOPICS: readonly (readonly [RegExp, (event: TraceEvent) => boolean])[] = [
-  [
-    /\b(leads?|led|leader|elected|won)\b/,
-    ({ change }) => change?.kind === 'role' && change.to === 'leader',
-  ],
-  [
-    /candidate|campaign|votes it needs/,
-    ({ change }) => change?.kind === 'role' && change.to.endsWith('candidate'),
-  ],
-  [/follow|step(s|ped) down/, ({ change }) => change?.kind === 'role' && change.to === 'follower'],
-  [/commit/, ({ kind }) => kind === 'commit'],
-  [/\bappl/, ({ kind }) => kind === 'apply'],
-  [/\bvote[sd] for|\bgrant/, ({ kind }) => kind === 'vote'],
-  [/refus/, ({ kind }) => kind === 'refuse'],
-  [/overwr|truncat|\bcuts\b|\bremove/, ({ kind }) => kind === 'truncate'],
-  [/\bdown\b|crash/, ({ text }) => text.startsWith('crashes')],
-  [/\b(re)?start/, ({ change }) => change?.kind === 'start'],
-  [/paused/, ({ text }) => text === 'is paused'],
-  [
-    /\bcut\b|partition|reach/,
-    ({ kind, text }) => kind === 'fault' && /\bcut\b|partition/.test(text),
-  ],
-  [/disk|damaged|wiped/, ({ kind, text }) => kind === 'fault' && /disk|damaged/.test(text)],
-  [/snapshot/, ({ kind, text }) => kind === 'note' && text.includes('snapshot')],
-  [/\b(members|voters?|learners?)\b/, ({ text }) => text.startsWith('uses the members')],
-  [/\blost\b|\bdrop/, ({ kind }) => kind === 'lose'],
-  [/\b(reads?|wr[io]tes?|got|answer(ed)?)\b/, ({ kind }) => kind === 'client'],
-];
-
-/** Where a clause ends, unless that is inside backticks. */
-const BREAK =
-  /((?:[;:] |, (?:which|but|and|so|while|although) | (?:although|because|but) | without (?=entry))(?=[^`]*(?:`[^`]*`[^`]*)*$))/;
 /** A message that takes this many ticks is worth a step of its own. */
 const LATE_TICKS = 8;
 const SENTENCE_MAX = 2_000;
@@ -80,47 +58,64 @@ export function explain(
   path: string,
 ): Explanation {
   const failure = { ...given, events };
-  const { message, property, request, cause, file, span, difference = [] } = failure;
+  const { property, request, cause, about, file, span, difference = [] } = failure;
   const skipped = events.at(0)?.i ?? 0;
-  const linked = (sentence: string): Clause[] =>
-    printable(sentence.slice(0, SENTENCE_MAX))
-      .split(BREAK)
-      .map((text, at) => {
-        const line = cause?.lines.find((each) => text.includes(`\`${each.text}\``))?.line;
-        return { text, row: at % 2 === 0 ? rowOf(text, events, line) : -1 };
-      });
-  const answer =
-    request === undefined
-      ? -1
-      : events.findLastIndex(
-          ({ kind, text }) => kind === 'client' && text.startsWith(`${requestName(request)} `),
-        );
-  const row = answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation');
-  const [symptom, ...reasons] = linked(headlineOf({ ...failure, file: '' }));
-  const clausesOf = (label: string, text: string): Clause[] => {
-    if (label.startsWith('line ')) return [{ text: `\`${printable(text)}\``, row: -1 }];
-    if (label === 'violates') return [{ text, row: -1 }];
+  const clause = (text: string, event = -1): Clause => ({
+    text: printable(text.slice(0, SENTENCE_MAX)),
+    row: Math.max(-1, event - skipped),
+  });
+  const startOf = (line?: number): number | undefined =>
+    events.find((event) => event.line === line)?.i;
+  const lines = [...(cause?.lines ?? []), ...(cause?.others ?? [])];
+  // Statements are quoted in backticks, and lead to their first event.
+  const quoting = (text: string): Clause[] =>
+    text
+      .split('`')
+      .map((part, at) =>
+        at % 2 === 0
+          ? clause(part)
+          : clause(`\`${part}\``, startOf(lines.find((each) => each.text === part)?.line)),
+      );
+  const reasons = reasonsOf(failure).map((reason) =>
+    reason
+      .flatMap(({ text, event }) => [
+        clause('; '),
+        clause(text, event && findEvent(events, event)?.i),
+      ])
+      .slice(1),
+  );
+  const clausesOf = (label: string, text: string): Clause[][] => {
+    if (label === 'why') return reasons.splice(0, 1);
+    if (label === `line ${span.line}`) return [[clause(`\`${text}\``)]];
+    if (label === 'observed') return text.split('\n').map((line) => [clause(line)]);
+    if (label !== 'diverges') return [quoting(text)];
     const divergence =
-      label === 'diverges' &&
-      ((cause?.reference?.passes === true && cause.reference.divergence) || cause?.divergence);
-    return divergence ? [{ text: printable(text), row: divergence.event - skipped }] : linked(text);
+      (cause?.reference?.passes === true && cause.reference.divergence) || cause?.divergence;
+    return [[clause(text, divergence?.event)]];
   };
+  const answer = events.findLastIndex(
+    (event) =>
+      event.kind === 'client' && request && event.request && isSameRequest(event.request, request),
+  );
+  const row = answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation');
+  const blame = cause?.symptom === undefined ? '' : cause.sentence.slice(cause.symptom.length + 2);
+  const steps = withDelays([...otherSide(failure, events, row), ...stepsOf(failure)], events, row);
+  const logs = logsBeside(steps, events);
   return {
-    // The first clause says what went wrong, so without an event of its own it leads to the failure.
-    headline: [
-      symptom.row >= 0 ? symptom : { ...symptom, row: row >= 0 ? row : events.length - 1 },
-      ...reasons,
-    ],
+    symptom: clause(cause?.symptom ?? headlineOf({ ...failure, file: '' }), events.at(row)?.i),
+    blame:
+      blame === ''
+        ? []
+        : cause?.lines.length === 1
+          ? [clause(blame, startOf(cause.lines[0].line))]
+          : quoting(blame),
     facts: factsOf(failure).flatMap(([label, text]) =>
-      text.split('\n').map((line, at) => ({
-        label: at === 0 ? label : '',
-        clauses: clausesOf(label, line.replace(/^> /, '✕ ')),
-      })),
+      clausesOf(label, text).map((clauses, at) => ({ label: at === 0 ? label : '', clauses })),
     ),
-    steps: withDelays(stepsOf(failure), events, row).map(({ event, tick, text }) => ({
+    steps: steps.map(({ event, tick, text }, at) => ({
+      ...clause(text, event),
       tick,
-      text: printable(text),
-      row: Math.max(-1, event - skipped),
+      logs: logs[at].map((line) => clause(logText(line)).text),
     })),
     property,
     difference: difference.map(printable),
@@ -128,8 +123,8 @@ export function explain(
     blamed: cause?.lines.filter((each) => each.file === path).map(({ line }) => line) ?? [],
     row,
     accused: {
-      indexes: numbersIn(message, /(?:entry |index |\b(?=\d+@))(\d+)/g),
-      nodes: numbersIn(message, /\bn(\d+)\b/g),
+      indexes: property === undefined || about?.index === undefined ? [] : [about.index],
+      nodes: about?.nodes ?? [],
       culprit: culpritOf(events, row),
     },
   };
@@ -172,7 +167,7 @@ function withDelays(steps: readonly Step[], events: readonly TraceEvent[], row: 
           {
             event: result.i,
             tick: result.tick,
-            text: `${endpointName(result.node)} ${result.text}`,
+            text: sentenceOf(result),
           },
         ];
   });
@@ -181,45 +176,15 @@ function withDelays(steps: readonly Step[], events: readonly TraceEvent[], row: 
   );
 }
 
-function numbersIn(text: string, pattern: RegExp): number[] {
-  return [...text.matchAll(pattern)].map(([, digits]) => Number(digits.replaceAll(',', '')));
-}
-
-/** The row of the last event that agrees best with a clause; -1 if the clause names nothing that happened. */
-function rowOf(
-  clause: string,
-  events: readonly TraceEvent[],
-  quotedLine: number | undefined,
-): number {
-  const line = quotedLine ?? numbersIn(clause, /\blines? (\d+)/g).at(0);
-  const ofLine = events.findIndex((event) => event.line === line);
-  if (ofLine >= 0) return ofLine;
-  const names: readonly string[] = clause.match(/\b[nc]\d+\b/g) ?? [];
-  const details = clause.match(/\d+@\d+|\bterm \d+|\b\w+\.\d+\b/g) ?? [];
-  const ticks = numbersIn(clause, /\bticks? (\d[\d,]*)/g);
-  if (names.length + details.length + ticks.length === 0) return -1;
-  const patterns = details.map((detail) => new RegExp(`\\b${detail}\\b`));
-  const topics = TOPICS.filter(([words]) => words.test(clause)).map(([, describes]) => describes);
-  const [namedTerms, indexes] = [numbersIn(clause, /\bterm (\d+)/g), numbersIn(clause, /(\d+)@/g)];
-  const terms = new Map<number, number>();
-  let best = { row: -1, score: 3 };
-  for (const [row, event] of events.entries()) {
-    const { node, kind, tick, text, change } = event;
-    if (change?.kind === 'term') terms.set(node, change.to);
-    const subject = names.indexOf(endpointName(node));
-    if (kind === 'violation' || (names.length > 0 && subject < 0 && node >= 0)) continue;
-    const commitsIt =
-      change?.kind === 'commit' &&
-      indexes.some((index) => index > change.from && index <= change.to);
-    const score =
-      (clause.includes(text.replace(/ (is sent|arrives)$/, '')) ? 8 : 0) +
-      (ticks.includes(tick) ? 5 : 0) +
-      (topics.some((describes) => describes(event)) ? 4 : 0) +
-      2 * (patterns.filter((pattern) => pattern.test(text)).length + Number(commitsIt)) +
-      Number(namedTerms.includes(terms.get(node) ?? -1)) +
-      Number(subject === 0) +
-      Number(kind === 'append' || kind === 'client');
-    if (score >= best.score) best = { row, score };
-  }
-  return best.row;
+/** What the other node of a violation did with its entry, or in its term. */
+function otherSide({ about = {} }: Failure, events: readonly TraceEvent[], row: number): Step[] {
+  const { nodes: [, other] = [], index, term } = about;
+  const own = events.filter(({ node }, at) => node === other && at < row);
+  const event =
+    index === undefined
+      ? own.findLast(
+          ({ change }) => change?.kind === 'role' && change.to === 'leader' && change.term === term,
+        )
+      : (findEvent(own, { kind: 'commit', index }) ?? findEvent(own, { kind: 'append', index }));
+  return event === undefined ? [] : [{ event: event.i, tick: event.tick, text: sentenceOf(event) }];
 }

@@ -1,7 +1,15 @@
 // What a timeline says about a moment.
 
 import { endpointName } from '../../sim/index.ts';
-import type { Beat, Flight, LogEntry, Moment, NodeState, Timeline } from './timeline.ts';
+import {
+  type Beat,
+  type Flight,
+  JOINTS,
+  type LogEntry,
+  type Moment,
+  type NodeState,
+  type Timeline,
+} from './timeline.ts';
 
 export function clamp(low: number, value: number, high: number): number {
   return Math.max(low, Math.min(high, value));
@@ -133,17 +141,9 @@ export function relativesOf({ events: { cause, kind } }: Timeline, row: number):
 }
 
 /** An event with its node: `n0 crashes`. */
-export function sentenceOf({ events: { node, text } }: Timeline, row: number): string {
-  const said = text[row];
-  if (node[row] < 0 || /^\S+ -> /.test(said)) return said;
-  const joint = said.startsWith('from ')
-    ? ' gets'
-    : said.startsWith('to ')
-      ? ' sends'
-      : /^(its |the |\w+\.\d)|is violated/.test(said)
-        ? ':'
-        : '';
-  return `${endpointName(node[row])}${joint} ${said}`;
+export function sentenceOf({ events: { node, joint, text } }: Timeline, row: number): string {
+  const between = JOINTS[joint[row]];
+  return between === null ? text[row] : `${endpointName(node[row])}${between}${text[row]}`;
 }
 
 /**

@@ -1,14 +1,21 @@
 // Builds a timeline from the events of a run.
 
 import type { Configuration } from '../../core/index.ts';
-import { eventText, type TraceEvent } from '../../sim/index.ts';
+import { eventText, subjectOf, type TraceEvent } from '../../sim/index.ts';
 import { HeartbeatFilter, printable } from '../../view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
 import { flightsOf } from './flights.ts';
 import { momentOf } from './queries.ts';
-import type { Events, Mark, NodeState, Stretch, Timeline } from './timeline.ts';
+import {
+  type Events,
+  JOINTS,
+  type Mark,
+  type NodeState,
+  type Stretch,
+  type Timeline,
+} from './timeline.ts';
 
 /** The most characters of an event's text. */
 const TEXT_MAX = 600;
@@ -141,9 +148,18 @@ function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
     cause: new Int32Array(events.map(causeOf)),
     line: new Int32Array(events.map(({ line }) => line)),
     isHeartbeat: new Uint8Array(events.map((event) => Number(heartbeats.isFolded(event)))),
-    kind: events.map(({ kind }) => kind),
+    kind: events.map(({ kind, said }) => said ?? kind),
+    joint: new Uint8Array(events.map((event) => JOINTS.indexOf(jointOf(event)))),
     text: events.map(textOf),
   };
+}
+
+function jointOf(event: TraceEvent): (typeof JOINTS)[number] {
+  const { node, kind, message, said } = event;
+  if (node < 0) return null;
+  if (message === null) return said === 'log' || subjectOf(event) === 'node' ? ' ' : ': ';
+  if (kind === 'deliver') return ' gets ';
+  return (kind === 'send' || kind === 'lose') && node === message.from ? ' sends ' : null;
 }
 
 function stretchesOf(states: readonly NodeState[], xOf: (row: number) => number): Stretch[] {

@@ -13,15 +13,22 @@ export interface Events {
   readonly line: Int32Array;
   /** 1 for heartbeats and their answers. */
   readonly isHeartbeat: Uint8Array;
-  readonly kind: readonly TraceKind[];
+  /** `log` and `view` are the library's own text. */
+  readonly kind: readonly (TraceKind | 'log' | 'view')[];
+  /** What stands between the node and the text in a sentence, as a position in `JOINTS`. */
+  readonly joint: Uint8Array;
   readonly text: readonly string[];
 }
+
+/** Null if the text is a sentence without the node. */
+export const JOINTS = [null, ' ', ': ', ' gets ', ' sends '] as const;
 
 /** A log entry. Logs are linked lists in one array, so all states of a node share their entries. */
 export interface LogEntry {
   readonly index: number;
   readonly term: number;
   readonly text: string;
+  readonly isConfiguration: boolean;
   /** The place of the entry before it in `Timeline.entries`; -1 for none. */
   readonly previous: number;
   /** The row that appended it; -1 if that is left out. */
@@ -45,6 +52,8 @@ export interface NodeState {
   /** The place of its last entry in `Timeline.entries`; -1 for none. */
   readonly head: number;
   readonly members: Configuration | null;
+  /** How its library describes it; empty if it does not. */
+  readonly view: string;
 }
 
 /** A stretch in which a node keeps its state and term. It lasts until the next one. */

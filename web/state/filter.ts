@@ -28,6 +28,8 @@ export const filtered = computed(() => {
     if (names.length > 0 && !names.includes(endpointName(node[at]))) continue;
     if (!words.every((word) => kind[at] === word || text[at].toLowerCase().includes(word)))
       continue;
+    // The state panel has the views, which change with most messages.
+    if (kind[at] === 'view' && words.length === 0) continue;
     heartbeats += isHeartbeat[at];
     if (!folds || isHeartbeat[at] === 0) rows.push(at);
   }

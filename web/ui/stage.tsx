@@ -74,7 +74,7 @@ function Key() {
 }
 
 const changesMembers = computed(() =>
-  timeline.value.entries.some(({ text }) => text.startsWith('configuration')),
+  timeline.value.entries.some(({ isConfiguration }) => isConfiguration),
 );
 
 /** The voters according to the newest leader, in runs that change them. */

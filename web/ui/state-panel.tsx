@@ -45,6 +45,15 @@ export function StatePanel() {
           ))}
         </tbody>
       </table>
+      {nodes.value.some(({ view }) => view !== '') && <h2>The library’s own view</h2>}
+      {nodes.value.map(
+        ({ view }, id) =>
+          view !== '' && (
+            <p>
+              <b>n{id}</b> <samp>{view}</samp>
+            </p>
+          ),
+      )}
       <h2>Logs, as index@term</h2>
       {nodes.value.map((node, id) => (
         <p>

@@ -62,19 +62,16 @@ export function Why() {
 }
 
 /** What went wrong, the line behind it, and the first event that a passing run does not have. */
-function Headline({ headline, facts }: Explanation) {
-  const colon = headline.findIndex(
-    ({ text }, at) => text === ': ' && /\blines? \d/.test(headline[at + 1].text),
-  );
+function Headline({ symptom, blame, facts }: Explanation) {
   const diverges = facts.find(({ label }) => label === 'diverges');
   return (
     <>
       <h2>
-        <Sentence clauses={colon < 0 ? headline : headline.slice(0, colon)} />
+        <Sentence clauses={[symptom]} />
       </h2>
-      {colon >= 0 && (
+      {blame.length > 0 && (
         <p>
-          <Sentence clauses={headline.slice(colon + 1)} />
+          <Sentence clauses={blame} />
         </p>
       )}
       {diverges && other.value === undefined && (
@@ -133,6 +130,9 @@ function Failure({
             <small>tick {grouped(step.tick)}</small>
             <span>
               <Sentence clauses={[step]} />
+              {step.logs.map((line) => (
+                <samp>{line}</samp>
+              ))}
             </span>
           </li>
         ))}

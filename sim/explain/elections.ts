@@ -1,0 +1,176 @@
+// Why no node wins an election.
+
+import { majorityOf, NOBODY, type NodeId } from '../../core/index.ts';
+import { mayVote } from '../common/majority.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import type { Campaign } from '../evidence.ts';
+import { isRunning, type VoteRefused } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
+import { halvesOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
+import { type Clause, clause, type Reason, separately } from './reason.ts';
+import { roleEvent, type Seen } from './seen.ts';
+
+/** What keeps the cluster from electing a leader. */
+export function whyNoLeader(world: World): readonly Reason[] {
+  const members = newestConfiguration(world);
+  const missing = whyNoQuorum(world, members);
+  const running: readonly Seen[] = world.nodes.filter(isRunning);
+  const campaigns = running.filter(isCampaigning).map((server) => whyNotElected(world, server));
+  const voters = running.filter(
+    ({ id, isLive, core }) => isLive && (mayVote(core.configuration, id) || mayVote(members, id)),
+  );
+  return [
+    ...(missing === undefined ? [] : [missing]),
+    ...(campaigns.length > 0
+      ? campaigns
+      : voters.map((server) => whyNotCampaigning(world, server))),
+    ...separately(
+      ...running.map((server) => lateStepDown(world, server)),
+      sameTimeouts(world),
+      ...(missing === undefined ? world.nodes.map(nodeObstacle) : []),
+    ),
+  ];
+}
+
+export function isCampaigning({ core: { role } }: Seen): boolean {
+  return role.kind === 'candidate' || role.kind === 'pre-candidate';
+}
+
+/** That a node stepped down by itself lately; undefined when it did not. */
+export function lateStepDown(
+  world: World,
+  { id, core, steppedDown, options }: Seen,
+): Clause | undefined {
+  if (steppedDown === null || core.role.kind === 'leader') return undefined;
+  const { tick, reason } = steppedDown;
+  if (reason === 'requested' || reason === 'removed') return undefined;
+  if (world.now - tick > 5 * options.electionTimeoutTicksMax) return undefined;
+  return clause(
+    'stepped-down',
+    [id],
+    { tick, lostQuorum: reason === 'lost-quorum' },
+    { kind: 'role', node: id, tick },
+  );
+}
+
+/** That all nodes have the same fixed election timeout. */
+export function sameTimeouts(world: World): Clause | undefined {
+  // Otherwise the implementation draws its timeouts itself.
+  if (!world.raft.about.can.has('timeouts')) return undefined;
+  const started = world.nodes.filter(({ condition }) => condition !== 'absent');
+  const bounds = started.flatMap(({ options }) => [
+    options.electionTimeoutTicksMin,
+    options.electionTimeoutTicksMax,
+  ]);
+  if (started.length === 1 || new Set(bounds).size !== 1) return undefined;
+  return clause('same-timeouts', [], { ticks: bounds[0] });
+}
+
+/** The votes of a node that campaigns, and why it lacks the others. */
+export function whyNotElected(world: World, server: Seen): Reason {
+  const { id, core } = server;
+  const pre = core.role.kind === 'pre-candidate';
+  const last = world.evidence.campaignOf(id);
+  const isCurrent =
+    last?.pre === pre &&
+    last.term >= core.currentTerm &&
+    last.askedAt.some((tick = -1) => tick >= server.roleSince);
+  const campaign = isCurrent ? last : undefined;
+  const role = insideOf(core)?.role;
+  const isGranted = (voter: NodeId): boolean =>
+    role !== undefined && 'ballots' in role
+      ? role.ballots[voter] === 'granted'
+      : voter === id || campaign?.received[voter] === 'granted';
+  const tallies = halvesOf(core.configuration).map(({ voters, half }) => ({
+    voters,
+    half,
+    count: voters.filter(isGranted).length,
+    needed: majorityOf(voters),
+  }));
+  const term = campaign?.term ?? core.currentTerm + Number(pre);
+  const details = [...new Set(tallies.flatMap(({ voters }) => voters))]
+    .filter((voter) => voter !== id && !isGranted(voter))
+    .flatMap((to) =>
+      whyNoVote(world, { from: id, to, term, topics: [pre ? 'pre-vote' : 'vote'] }, campaign),
+    );
+  const head = clause(
+    'campaigning',
+    [id],
+    { term: core.currentTerm, pre, tallies },
+    roleEvent(server),
+  );
+  return [head, nodeObstacle(server) ?? [], details].flat();
+}
+
+function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefined): Reason {
+  const { from, to, term } = exchange;
+  const ballot = campaign?.sent[to];
+  const obstacle = linkObstacle(world, exchange);
+  if (obstacle !== undefined && campaign?.received[to] !== 'refused') return [obstacle];
+  // Pre-votes are asked for again and again, so the answer to an earlier round counts.
+  const refused = world.nodes[to].voteRefusals.get(from);
+  if (ballot !== 'granted' && refused?.term === term && refused.pre === campaign?.pre) {
+    return [...whyRefused(world, refused, from), ...(obstacle === undefined ? [] : [obstacle])];
+  }
+  if (campaign?.askedAt[to] === undefined) return [clause('unasked', [to, from])];
+  return [
+    linkWeakness(world, exchange) ??
+      clause(ballot === undefined ? 'silent' : 'answered', [to, from], {
+        isGranted: ballot === 'granted',
+      }),
+  ];
+}
+
+/** A refusal. A node with the better log should win instead, so this also says if it cannot. */
+export function whyRefused(world: World, refused: VoteRefused, candidate: NodeId): Reason {
+  const { refuser, tick, reason } = refused;
+  const { core } = world.nodes[refuser];
+  const refusal = clause('vote-refused', [refuser, candidate], refused, {
+    kind: 'refuse',
+    node: refuser,
+    tick,
+  });
+  const isPassive =
+    reason === 'log-behind' &&
+    core?.role.kind === 'follower' &&
+    !mayVote(core.configuration, refuser);
+  return isPassive ? [refusal, noVoter(core)] : [refusal];
+}
+
+function noVoter({ id, configuration, configurationIndex, commitIndex }: NodeView): Clause {
+  // Until its removal is committed, a node may have to campaign (thesis 4.2.2).
+  const isFinal = configurationIndex <= commitIndex;
+  return clause('no-voter', [id], { isLearner: configuration.learners.includes(id), isFinal });
+}
+
+/** A node's election timer, the leader it follows, and why its last campaign failed. */
+export function whyNotCampaigning(world: World, server: Seen): Reason {
+  const { id, core } = server;
+  const { role, currentTerm: term } = core;
+  if (!mayVote(core.configuration, id)) return [noVoter(core)];
+  const refusals = world.nodes.flatMap(({ voteRefusals }) => {
+    const refused = voteRefusals.get(id);
+    return refused?.term === term + Number(refused?.pre) ? whyRefused(world, refused, id) : [];
+  });
+  return [
+    clause('role', [id], { role: role.kind, term }, roleEvent(server)),
+    ...patienceOf(core),
+    ...refusals,
+  ];
+}
+
+function patienceOf(node: NodeView): Reason {
+  const { leaderId: leader, role } = node;
+  if (role.kind === 'leader') return [];
+  const inside = insideOf(node);
+  if (inside === undefined)
+    return leader === NOBODY ? [] : [clause('names-leader', [], { leader })];
+  return [
+    clause('timer', [], {
+      elapsed: inside.electionElapsed,
+      timeout: inside.electionTimeout,
+      leader,
+    }),
+  ];
+}

@@ -1,0 +1,58 @@
+// Which members count, and whether enough of them run.
+
+import { type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
+import { isJoint, mayVote } from '../common/majority.ts';
+import { isRunning } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { nodeObstacle } from './links.ts';
+import { clause, type Reason } from './reason.ts';
+import type { Seen } from './seen.ts';
+import type { Voters } from './wording.ts';
+
+/** The groups of voters that each need a quorum. */
+export function halvesOf(configuration: Configuration): readonly Voters[] {
+  const { voters, outgoing } = configuration;
+  if (!isJoint(configuration)) return [{ voters, half: null }];
+  return [
+    { voters: outgoing, half: 'old' },
+    { voters, half: 'new' },
+  ];
+}
+
+/** Why too few voters are running; undefined when a quorum is running. */
+export function whyNoQuorum(
+  world: World,
+  configuration: Configuration,
+  quorumOf: (voters: readonly NodeId[]) => number = majorityOf,
+): Reason | undefined {
+  // A node that a recovery left out is not part of this cluster.
+  const running = world.nodes.map(
+    ({ isLive, generation }) => isLive && generation === world.generation,
+  );
+  for (const { voters, half } of halvesOf(configuration)) {
+    const absent = voters.filter((id) => !running[id]);
+    const [count, needed] = [voters.length - absent.length, quorumOf(voters)];
+    if (count >= needed) continue;
+    const idle = running.flatMap((runs, id) => (runs && !mayVote(configuration, id) ? id : []));
+    const details = absent.map((id) => {
+      const server = world.nodes.at(id);
+      if (server === undefined) return clause('absent', [id]);
+      return (server.isLive ? undefined : nodeObstacle(server)) ?? clause('left-out', [id]);
+    });
+    return [clause('no-quorum', [], { voters, half, count, needed, idle }), ...details];
+  }
+  return undefined;
+}
+
+/**
+ * The configuration of the running node with the highest commitIndex, or else the committed one.
+ */
+export function newestConfiguration(world: World): Configuration {
+  let best: Seen | undefined;
+  for (const server of world.nodes) {
+    if (!isRunning(server) || server.core.configuration.voters.length === 0) continue;
+    if (server.generation !== world.generation) continue;
+    if (best === undefined || server.core.commitIndex > best.core.commitIndex) best = server;
+  }
+  return best?.core.configuration ?? world.checker.committedConfiguration.configuration;
+}

@@ -1,0 +1,72 @@
+// Explanations as data. A reason is a list of clauses, each with a code, the nodes that it names and
+// the event that shows it. Only wording.ts makes sentences of them.
+
+import type { NodeId } from '../../core/index.ts';
+import { endpointName } from '../common/endpoint.ts';
+import type { Subjects } from '../common/violation.ts';
+import type { EventPointer } from '../trace/find-event.ts';
+import { WORDING } from './wording.ts';
+
+export type ClauseCode = keyof typeof WORDING;
+type ValuesOf<Code extends ClauseCode> = Parameters<(typeof WORDING)[Code]>[1];
+
+/** One fact. */
+export interface Clause {
+  readonly code: ClauseCode;
+  /** Its subject first. Empty if it is about the cluster, or continues the clause before it. */
+  readonly nodes: readonly NodeId[];
+  readonly values: object;
+  readonly event?: EventPointer | undefined;
+}
+
+/** A fact, and the facts that explain it. */
+export type Reason = readonly Clause[];
+
+/** A clause in a result. It brings its text, so that a reader need not know every code. */
+export interface ToldClause {
+  readonly code: string;
+  readonly nodes: readonly NodeId[];
+  readonly event?: EventPointer | undefined;
+  readonly text: string;
+}
+
+export function clause<Code extends ClauseCode>(
+  code: Code,
+  nodes: readonly NodeId[],
+  ...[values, event]: ValuesOf<Code> extends undefined
+    ? [values?: undefined, event?: EventPointer]
+    : [values: ValuesOf<Code>, event?: EventPointer]
+): Clause {
+  return { code, nodes, values: values ?? {}, event };
+}
+
+/** A reason for each clause that there is. */
+export function separately(...clauses: readonly (Clause | undefined)[]): readonly Reason[] {
+  return clauses.flatMap((each) => (each === undefined ? [] : [[each]]));
+}
+
+/** The same reasons, without those and the clauses about nodes that came earlier. */
+export function distinct(reasons: readonly Reason[]): readonly Reason[] {
+  const said = new Set<string>();
+  const isNew = (fact: Reason | Clause): boolean => said.size < said.add(JSON.stringify(fact)).size;
+  return reasons
+    .filter(isNew)
+    .map((reason) => reason.filter((each) => each.nodes.length === 0 || isNew(each)))
+    .filter((reason) => reason.length > 0);
+}
+
+/** What a reason is about. */
+export function subjectsOf(reason: Reason): Subjects {
+  const values: Subjects = reason.at(0)?.values ?? {};
+  const nodes = [...new Set(reason.flatMap((each) => each.nodes))];
+  return { nodes, index: values.index, term: values.term };
+}
+
+export function told({ code, nodes, values, event }: Clause): ToldClause {
+  const text = WORDING[code](nodes.map(endpointName), values as never);
+  return { code, nodes, ...(event && { event }), text };
+}
+
+export function reasonText(reason: Reason): string {
+  return reason.map((each) => told(each).text).join('; ');
+}

@@ -1,0 +1,176 @@
+// Why a leader does not commit, and why other nodes do not have what it has.
+
+import { majorityOf, membersOf, type NodeId } from '../../core/index.ts';
+import { designOf } from '../common/design.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import { isRunning, type Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { lateStepDown } from './elections.ts';
+import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
+import { halvesOf, whyNoQuorum } from './quorum.ts';
+import { type Clause, clause, type Reason, separately } from './reason.ts';
+import { commitOf, confirmedAt, roleEvent, type Seen } from './seen.ts';
+
+/** What keeps a leader from bringing its log to all members. */
+export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
+  const { core } = leader;
+  const running: readonly Seen[] = world.nodes.filter(isRunning);
+  const leading = (code: 'leads' | 'still-leads', server: Seen): Clause =>
+    clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
+  const own = nodeObstacle(leader);
+  const role = insideOf(core)?.role;
+  const peers = role?.kind === 'leader' ? role.targets : membersOf(core.configuration);
+  return [
+    own && [leading('leads', leader), own],
+    whyPowerless(world, leader),
+    whyUncommitted(world, leader),
+    ...peers.map((id) => whyBehind(world, core, id)),
+    ...separately(...running.map((server) => lateStepDown(world, server))),
+    ...running
+      .filter((rival) => rival !== leader && rival.core.role.kind === 'leader')
+      .map((rival) => [leading('still-leads', rival), leading('leads', leader)]),
+  ].filter((reason) => reason !== undefined);
+}
+
+/** That other nodes have left the leader's term, or that too few are running. */
+export function whyPowerless(world: World, { id, core, generation }: Seen): Reason | undefined {
+  const peers = world.nodes.filter((each) => each.generation === generation);
+  const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;
+  const term = Math.max(...peers.map(termOf));
+  if (term <= core.currentTerm) {
+    return whyNoQuorum(world, core.configuration, (voters) => commitQuorum(world, voters));
+  }
+  const ahead = peers.filter((each) => termOf(each) === term).map((each) => each.id);
+  return [
+    clause(
+      'stale-leader',
+      [id, ...ahead],
+      { ahead, term, own: core.currentTerm },
+      { kind: 'term', node: ahead[0] },
+    ),
+  ];
+}
+
+function commitQuorum(world: World, voters: readonly NodeId[]): number {
+  const isHalf = designOf(world.raft.about).commitQuorum === 'half';
+  return isHalf ? Math.ceil(voters.length / 2) : majorityOf(voters);
+}
+
+function whyUncommitted(world: World, leader: Seen): Reason | undefined {
+  const { id, core } = leader;
+  const { log, currentTerm: own } = core;
+  const index = core.commitIndex + 1;
+  const term = log.termAt(index);
+  if (term === undefined) return undefined;
+  const entry = { index, term, own, isCommitted: commitOf(world, { index, term }) !== undefined };
+  const event = { kind: 'append', node: id, index } as const;
+  const halves = halvesOf(core.configuration);
+  for (const { voters, half } of halves) {
+    const holders = voters.filter((voter) => confirmedAt(world, core, voter) >= index);
+    const needed = commitQuorum(world, voters);
+    if (holders.length >= needed) continue;
+    const details = voters
+      .filter((voter) => !holders.includes(voter))
+      .map((voter) =>
+        voter === id
+          ? (nodeObstacle(leader) ?? clause('not-durable', [id]))
+          : (followerObstacle(world, core, voter) ?? clause('unacknowledged', [voter])),
+      );
+    return [
+      clause('few-copies', [id], { ...entry, voters, half, holders, needed }, event),
+      ...details,
+    ];
+  }
+  const hasOwn = (voter: NodeId): boolean => log.termAt(confirmedAt(world, core, voter)) === own;
+  if (halves.every(({ voters }) => voters.filter(hasOwn).length >= commitQuorum(world, voters))) {
+    return [clause('commit-overdue', [id], entry, event)];
+  }
+  return [clause(log.lastTerm < own ? 'no-own-entry' : 'own-entry-open', [id], entry, event)];
+}
+
+/** What keeps a node from taking a leader's entries; undefined if nothing is known to. */
+export function followerObstacle(world: World, leader: NodeView, id: NodeId): Clause | undefined {
+  const exchange: Exchange = {
+    from: leader.id,
+    to: id,
+    term: leader.currentTerm,
+    topics: ['append', 'snapshot'],
+  };
+  const obstacle = linkObstacle(world, exchange);
+  if (obstacle !== undefined) return obstacle;
+  const { core, appendRefused, options } = world.nodes[id];
+  const nodes = [id, leader.id];
+  const refused = appendRefused?.leader === leader.id ? appendRefused : undefined;
+  const event = { kind: 'refuse', node: id, tick: refused?.tick } as const;
+  if (refused?.reason === 'checksum-mismatch') return clause('bad-checksum', nodes, refused, event);
+  if ((core?.currentTerm ?? 0) > leader.currentTerm)
+    return clause('left-term', nodes, undefined, { kind: 'term', node: id });
+  const index = Math.min(confirmedAt(world, leader, id), world.evidence.acknowledged(leader, id));
+  if (index > (core?.log.lastIndex ?? 0)) {
+    return clause(
+      'lost-entries',
+      nodes,
+      { index },
+      { kind: 'fault', node: id, verbs: ['wipe', 'disk-loses', 'crash'] },
+    );
+  }
+  const isRecent =
+    refused !== undefined && world.now - refused.tick <= options.electionTimeoutTicksMin;
+  return (
+    linkWeakness(world, exchange) ??
+    (isRecent ? clause('append-refused', nodes, refused, event) : undefined)
+  );
+}
+
+function whyBehind(world: World, leader: NodeView, id: NodeId): Reason | undefined {
+  const server = world.nodes.at(id);
+  if (server === undefined) return [clause('absent', [id])];
+  const node: NodeView | null = server.core;
+  const isEqual =
+    node?.log.lastIndex === leader.log.lastIndex &&
+    node.log.lastTerm === leader.log.lastTerm &&
+    node.commitIndex === leader.commitIndex &&
+    node.currentTerm === leader.currentTerm;
+  if (isEqual) return undefined;
+  const last = node?.log.lastIndex ?? server.disk.readableIndex;
+  const head = clause('behind', [id, leader.id], {
+    last,
+    commit: node?.commitIndex,
+    leaderLast: leader.log.lastIndex,
+    leaderCommit: leader.commitIndex,
+  });
+  const obstacle = followerObstacle(world, leader, id) ?? clause('reachable', [id]);
+  const next = (leader.role.kind === 'leader' ? leader.role.nextIndex[id] : undefined) ?? 0;
+  const isSkipped = obstacle.code === 'lost-entries' && next > last + 1;
+  return [
+    head,
+    obstacle,
+    ...(isSkipped ? [clause('not-sent-again', [], { next })] : flowTo(leader, id)),
+  ];
+}
+
+function flowTo(leader: NodeView, id: NodeId): Reason {
+  const role = insideOf(leader)?.role;
+  if (role?.kind !== 'leader') return [];
+  const progress = role.peers[id];
+  switch (progress?.flow) {
+    case undefined:
+      return [];
+    case 'snapshot': {
+      const { snapshot, offset } = progress;
+      return [
+        clause('sending-snapshot', [], {
+          index: snapshot.index,
+          offset,
+          size: snapshot.data.length,
+        }),
+      ];
+    }
+    case 'probe':
+      return [clause('probing', [], { next: role.nextIndex[id] ?? 1 })];
+    case 'replicate': {
+      const count = progress.inflight.length;
+      return count === 0 ? [] : [clause('in-flight', [], { count })];
+    }
+  }
+}

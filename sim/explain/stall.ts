@@ -1,0 +1,23 @@
+// Why a cluster does not elect a leader, commit entries or answer requests. Reports print these
+// reasons when a wait times out or the cluster does not recover.
+
+import type { World } from '../world.ts';
+import { whyWaiting } from './clients.ts';
+import { sameTimeouts, whyNoLeader } from './elections.ts';
+import { newestConfiguration, whyNoQuorum } from './quorum.ts';
+import { type Clause, distinct, type Reason } from './reason.ts';
+import { whyPowerless, whyUnreplicated } from './replication.ts';
+
+/** What keeps the cluster from making progress, most important first; empty when nothing does. */
+export function whyStalled(world: World): readonly Reason[] {
+  const leader = world.leader();
+  const reasons = leader?.isLive === true ? whyUnreplicated(world, leader) : whyNoLeader(world);
+  return distinct([...reasons, ...whyWaiting(world)]);
+}
+
+/** What blocks the whole cluster; undefined if nothing does. */
+export function clusterObstacle(world: World): Clause | undefined {
+  const leader = world.leader();
+  if (leader !== undefined) return whyPowerless(world, leader)?.[0];
+  return whyNoQuorum(world, newestConfiguration(world))?.[0] ?? sameTimeouts(world);
+}

@@ -1,0 +1,314 @@
+// The sentence for each code of a clause. It gets the names of the clause's nodes, and its values.
+
+import type { Ask, Ended, Outstanding } from '../../client/index.ts';
+import type { Configuration, Entry, NodeId, RequestId } from '../../core/index.ts';
+import { commandText } from '../common/command.ts';
+import { askText, configurationText, refusedText } from '../common/describe-requests.ts';
+import {
+  clientName,
+  endpointName,
+  endpointNames,
+  positionName,
+  requestName,
+} from '../common/endpoint.ts';
+import type { PacketKind } from '../common/packet.ts';
+import { filterText, type Loss, type Rule } from '../network/network.ts';
+import type { VoteRefused } from '../server/server.ts';
+import { entryText } from '../trace/describe.ts';
+import { voteRefusalText } from '../trace/refusals.ts';
+
+type Names = readonly string[];
+type Numbers<Name extends string> = Readonly<Record<Name, number>>;
+type Tick = Numbers<'tick'>;
+type Place = Numbers<'index' | 'term'>;
+type Asking = Numbers<'tick' | 'term'> & { readonly pre: boolean };
+type Stop = Tick & { readonly reason: string };
+
+/** Voters that need a quorum of their own. `half` says which ones, in a joint configuration. */
+export interface Voters {
+  readonly voters: readonly NodeId[];
+  readonly half: 'old' | 'new' | null;
+}
+type Tally = Voters & Numbers<'count' | 'needed'>;
+
+/** Keys that a sentence lists at most. */
+const KEYS_LISTED = 8;
+
+const NODES = {
+  absent: ([node]: Names) => `${node} was never started`,
+  wiped: ([node]: Names, { tick, reason }: Stop) =>
+    `${node} has been out since tick ${tick}: ${reason}`,
+  fenced: ([node]: Names, { tick, reason }: Stop) =>
+    `${node} has been fenced off since tick ${tick}: ${reason}`,
+  corrupt: ([node]: Names, { tick, reason }: Stop) =>
+    `${node} has refused to serve since tick ${tick}: ${reason}`,
+  down: ([node]: Names, { tick, reason, restartAt }: Stop & Numbers<'restartAt'>) =>
+    `${node} has been down since tick ${tick} (${reason})${restartAt > 0 ? `, and restarts in tick ${restartAt}` : ''}`,
+  paused: ([node]: Names, { tick }: Tick) => `${node} has been paused since tick ${tick}`,
+  'disk-full': ([node]: Names, { tick }: Tick) =>
+    `${node} has had a full disk since tick ${tick}, so none of its writes become durable`,
+  writing: ([node]: Names, { count, until }: Numbers<'count' | 'until'>) =>
+    `${node} waits for its disk: ${countIs(count, 'write')} not durable yet, the first until tick ${until}`,
+  'clock-stopped': ([node]: Names) => `${node} has a stopped clock`,
+  'clock-waits': ([node]: Names, { until }: Numbers<'until'>) =>
+    `${node} has a clock that is stopped until tick ${until}`,
+  'left-out': ([node]: Names) => `${node} belongs to a cluster that was recovered without it`,
+  'no-time': () => 'no tick has passed yet',
+};
+
+const LINKS = {
+  cut: ([node, peer]: Names, { tick }: Tick) =>
+    `${node} has been cut off from ${peer} since tick ${tick}`,
+  'cut-inward': ([node, peer]: Names, { tick }: Tick) =>
+    `${node} cannot hear ${peer}: that direction was cut in tick ${tick}`,
+  'cut-outward': ([node, peer]: Names, { tick }: Tick) =>
+    `${node} cannot reach ${peer}: that direction was cut in tick ${tick}`,
+  clogged: ([node, peer]: Names, { until }: Numbers<'until'>) =>
+    `${node} has a link to ${peer} that is clogged until tick ${until}`,
+  held: ([node, peer]: Names, { kinds }: { kinds: readonly PacketKind[] }) =>
+    `${node} is held up on its link to ${peer}: ${countIs(kinds.length, 'message')} held between them (${[...new Set(kinds)].join(', ')})`,
+  rule: ([node]: Names, { action, filter, remaining, since, caught }: Rule) =>
+    `${node} is subject to a rule from tick ${since} that ${action}s ${filterText(filter, remaining)} (${caught} so far)`,
+  lossy: ([node, peer]: Names, { percent }: Numbers<'percent'>) =>
+    `${node} has a link to ${peer} that loses ${percent} % of the messages`,
+  slow: ([node, peer]: Names, { trip, timeout }: Numbers<'trip' | 'timeout'>) =>
+    `${node} may answer ${peer} too late: a round trip may take ${trip} ticks, but elections begin after ${timeout}`,
+  lost: ([from, to]: Names, { kind, tick, reason }: Loss) =>
+    `${from}’s ${kind} to ${to} was lost in tick ${tick}${reason === 'lost' ? '' : ` (${reason})`}`,
+};
+
+const ELECTIONS = {
+  'no-quorum': (_: Names, tally: Tally & { idle: readonly NodeId[] }) => {
+    const { count, needed, voters, idle } = tally;
+    const shortage =
+      count === 0
+        ? `no voter${halfText(tally)} is running`
+        : `only ${count} of ${voters.length} voters${halfText(tally)} ${isOrAre(count)} running, but ${needed} are needed`;
+    if (idle.length === 0) return shortage;
+    return `${shortage}, and ${endpointNames(idle)} ${idle.length === 1 ? 'does' : 'do'} not vote`;
+  },
+  'same-timeouts': (_: Names, { ticks }: Numbers<'ticks'>) =>
+    `every node campaigns after exactly ${ticks} ticks, so all elections may tie`,
+  campaigning: (
+    [node]: Names,
+    { term, pre, tallies }: { term: number; pre: boolean; tallies: readonly Tally[] },
+  ) => {
+    const counts = tallies.map(
+      (each) => `${each.count} of ${each.needed} ${voteWord(pre)}s${halfText(each)}`,
+    );
+    return `${node} is a ${pre ? 'pre-' : ''}candidate in term ${term} with ${counts.join(' and ')}`;
+  },
+  unasked: ([node, candidate]: Names) => `${node} has not been asked by ${candidate} yet`,
+  silent: ([node, candidate]: Names) => `${node} has not answered ${candidate} yet`,
+  answered: ([node, candidate]: Names, { isGranted }: { isGranted: boolean }) =>
+    isGranted
+      ? `${node} has agreed, but ${candidate} has not counted that`
+      : `${node} has refused ${candidate}`,
+  'vote-refused': ([node, candidate]: Names, refused: VoteRefused) =>
+    `${node} refused ${candidate} a ${voteWord(refused.pre)} for term ${refused.term} in tick ${refused.tick}${voteRefusalText(refused)}`,
+  'no-voter': ([node]: Names, { isLearner, isFinal }: { isLearner: boolean; isFinal: boolean }) =>
+    `${node} ${isLearner ? 'takes itself for a learner' : 'does not take itself for a voter'}${isFinal ? ', so it does not campaign' : ''}`,
+  role: ([node]: Names, { role, term }: { role: string; term: number }) =>
+    `${node} is a ${role} in term ${term}`,
+  timer: (_: Names, { elapsed, timeout, leader }: Numbers<'elapsed' | 'timeout' | 'leader'>) =>
+    `its election timer is at ${elapsed} of ${timeout < 0 ? 'a timeout that is not drawn yet' : timeout}${leader < 0 ? '' : `, and it follows ${endpointName(leader)}`}`,
+  'names-leader': (_: Names, { leader }: Numbers<'leader'>) =>
+    `it names ${endpointName(leader)} as its leader`,
+  'stepped-down': ([node]: Names, { tick, lostQuorum }: Tick & { lostQuorum: boolean }) =>
+    `${node} stepped down in tick ${tick}${lostQuorum ? ', because no quorum had answered it for an election timeout' : ''}`,
+  won: ([node]: Names, { term, tick, isFirst }: Numbers<'tick' | 'term'> & { isFirst: boolean }) =>
+    `${node} won the ${isFirst ? `first election, of term ${term},` : `election of term ${term}`} in tick ${tick}`,
+  'leads-since': ([node]: Names, { term, tick }: Numbers<'tick' | 'term'>) =>
+    `${node} began to lead term ${term} in tick ${tick}`,
+  replaced: ([node, winner]: Names, { term, own }: Numbers<'term' | 'own'>) =>
+    `${winner} won term ${term}, but ${node} is still in term ${own}`,
+  unchallenged: () => 'no other node has campaigned since',
+  'no-campaign': () => 'no node has campaigned yet',
+  campaigned: ([node]: Names, { pre, term, tick }: Asking) =>
+    `${node} ${pre ? 'asked for pre-votes' : 'campaigned'} for term ${term} in tick ${tick}`,
+  ordered: ([node]: Names, { pre, term, tick }: Asking) =>
+    `${node} ${pre ? 'asks for pre-votes' : 'campaigns'} for term ${term}, as the scenario ordered in tick ${tick}`,
+  'timed-out': ([node]: Names, { term, tick }: Asking) =>
+    `${node}’s election timer ran out in tick ${tick}, so it asks for pre-votes for term ${term}`,
+  'own-vote': ([node]: Names, { term, tick }: Asking) =>
+    `${node} voted for itself when it campaigned for term ${term}, in tick ${tick}`,
+  voted: ([node, candidate]: Names, { term }: Numbers<'term'>) =>
+    `${node} gave its vote of term ${term} to ${node === candidate ? 'itself' : candidate}, and a node votes once per term (5.2)`,
+  'stored-vote': ([node, candidate = 'no node']: Names, { term }: Numbers<'term'>) =>
+    `${node} names ${candidate} as its vote of term ${term}`,
+  'never-asked': ([node]: Names, { term }: Numbers<'term'>) =>
+    `no node has asked ${node} for its vote in term ${term}`,
+  'read-only': ([node]: Names) => `${node} is a read-only peer, which never campaigns`,
+  source: (_: Names, { source, ticks }: Numbers<'source' | 'ticks'>) =>
+    ticks === 0
+      ? `its source is ${endpointName(source)}`
+      : `its source, ${endpointName(source)}, last answered ${ticks} tick${ticks === 1 ? '' : 's'} ago`,
+};
+
+const REPLICATION = {
+  leads: ([node]: Names, { term }: Numbers<'term'>) => `${node} leads term ${term}`,
+  'still-leads': ([node]: Names, { term }: Numbers<'term'>) => `${node} still leads term ${term}`,
+  'stale-leader': (
+    [leader]: Names,
+    { ahead, term, own }: Numbers<'term' | 'own'> & { ahead: readonly NodeId[] },
+  ) =>
+    `${endpointNames(ahead)} ${isOrAre(ahead.length)} in term ${term}, but the leader ${leader} is in term ${own}`,
+  'left-term': ([node, leader]: Names) => `${node} no longer accepts ${leader} as leader`,
+  'few-copies': (
+    [leader]: Names,
+    entry: Open & Voters & { holders: readonly NodeId[]; needed: number },
+  ) =>
+    `${openText(leader, entry)} yet: the leader knows it to be durable on ${endpointNames(entry.holders)}, ${entry.holders.length} of the ${entry.needed} voters needed${halfText(entry)}`,
+  'commit-overdue': ([leader]: Names, entry: Open) =>
+    `${openText(leader, entry)}, although a quorum has acknowledged an entry of term ${entry.own}`,
+  'no-own-entry': ([leader]: Names, entry: Open) =>
+    `${openText(leader, entry)}: entries from older terms are committed with the first entry of term ${entry.own} (5.4.2), and there is none yet`,
+  'own-entry-open': ([leader]: Names, entry: Open) =>
+    `${openText(leader, entry)}: no later entry of term ${entry.own} is known to be on a quorum yet`,
+  'not-durable': ([node]: Names) => `${node} has not made it durable yet`,
+  unacknowledged: ([node]: Names) => `no acknowledgement of it has arrived from ${node} yet`,
+  behind: (
+    [node, leader]: Names,
+    {
+      last,
+      commit,
+      leaderLast,
+      leaderCommit,
+    }: Numbers<'last' | 'leaderLast' | 'leaderCommit'> & { commit: number | undefined },
+  ) =>
+    commit === undefined
+      ? `${node} has entries up to ${last} on its disk, and the leader ${leader} has ${leaderLast}`
+      : `${node} has entries up to ${last} and commitIndex ${commit}, and the leader ${leader} has ${leaderLast} and ${leaderCommit}`,
+  reachable: ([node]: Names) => `${node} is reachable`,
+  'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
+    `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,
+  'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
+    `the leader does not send them again, and goes on from entry ${next}`,
+  'append-refused': ([node, leader]: Names, { tick }: Tick) =>
+    `${node} refused entries from ${leader} in tick ${tick}`,
+  'bad-checksum': ([node, leader]: Names, { index, tick }: Numbers<'index' | 'tick'>) =>
+    `${node} refused entry ${index} from ${leader} in tick ${tick}, because it does not match its checksum`,
+  'sending-snapshot': (_: Names, { index, offset, size }: Numbers<'index' | 'offset' | 'size'>) =>
+    `a snapshot up to ${index} is being sent, ${offset} of ${size} so far`,
+  probing: (_: Names, { next }: Numbers<'next'>) =>
+    `the leader asks whether their logs agree before entry ${next}`,
+  'in-flight': (_: Names, { count }: Numbers<'count'>) => `${countIs(count, 'request')} unanswered`,
+  'log-end': ([node]: Names, entry: Entry) =>
+    `${node}’s log ends with ${entryText(entry)}${entry.request.sequence > 0 ? `, of ${requestName(entry.request)}` : ''}`,
+  'log-empty': ([node]: Names, { index }: Numbers<'index'>) =>
+    `${node}’s log is empty${index > 0 ? ` after a snapshot up to entry ${index}` : ''}`,
+  'no-commit': ([node]: Names) => `${node} does not know of any committed entry`,
+  'knows-commit': (
+    [node, by]: Names,
+    { index, term, tick, last }: Place & Numbers<'tick' | 'last'>,
+  ) =>
+    `${node} knows that ${positionName(index, term)} is committed, since ${by} committed it in tick ${tick}${index === last ? ', the end of its log' : `; its log ends at index ${last}`}`,
+  members: (
+    [leader]: Names,
+    {
+      members,
+      index,
+      isCommitted,
+    }: { members: Configuration; index: number; isCommitted: boolean },
+  ) =>
+    `${leader}, the leader, uses the members ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
+  learner: ([node]: Names, { count, last }: Numbers<'count' | 'last'>) =>
+    `learner ${node} is known to have ${count} of ${last} entries`,
+  'catch-up': (
+    _: Names,
+    { isCaughtUp, ticks, most }: Numbers<'ticks' | 'most'> & { isCaughtUp: boolean },
+  ) =>
+    `it ${isCaughtUp ? 'keeps up' : 'does not keep up yet'}: its current round has taken ${ticks} ticks, and must take less than ${most}`,
+};
+
+const REQUESTS = {
+  waiting: (_: Names, { request, operation, submittedAt, attempts, target }: Outstanding) =>
+    `${requestText(request, operation.ask)} has been waiting since tick ${submittedAt}, sent ${attempts === 1 ? 'once,' : `${attempts} times, last`} to ${endpointName(target)}`,
+  'request-refused': ([node]: Names, { answer }: NonNullable<Outstanding['refused']>) =>
+    `${node} answered: ${refusedText(answer)}`,
+  'client-cut': (
+    _: Names,
+    { node, tick, isBack }: Numbers<'node' | 'tick'> & { isBack: boolean },
+  ) =>
+    `${isBack ? `the link from ${endpointName(node)} back to it` : `its link to ${endpointName(node)}`} has been cut since tick ${tick}`,
+  proposed: ([node]: Names, { index }: Numbers<'index'>) =>
+    `${node} proposed it as entry ${index}, and has not applied that yet`,
+  ended: (_: Names, { request, operation, outcome, endedAt }: Ended) =>
+    `${requestText(request, operation.ask)} ${outcome.status === 'ok' ? `succeeded in tick ${endedAt}` : `ended in tick ${endedAt}: ${outcome.reason}`}`,
+  queued: (_: Names, { request, ask }: { request: RequestId; ask: Ask }) =>
+    `${requestText(request, ask)} waits for the end of an earlier request from ${clientName(request.client)}`,
+  unsent: (_: Names, { command }: { command: string }) => `no client has sent ${command}`,
+  'in-logs': (
+    _: Names,
+    {
+      command,
+      index,
+      term,
+      holders,
+      tick,
+    }: Place & { command: string; holders: readonly NodeId[]; tick: number | undefined },
+  ) =>
+    `${command} is entry ${positionName(index, term)} on ${endpointNames(holders)}, ${tick === undefined ? 'not committed' : `committed in tick ${tick}`}`,
+  written: (
+    [node]: Names,
+    {
+      key,
+      index,
+      term,
+      request,
+      command,
+      tick,
+    }: Entry & { key: string | null; tick: number | undefined },
+  ) => {
+    const what =
+      key === null
+        ? `the last command that took effect at ${node} is`
+        : `${key} was last written by`;
+    const source = request.sequence > 0 ? requestName(request) : 'an entry without a client';
+    const when = tick === undefined ? '' : `, committed in tick ${tick}`;
+    return `${what} ${source} (${commandText(command)}), entry ${positionName(index, term)}${when}`;
+  },
+  unapplied: ([node]: Names, { command, index, term, isInLog }: Entry & { isInLog: boolean }) =>
+    `${commandText(command)} is entry ${positionName(index, term)}, which ${node} ${isInLog ? 'has not applied' : 'does not have'}`,
+  compacted: ([node]: Names, { key, index }: { key: string | null; index: number }) =>
+    `${node} has applied no ${key === null ? 'command with an effect' : `write of ${key}`} after its snapshot up to entry ${index}`,
+  'no-effect': ([node]: Names) => `no command has taken effect at ${node} yet`,
+  'other-case': (_: Names, { key, twin }: { key: string; twin: string }) =>
+    `there is a key ${twin}, but none called ${key}, because case matters in keys`,
+  unwritten: ([node]: Names, { key, keys }: { key: string; keys: readonly string[] }) =>
+    keys.length === 0
+      ? `no key has been written at ${node} yet`
+      : `${key} has not been written at ${node}, whose keys are ${keys.slice(0, KEYS_LISTED).join(', ')}${keys.length > KEYS_LISTED ? ', …' : ''}`,
+  applied: ([node]: Names, { applied, committed }: Numbers<'applied' | 'committed'>) =>
+    `${node} has applied entries up to ${applied}, and ${committed} are committed`,
+};
+
+export const WORDING = { ...NODES, ...LINKS, ...ELECTIONS, ...REPLICATION, ...REQUESTS };
+
+/** The entry after the commitIndex of the leader of term `own`. Another leader may have committed it. */
+type Open = Place & { readonly own: number; readonly isCommitted: boolean };
+
+function openText(leader: string, { index, term, isCommitted }: Open): string {
+  return `${leader}’s entry ${positionName(index, term)} is not committed${isCommitted ? ` at ${leader}` : ''}`;
+}
+
+function halfText({ voters, half }: Voters): string {
+  return half === null ? '' : ` of the ${half} voters {${voters.join(' ')}}`;
+}
+
+function requestText(request: RequestId, ask: Ask): string {
+  return `${requestName(request)} (${askText(ask)})`;
+}
+
+function voteWord(pre: boolean): string {
+  return pre ? 'pre-vote' : 'vote';
+}
+
+function isOrAre(count: number): string {
+  return count === 1 ? 'is' : 'are';
+}
+
+/** `1 write is`, `2 writes are`. */
+function countIs(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'} ${isOrAre(count)}`;
+}

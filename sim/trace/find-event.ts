@@ -1,0 +1,73 @@
+// Finds the event that an explanation speaks of. Most runs keep no trace, so an explanation cannot
+// know the number of an event, and describes it instead.
+
+import type { LogIndex, Term } from '../../core/index.ts';
+import type { Endpoint } from '../common/endpoint.ts';
+import type { TraceEvent, TraceKind } from './trace.ts';
+
+/** The last event that agrees with all of these fields. */
+export interface EventPointer {
+  readonly kind: TraceKind;
+  readonly node?: Endpoint;
+  readonly tick?: number | undefined;
+  /** An entry that it concerns. */
+  readonly index?: LogIndex;
+  /** The ends of its message. */
+  readonly link?: readonly [from: Endpoint, to: Endpoint];
+  /** The code of its fault begins with one of these words. */
+  readonly verbs?: readonly string[];
+}
+
+export function findEvent(
+  events: readonly TraceEvent[],
+  pointer: EventPointer,
+): TraceEvent | undefined {
+  const { kind, node, tick, index, link, verbs } = pointer;
+  return events.findLast(
+    (event) =>
+      event.kind === kind &&
+      event.node === (node ?? event.node) &&
+      event.tick === (tick ?? event.tick) &&
+      (index === undefined || concernsEntry(event, index)) &&
+      (link === undefined || (event.message?.from === link[0] && event.message.to === link[1])) &&
+      (verbs?.includes(faultVerb(event)) ?? true),
+  );
+}
+
+/** The first word of a fault's code, such as `crash`. Empty for other events. */
+export function faultVerb({ change }: TraceEvent): string {
+  return change?.kind === 'fault' ? change.code.split(' ', 1)[0] : '';
+}
+
+/** Whether an event adds, removes, commits or applies the entry at an index, or takes members from it. */
+export function concernsEntry({ change }: TraceEvent, index: LogIndex): boolean {
+  if (change?.kind === 'commit') return change.from < index && index <= change.to;
+  if (change?.kind === 'truncate') return change.from <= index && index <= change.to;
+  const data = change?.kind === 'core' ? change.event : change;
+  return data !== undefined && 'index' in data && data.index === index;
+}
+
+/** Whether an event is about the election or the leader of a term. */
+export function concernsTerm({ change }: TraceEvent, term: Term): boolean {
+  if (change?.kind === 'core') return 'term' in change.event && change.event.term === term;
+  return (
+    (change?.kind === 'role' || change?.kind === 'vote' || change?.kind === 'start') &&
+    change.term === term
+  );
+}
+
+/** The endpoints that take part in an event. */
+export function partiesOf({ node, message, change }: TraceEvent): readonly Endpoint[] {
+  if (message !== null) return [message.from, message.to];
+  const data = change?.kind === 'core' ? change.event : change;
+  const roles: {
+    kind?: string;
+    candidate?: number;
+    leader?: number;
+    learner?: number;
+    target?: number;
+  } = data ?? {};
+  return [
+    ...new Set([node, roles.candidate ?? roles.leader ?? roles.learner ?? roles.target ?? node]),
+  ];
+}

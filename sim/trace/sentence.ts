@@ -1,0 +1,50 @@
+// Events as sentences with a subject.
+
+import { endpointName, requestName, WORLD } from '../common/endpoint.ts';
+import { answerText } from '../common/describe-requests.ts';
+import { isHeartbeat, packetBody } from './describe.ts';
+import { fateOf } from './fates.ts';
+import { faultVerb } from './find-event.ts';
+import type { TraceEvent } from './trace.ts';
+
+/** Faults that happen to a part of a node, or to a link. */
+const OF_PARTS = ['clock', 'corrupt', 'disk', 'disk-fails', 'disk-full', 'disk-loses', 'disk-ok'];
+const OF_LINKS = ['cut', 'clog'];
+
+/** The subject of an event's text: its node (`crashes`), a part of it (`its disk is full`), or another. */
+export function subjectOf(event: TraceEvent): 'node' | 'part' | 'other' {
+  const { node, kind, said } = event;
+  const verb = faultVerb(event);
+  if (kind === 'timer' || OF_PARTS.includes(verb)) return 'part';
+  const hasOwn = kind === 'client' || kind === 'violation' || kind === 'sync' || said !== undefined;
+  return node === WORLD || hasOwn || OF_LINKS.includes(verb) ? 'other' : 'node';
+}
+
+/** An event as a sentence with a subject. */
+export function sentenceOf(event: TraceEvent): string {
+  const { node, kind, text, message } = event;
+  if (message !== null && kind !== 'send' && kind !== 'deliver') {
+    const what = isHeartbeat(message) ? 'heartbeat' : message.kind;
+    return `${endpointName(message.from)}’s ${what} to ${endpointName(message.to)} ${fateOf(event).text}`;
+  }
+  const name = endpointName(node);
+  if (kind === 'timer') return `${name} times out`;
+  const subject = subjectOf(event);
+  if (subject === 'node' || kind === 'sync') return `${name} ${deedOf(event)}`;
+  return subject === 'part' ? `${name}’s ${text.slice('its '.length)}` : text;
+}
+
+/** What the node of an event does. */
+export function deedOf(event: TraceEvent): string {
+  const { kind, message, change, text } = event;
+  if (change?.kind === 'sync')
+    return `makes term ${change.term} and the log up to ${change.lastIndex} durable`;
+  if (message === null) return text;
+  const body = packetBody(message);
+  if (kind === 'deliver')
+    return `receives ${endpointName(message.from)}’s ${message.kind} (${body})`;
+  if (kind !== 'send') return sentenceOf(event);
+  if (message.kind === 'client-response')
+    return `answers ${requestName(message.request)}: ${answerText(message.answer)}`;
+  return `sends ${endpointName(message.to)} its ${message.kind} (${body})`;
+}
