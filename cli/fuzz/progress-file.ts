@@ -42,7 +42,8 @@ const PROGRESS = {
 };
 
 export function progressText(progress: Progress): string {
-  const head = { format: FORMAT, version: packageVersion(), checksum: checksumOf(progress) };
+  const version = packageVersion();
+  const head = { format: FORMAT, version, checksum: checksumOf([version, progress]) };
   return JSON.stringify({ ...head, ...progress });
 }
 
@@ -54,7 +55,8 @@ export function readProgress(text: string): { version?: string; progress?: Progr
       unknown
     >;
     const isFirstFormat = (format ?? version ?? checksum ?? stored.edition) === undefined;
-    const isWhole = isFirstFormat || (format === FORMAT && checksum === checksumOf(stored));
+    const isWhole =
+      isFirstFormat || (format === FORMAT && checksum === checksumOf([version, stored]));
     const progress = { edition: '0.5', ...stored } as Progress;
     return {
       ...(typeof version === 'string' && { version }),

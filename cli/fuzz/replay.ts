@@ -65,9 +65,6 @@ export async function replayCommand(
   const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
-  if (typed.json === true) {
-    for (const message of warnings) writeJson(host.out, { type: 'warning', message });
-  }
   const traced = typed.traceOut === undefined ? undefined : openFile(typed.traceOut, host);
   const tracing = new Tracing(test, typed, reporter, traced?.output);
   const settings = { seed: spec.seed, trace: true };
@@ -89,6 +86,7 @@ export async function replayCommand(
   const progress = await createProgress(host);
   const known = modules.known?.match(result);
   const outcome: TestOutcome = {
+    warnings,
     known,
     result: known?.isAccepted
       ? result

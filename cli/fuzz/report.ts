@@ -102,8 +102,8 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         jobs,
         out: folder,
         resumed,
+        warnings,
       });
-      for (const message of warnings) line({ type: 'warning', message });
     },
     saved: (file, run) => {
       if (run.kind === 'unreadable') return line({ type: 'saved', file, problem: run.problem });

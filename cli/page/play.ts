@@ -36,10 +36,14 @@ export async function playCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const fragment = typed === undefined ? '' : await fragmentOf(typed, options, host);
+  const { problem } = await decodeLink(fragment, packageVersion());
+  if (problem?.kind === 'newer') throw new UsageError(problem.sentence);
+  const warnings = problem === null ? [] : [problem.sentence];
+  for (const warning of warnings) host.err.write(`warning: ${warning}\n`);
   const server = await listen(await builtPage('playground'), options.port);
   const url = new URL(`http://${LOOPBACK}:${(server.address() as AddressInfo).port}/`);
   url.hash = fragment;
-  if (options.json) writeJson(host.out, { type: 'playground', url });
+  if (options.json) writeJson(host.out, { type: 'playground', url, ...(problem && { warnings }) });
   else host.out.write(`${url.href}\n`);
   host.err.write('The playground is at this address, for this machine only. Ctrl-C ends it.\n');
   if (options.open) openBrowser(url.href);
@@ -48,21 +52,9 @@ export async function playCommand(
   return EXIT.interrupted;
 }
 
-async function fragmentOf(
-  typed: string,
-  { seed, grep, json }: PlayOptions,
-  host: Host,
-): Promise<string> {
+async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host): Promise<string> {
   const isLink = /^(#|[a-z]+:\/\/|[a-z]+=)/.test(typed) && !existsSync(resolve(host.folder, typed));
-  if (isLink) {
-    const { problem } = await decodeLink(typed, packageVersion());
-    if (problem?.kind === 'newer') throw new UsageError(problem.sentence);
-    if (problem !== null) {
-      host.err.write(`warning: ${problem.sentence}\n`);
-      if (json) writeJson(host.out, { type: 'warning', message: problem.sentence });
-    }
-    return typed.slice(typed.indexOf('#') + 1);
-  }
+  if (isLink) return typed.slice(typed.indexOf('#') + 1);
   const instead = `type npx whitewater view ${quoted(typed)}`;
   if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
   const { tests } = await chosenTests(typed, grep, await loadEngine(), host);

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../dsl/index.ts';
+import type { RunSpec } from '../../fuzz/index.ts';
 import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
@@ -42,6 +43,7 @@ export interface ViewOptions extends Tested {
 interface Viewed {
   readonly run: CarriedRun;
   readonly result: TestResult;
+  readonly warnings?: readonly string[] | undefined;
 }
 
 /** The status is 0 whatever the verdict. Errors: a `UsageError`. */
@@ -51,7 +53,7 @@ export async function viewCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
-  const { run, result } = await view(typed, options, host);
+  const { run, result, warnings = [] } = await view(typed, options, host);
   if (host.interrupted.aborted) return EXIT.interrupted;
   const page = options.out ?? join(PAGES_FOLDER, pageName(run));
   await writeViewer(run, page, host.folder);
@@ -67,7 +69,7 @@ export async function viewCommand(
       verdict,
       ticks,
       hash,
-      notices: run.notices,
+      warnings: [...warnings, ...run.notices],
     });
   else host.out.write(`${printable(`wrote ${page}: ${test} (${verdict}, seed ${seed})`)}\n`);
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
@@ -105,8 +107,9 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
   const modules = await loadModules(options, host.folder);
   const engine = engineOf(modules);
   try {
-    const finished = looksLikeTicket(typed)
-      ? await runTicket(typed, options, modules, host)
+    const ticket = looksLikeTicket(typed) ? openTicket(typed, options, modules, host) : undefined;
+    const finished = ticket
+      ? await runTicket(typed, ticket.spec, options, modules, host)
       : await runFile(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {
@@ -116,7 +119,11 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
         'view it without --adapter',
       );
     }
-    return { run: await carriedRun(finished, engine, host.interrupted), result };
+    return {
+      run: await carriedRun(finished, engine, host.interrupted),
+      result,
+      warnings: ticket?.warnings,
+    };
   } finally {
     engine.end?.();
   }
@@ -124,13 +131,11 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
 
 async function runTicket(
   ticket: string,
-  tested: ViewOptions,
+  spec: RunSpec,
+  tested: Tested,
   modules: Modules,
   host: Host,
 ): Promise<Finished> {
-  const { spec, warnings } = openTicket(ticket, tested, modules, host);
-  if (tested.json)
-    for (const message of warnings) writeJson(host.out, { type: 'warning', message });
   const run = new modules.RandomRun(spec, { raft: modules.raft });
   const { test, seed } = run;
   const engine = engineOf(modules);

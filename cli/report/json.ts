@@ -57,7 +57,7 @@ export function diagnosticObjects(parsed: Diagnosed, refusals: readonly string[]
 }
 
 function testObject(outcome: TestOutcome): object {
-  const { result, replay, difference, path, seeds, shrunk, known } = outcome;
+  const { result, replay, difference, path, seeds, shrunk, known, warnings = [] } = outcome;
   const { file, test, line, seed, verdict, ticks, hash, failure, skipped } = result;
   const property = failure?.property && (findProperty(failure.property.name)?.id ?? 'assertion');
   return {
@@ -75,6 +75,7 @@ function testObject(outcome: TestOutcome): object {
     ticks,
     hash,
     ticket: replay.ticket ?? replayLine(replay),
+    ...(warnings.length === 0 ? {} : { warnings }),
     ...(replay.page === undefined ? {} : { page: replay.page }),
     ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
     ...(failure === undefined ? {} : { failure: failureObject(failure) }),

@@ -32,6 +32,8 @@ export interface Difference {
 export interface TestOutcome {
   readonly result: TestResult;
   readonly replay: Replay;
+  /** Why it may not be the run that its ticket names. */
+  readonly warnings?: readonly string[];
   /** The text of the test's file and of all it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly difference?: Difference | undefined;

@@ -29,6 +29,12 @@ import { cutLines } from '../conditions/link.ts';
 /** Events that `show trace` prints when no number says otherwise. */
 const TRACE_DEFAULT = 10;
 
+const NOT_COMPARED = {
+  kind: 'skipped',
+  code: 'output/for-core',
+  text: 'expected output that is `for core`',
+} as const;
+
 export const show = statement({
   family: 'showing',
   syntax: [
@@ -68,8 +74,7 @@ export const show = statement({
   example: 'show state',
   act: ({ shown, isForCore, golden }, run) => {
     const isCompared = !isForCore || run.state.options.raft === undefined;
-    if (!isCompared)
-      run.world.note('expected output is not compared', 'its `show` says `for core`');
+    if (!isCompared) run.world.noteGap(NOT_COMPARED);
     run.outcome.show(shownLines(shown, run), isCompared ? golden : null, run.place);
   },
 });

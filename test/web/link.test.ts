@@ -61,13 +61,13 @@ test('a link that is cut off says so, and keeps whole lines', async () => {
   }
 });
 
-test('a link from another version opens with a warning', async () => {
+test('a link from before 0.5.0 opens with a warning', async () => {
   const { link, problem } = await decodeLink(
-    await encodeLink({ scenario: shipped() }, '0.9.0'),
+    await encodeLink({ scenario: shipped() }, '0.4.0'),
     VERSION,
   );
   expect(link.scenario).toEqual(shipped());
-  expect(problem?.sentence).toMatch(/version 0\.9\.0 .* 1\.2\.3/);
+  expect(problem?.sentence).toMatch(/version 0\.4\.0 .* 1\.2\.3/);
 });
 
 test('a huge scenario is refused in both directions', async () => {

@@ -140,10 +140,10 @@ export async function decodeLink(address: string, version: string): Promise<Deco
   // A scenario keeps its run from 0.5.0 on, but one that ships may have been rewritten.
   const isKept = link.scenario !== undefined && isVersion && !isNewer('0.5.0', made);
   if (made === undefined || made === version || isKept) return { link, problem: null };
-  const other = isVersion ? `version ${made}` : 'another version';
+  if (!isVersion) return flawed('cut-off', `This link has a damaged version. ${AGAIN}`);
   return flawed(
     'other-version',
-    `This link is from ${other} of Whitewater, and this is ${version}, so the run may differ.`,
+    `This link is from version ${made} of Whitewater, and this is ${version}, so the run may differ.`,
   );
 }
 

@@ -76,12 +76,11 @@ describe('a ticket', () => {
     expect(named).toBe(ticket);
   });
 
-  test('of another version is replayed with a warning', async () => {
+  test('of a newer version is refused', async () => {
     const ticket = ticketFor('clients', '9.9.9');
     const { err, status } = await whitewater(folderWith({}), ['replay', ticket]);
-    expect(err).toContain(`made by version 9.9.9, and this is ${version}`);
-    expect(err).toContain('the run and its hash may differ');
-    expect(status).toBe(0);
+    expect(err).toContain(`needs Whitewater 9.9.9 or newer, and this is ${version}`);
+    expect(status).toBe(2);
   });
 });
 

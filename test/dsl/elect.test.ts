@@ -1,0 +1,92 @@
+// `elect`, and golden lines, on the core and on other designs.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';
+import { createCluster, runScenario } from '../../index.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
+
+const SEEDS = Array.from({ length: Number(process.env.ELECT_SEEDS ?? 1) }, (_, at) => `${at + 1}`);
+const testOf = (lines: string) => parseFile('a', lines.replaceAll('; ', '\n')).tests[0];
+
+function run(lines: string, design?: string, seed = '1'): TestResult {
+  const raft =
+    design === undefined ? undefined : new Adapter(() => connectionTo(() => createDesign(design)));
+  return runTest(testOf(lines), { raft, seed });
+}
+
+/** A first leader, a takeover with a request under way, and one by a node that is behind. */
+const TURNS =
+  'elect 1; check 1.state is leader; client a; tick 2; elect 0; check 0.state is leader; ' +
+  'crash 2; client b; tick until 0 has committed b; restart 2; elect 2; tick 40; check 2.state is leader';
+
+test.each([...DESIGNS, 'no-timers+always-pre-vote+always-check-quorum'])(
+  'each node is elected in turn: %s',
+  (design) => {
+    for (const seed of SEEDS) {
+      const { verdict, failure } = run(`cluster of 3; ${TURNS}`, design, seed);
+      expect([verdict, failure?.message], `seed ${seed}`).toEqual(['passed', undefined]);
+    }
+  },
+);
+
+test.each([
+  '3 with leases on',
+  '9 with preVote off',
+  '4 with preVote off, checkQuorum off',
+  '3 with preVote off, electionTimeout 10..10',
+  '3 with checkQuorum off, 1 learners',
+  '5; set disk.latency to 0..2; set network.latency to 1..2',
+])('each node is elected in turn, and every check stays on: cluster of %s', (cluster) => {
+  for (const seed of SEEDS) {
+    const { verdict, notes, gaps = [] } = run(`cluster of ${cluster}; ${TURNS}`, undefined, seed);
+    expect([verdict, notes, gaps], `seed ${seed}`).toEqual(['passed', [], []]);
+  }
+});
+
+test.each([
+  ['3; crash 0; elect 0', 'n0 is down'],
+  ['3 with 1 learners; elect 3', 'it is not a voter'],
+  ['3; crash 1; pause 2; elect 0', 'no majority can vote for it; n1 is down; n2 is paused'],
+  ['3; isolate 0; elect 0', 'a link between n0 and n1 is cut'],
+  ['3 with logs [1] [1 1] [1 1]; elect 0', 'the log of n1 ends at 2@1, ahead of 1@1 on n0'],
+  ['2 with checkQuorum off; elect 1; elect 0', 'n1 still leads'],
+  ['3; elect 0 within 2', 'not elected within 2 ticks'],
+])('it says why the node does not win: cluster of %s', (lines, reason) => {
+  const { failure } = run(`cluster of ${lines}`);
+  expect([failure?.message, ...(failure?.why ?? [])].join('; ')).toContain(reason);
+});
+
+test("it leaves the scenario's rules, and none of its own", () => {
+  const running = new TestRun(testOf('cluster of 3; drop all from 1 to 2; elect 0'), {
+    open: true,
+  });
+  while (!running.advance(100)) continue;
+  expect(running.scope.world.network.rules).toMatchObject([{ filter: { from: [1], to: [2] } }]);
+});
+
+test('a run that is copied in the middle of it comes to the same hash', () => {
+  const lines = `no convergence; cluster of 3 with preVote off; ${TURNS}`;
+  let running = new TestRun(testOf(lines));
+  while (!running.advance(1)) running = running.copy();
+  expect(running.hash).toBe(run(lines).hash);
+});
+
+test('a cluster goes on after a lost election, and its scenario repeats that', () => {
+  const cluster = createCluster();
+  cluster.isolate(0);
+  expect(() => cluster.elect(0, { within: 50 })).toThrow('n0 cannot win');
+  cluster.elect(1);
+  cluster.check('1.state is leader');
+  expect(runScenario(cluster.scenario()).tests[0].hash).toBe(cluster.hash);
+});
+
+test.each([
+  ['', 'paper', 'failed'],
+  [' for core', 'paper', 'passed'],
+  [' for core', undefined, 'failed'],
+])('wrong golden lines of `show state%s` on %s: %s', (ending, design, verdict) => {
+  expect(run(`seed 1; cluster of 3; show state${ending}; > nonsense`, design).verdict).toBe(
+    verdict,
+  );
+});

@@ -1,0 +1,172 @@
+// Stored input from older and newer versions gives the same run, or says why not.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sealed } from '../../cli/run/seal.ts';
+import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
+import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { createCluster } from '../../index.ts';
+import { EDITION_NAMES } from '../../sim/index.ts';
+import { decodeLink } from '../../web/data/index.ts';
+import { objectsIn } from '../cli/fuzz/local-workers.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
+
+const SPEC: RunSpec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } };
+
+describe('an edition', () => {
+  test('holds below its line, and the option holds above it', () => {
+    const { tests } = parseFile('a', 'cluster of 1\nedition 0.6\ncluster of 1\ncluster of 1');
+    const editions = (edition?: '0.1'): string[] =>
+      tests.map((each) => new TestRun(each, { edition }).scope.world.edition.name);
+    expect(editions()).toEqual(['0.5', '0.6', '0.6']);
+    expect(editions('0.1')).toEqual(['0.1', '0.6', '0.6']);
+  });
+
+  test('holds for later clusters at the prompt', () => {
+    const session = new Session({ name: 'prompt', edition: '0.5' });
+    for (const line of ['edition 0.6', 'cluster of 1', 'tick', 'cluster of 2', 'cluster of 3']) {
+      expect(session.offer(line).kind).toBe('taken');
+      while (!session.advance(10)) continue;
+    }
+    expect(session.currentRun.scope.world.edition.name).toBe('0.6');
+    expect(session.scenario()?.match(/edition .*/g)).toEqual(['edition 0.6']);
+  });
+
+  test('from the command line is named in a shrunk file', async () => {
+    const folder = folderWith({ 'a.raft': 'cluster of 3\ntick\ncheck one leader\n' });
+    await whitewater(folder, ['shrink', 'a.raft', '--edition', '0.6', '-n', '5']);
+    expect(readFileSync(join(folder, 'a.shrunk.raft'), 'utf8')).toContain('\nedition 0.6\n');
+  });
+
+  test('that is newer is refused with the version that it needs', async () => {
+    const message = 'edition 0.10 needs Whitewater 0.10.0 or newer';
+    expect(parseFile('a', 'edition 0.10\ncluster of 1\nteleport 0').diagnostics).toMatchObject([
+      { message },
+    ]);
+    expect(() => createCluster({ edition: '0.10' as never })).toThrow(message);
+    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '0.10'])).err).toContain(
+      message,
+    );
+  });
+
+  test.each(['elect', 'edition'])('leaves an older definition of %s alone', (word) => {
+    const text = `edition 0.5\nuse "b"\ncluster of 3\n${word} Foo 2\n`;
+    const { tests } = parseFile('a', text, { read: () => `define ${word} $a $b\nend` });
+    expect(tests[0].statements[0].action.kind).toBe('call');
+    expect(formatSource('a', text)).toEqual({ ok: true, text });
+  });
+});
+
+describe('a ticket', () => {
+  test.each(EDITION_NAMES)('keeps edition %s, also in its plan', async (edition) => {
+    const folder = folderWith({});
+    await whitewater(folder, [
+      'replay',
+      ticketOf(VERSION, { ...SPEC, edition }),
+      '--save',
+      'a.raft',
+    ]);
+    expect(readFileSync(join(folder, 'a.raft'), 'utf8')).toContain(`\nedition ${edition}\n`);
+  });
+
+  test('of 0.5.0 needs no warning', async () => {
+    const ticket = ticketOf('0.5.0', SPEC);
+    expect(readTicket(ticket)).toEqual({ ok: true, version: '0.5.0', spec: SPEC });
+    expect(await whitewater(folderWith({}), ['replay', ticket])).toMatchObject({
+      status: 0,
+      err: '',
+    });
+  });
+
+  test.each([
+    ['0.1.0', /commit 0be6c9f[^]*saved plan still works/],
+    ['0.10.0', /needs Whitewater 0\.10\.0/],
+  ])('of %s is refused, also with an unknown profile', async (version, sentence) => {
+    for (const profile of ['clients', 'calm']) {
+      const ticket = ticketOf(version, { ...SPEC, profile: profile as never });
+      for (const command of ['replay', 'view', 'diagram']) {
+        const { status, out, err } = await whitewater(folderWith({}), [command, ticket]);
+        expect(err).toMatch(sentence);
+        expect([status, out]).toEqual([2, '']);
+      }
+    }
+  });
+
+  test('says that its planted bug is missing, in JSON too', async () => {
+    const ticket = ticketOf(VERSION, SPEC, undefined, 'a-bug');
+    const { out, err } = await whitewater(folderWith({}), ['replay', ticket, '--json']);
+    expect(err).toContain('--bug fixtures/bugs/a-bug');
+    expect(JSON.parse(out)).toMatchObject({
+      warnings: [expect.stringContaining('planted bug a-bug')],
+    });
+  });
+});
+
+describe('a campaign', () => {
+  const interrupted = (): string =>
+    folderWith({ [OLD_PROGRESS]: released(`campaign/${OLD_PROGRESS}`) });
+
+  test('of 0.5.0 continues in its edition, and in no other', async () => {
+    const folder = interrupted();
+    expect((await fuzz(folder, { edition: '0.6' })).err).toContain('interrupted in edition 0.5');
+    const [head] = objectsIn(await fuzz(folder, { runs: 33, json: true }));
+    expect(head).toMatchObject({ edition: '0.5', resumed: 32 });
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  test('says that it does not continue one with other options', async () => {
+    const folder = interrupted();
+    const [head] = objectsIn(await fuzz(folder, { ticks: '5', json: true }));
+    expect(head).toMatchObject({
+      edition: '0.6',
+      warnings: [expect.stringContaining(OLD_PROGRESS)],
+    });
+    expect(readdirSync(folder)).toEqual([OLD_PROGRESS]);
+  });
+
+  test('of a newer version is refused', async () => {
+    const { name, text } = await newProgress();
+    const { err } = await fuzz(folderWith({ [name]: text.replace(VERSION, '9.1.0') }));
+    expect(err).toContain('needs Whitewater 9.1.0');
+  });
+
+  test('of 0.1.0 is refused, and --fresh leaves it alone', async () => {
+    const folder = folderWith({
+      'campaign.jsonl': readFileSync('fixtures/stored/0.1.0.campaign.jsonl'),
+    });
+    expect((await fuzz(folder)).err).toMatch(/commit 0be6c9f[^]*saved plan still works/);
+    expect((await fuzz(folder, { fresh: true })).status).toBe(0);
+    expect(readdirSync(folder)).toEqual(['campaign.jsonl']);
+  });
+});
+
+test('a saved failure may be commented and get other line ends, but not lose a line', async () => {
+  const text = sealed('edition 0.6\ncluster of 1\ntick 5\n');
+  const folder = folderWith({
+    'a.raft': `# mine\n${text}`.replaceAll('\n', '\r\n'),
+    'b.raft': text.slice(0, -7),
+  });
+  const { out, err } = await whitewater(folder, ['run']);
+  expect((out + err).match(/^\w+(?=.*cut off or changed)/gm)).toEqual(['b']);
+});
+
+test('a trace of 0.1.0 opens whole, and a newer one is refused', async () => {
+  const text = readFileSync('fixtures/stored/0.1.0.trace.jsonl', 'utf8');
+  expect(text).toContain('"node":"judge"');
+  const { notices, recorded } = await traceOf(text);
+  expect([notices, recorded.result.verdict]).toEqual([[], 'passed']);
+  expect(recorded.events).toHaveLength(text.trim().split('\n').length - 2);
+  await expect(traceOf(text.replace('0.1.0', '9.1.0'))).rejects.toThrow('needs Whitewater 9.1.0');
+});
+
+test('a link of 0.5.0 needs no warning, and a newer one is refused', async () => {
+  const link = released('link.txt').trim();
+  expect(await decodeLink(link, VERSION)).toMatchObject({
+    link: { scenario: { seed: '7' } },
+    problem: null,
+  });
+  const { err } = await whitewater(folderWith({}), ['play', link.replace('0.5.0', '9.1.0')]);
+  expect(err).toContain('needs Whitewater 9.1.0');
+});
