@@ -41,6 +41,7 @@ export const CAPABILITIES = {
   'reused-ids': 'add a node again that was removed',
   'telling-removed': 'tell a node that it was removed',
   'exact-snapshots': 'take snapshots and compact its log exactly as told',
+  'single-changes': 'be limited to changes of one voter',
   'inner-state': 'show its timers, pipelines and other inner state',
 } as const;
 
