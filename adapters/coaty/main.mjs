@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // Runs nodes of @coaty/consensus.raft in Whitewater: the part of it that is a port of etcd's raft.
 
+import { format } from 'node:util';
 import { discardLogger } from '@coaty/consensus.raft/ported/logger.js';
 import { SnapshotStatus } from '@coaty/consensus.raft/ported/node.js';
 import { CampaignType, Raft, RaftConfig, StateType } from '@coaty/consensus.raft/ported/raft.js';
@@ -10,12 +11,14 @@ import { MemoryStorage } from '@coaty/consensus.raft/ported/storage.js';
 import { adapterFor, randomNumbers, serve } from '../javascript/protocol.mjs';
 
 const ABOUT = {
-  protocol: 1,
+  protocol: 2,
   name: '@coaty/consensus.raft',
   version: '1.0.0',
-  can: 'campaign timeouts changes joint-consensus learners transfer reads snapshots'.split(' '),
+  can: 'campaign timeouts changes joint-consensus learners transfer reads snapshots progress'.split(
+    ' ',
+  ),
   options: ['electionTimeoutTicksMax', 'preVote', 'checkQuorum', 'batchSizeMax', 'inflightMax'],
-  contract: { removedLeader: 'keeps-leading' },
+  contract: { removedLeader: 'keeps-leading', ids: 'never-reused' },
 };
 
 const ROLES = {
@@ -48,7 +51,12 @@ Raft.prototype.resetRandomizedElectionTimeout = function () {
 };
 
 class Node {
-  constructor({ id, seed, options, members, term, vote, commit, snapshot, entries }) {
+  constructor({ id, seed, options, members, term, vote, commit, snapshot, entries, verbose }) {
+    /** The next answer. */
+    this.out = {};
+    this.isVerbose = verbose === true;
+    /** The progress and the view that were reported last, as text. */
+    this.reported = { progress: '', view: '' };
     this.options = options;
     this.draw = randomNumbers(seed);
     this.members = confStateOf(members);
@@ -69,13 +77,12 @@ class Node {
         preVote: options.preVote,
         checkQuorum: options.checkQuorum,
         disableProposalForwarding: true,
-        logger: discardLogger,
+        logger: verbose ? loggerFor((line) => (this.out.log ??= []).push(line)) : discardLogger,
       }),
     );
     /** The Ready that is being written. The library allows one at a time. */
     this.writing = null;
-    /** The next answer. */
-    this.out = { status: this.status() };
+    this.out.status = this.status();
   }
 
   tick() {
@@ -110,24 +117,21 @@ class Node {
   }
 
   read({ request }) {
-    if (!this.raw.raft.hasLeader()) return 'it knows no leader';
     this.raw.readIndex(request);
+    if (!this.raw.raft.hasLeader()) return 'it knows no leader, so the library dropped it';
   }
 
   transfer({ to }) {
     if (!this.leads()) return 'it is not the leader';
-    if (!this.members.voters.includes(nameOf(to))) return 'the next leader must be a voter';
     this.raw.transferLeader(nameOf(to));
+    if (this.raw.raft.leadTransferee !== nameOf(to)) return 'the library ignored it';
   }
 
-  change({ members }) {
+  change({ members, request }) {
     const { raft } = this.raw;
     const now = { learners: [], ...membersFrom(this.members) };
-    if (!this.leads()) return 'it is not the leader';
-    // The library would add an empty entry instead.
-    if (raft.pendingConfIndex > raft.raftLog.applied || now.outgoing !== undefined) {
-      return 'the last change is not complete';
-    }
+    // The library leaves it to its host to validate a change, and fails when it applies this one.
+    if (members.voters.length === 0) return 'a cluster needs a voter';
     const { voters, learners = [] } = members;
     const removed = without([...now.voters, ...now.learners], [...voters, ...learners]);
     const changes = [
@@ -136,7 +140,13 @@ class Node {
       ...changesOf(pb.ConfChangeType.ConfChangeRemoveNode, removed),
     ];
     if (changes.length === 0) return 'these are the members';
-    return this.raw.proposeConfChange(new pb.ConfChangeV2({ changes }))?.message;
+    const pending = raft.pendingConfIndex;
+    const refusal = this.raw.proposeConfChange(new pb.ConfChangeV2({ changes }))?.message;
+    if (refusal === undefined && raft.pendingConfIndex === pending) {
+      const why = 'the library replaced it by an empty entry';
+      this.out.failed = [{ call: 'change', request, why }];
+    }
+    return refusal;
   }
 
   snapshot({ snapshot: { index, members, data } }) {
@@ -155,6 +165,8 @@ class Node {
   output() {
     while (this.writing === null && this.raw.hasReady()) this.take(this.raw.ready());
     if (this.raw.raft.randomizedElectionTimeout === UNDRAWN) this.drawTimeout();
+    if (this.writing === null) this.reportProgress();
+    if (this.isVerbose) this.reportView();
     const { out } = this;
     this.out = {};
     return out;
@@ -164,6 +176,7 @@ class Node {
   take(ready) {
     const { out } = this;
     out.status = this.status();
+    this.reportProgress();
     if (ready.messages.length > 0) {
       out.messagesAfterWrite = (out.messagesAfterWrite ?? []).concat(ready.messages.map(describe));
     }
@@ -200,6 +213,30 @@ class Node {
     this.raw.advance(ready);
   }
 
+  /** @returns {[string, import('@coaty/consensus.raft/ported/tracker/progress.js').Progress][]} */
+  peers() {
+    const { prs, id } = this.raw.raft;
+    return this.leads() ? [...prs.progress].filter(([name]) => name !== id) : [];
+  }
+
+  reportProgress() {
+    const progress = this.peers().map(([name, { match, next }]) => ({
+      id: idOf(name),
+      match,
+      next,
+    }));
+    const text = JSON.stringify([this.raw.raft.term, progress]);
+    if (text !== this.reported.progress) this.out.progress = progress;
+    this.reported.progress = text;
+  }
+
+  reportView() {
+    const peers = this.peers().map(([name, peer]) => `${name}: ${peer}`);
+    const view = [StateType[this.raw.raft.state], ...peers].join('; ');
+    if (view !== this.reported.view) this.out.view = view;
+    this.reported.view = view;
+  }
+
   leads() {
     return this.raw.raft.state === StateType.StateLeader;
   }
@@ -218,6 +255,17 @@ class Node {
     );
     this.hasSetTimeout = false;
   }
+}
+
+/**
+ * A logger that panics like the silent one.
+ * @param {(line: string) => void} write
+ * @returns {import('@coaty/consensus.raft/ported/logger.js').Logger}
+ */
+function loggerFor(write) {
+  /** @type {(text: string, ...values: unknown[]) => void} */
+  const log = (text, ...values) => write(format(text, ...values));
+  return Object.assign(Object.create(discardLogger), { infof: log, warningf: log, errorf: log });
 }
 
 /** The library names nodes by text, and none by an empty one. */

@@ -3,30 +3,23 @@ package main
 
 import (
 	"flag"
-	"io"
-	"log"
-	"os"
 	"runtime/debug"
 	"strings"
 
 	"whitewater/protocol"
 )
 
-// logger is where the library writes what it does.
-var logger = log.New(io.Discard, "", 0)
+var withLog = flag.Bool("log", false, "write the log of the library to standard error")
 
 func main() {
-	withLog := flag.Bool("log", false, "write the log of the library to standard error")
 	flag.Parse()
-	if *withLog {
-		logger.SetOutput(os.Stderr)
-	}
 	about := protocol.About{
-		Name:    "etcd raft",
-		Version: version(),
+		Protocol: 2,
+		Name:     "etcd raft",
+		Version:  version(),
 		Can: []string{
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
-			"snapshots",
+			"snapshots", "progress",
 		},
 		Options: []string{
 			"electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",
@@ -35,6 +28,7 @@ func main() {
 			Configuration: "apply",
 			Applies:       "during-write",
 			RemovedLeader: removedLeader,
+			IDs:           "never-reused",
 		},
 	}
 	if *isAsync {

@@ -3,7 +3,10 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
+	"log"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"strings"
 
@@ -16,9 +19,9 @@ import (
 var (
 	errNotLeader = errors.New("this node is not the leader")
 	errNoLeader  = errors.New("this node knows no leader")
-	errPending   = errors.New("entries from before the last change or election are not applied yet")
+	errNoVoters  = errors.New("a cluster needs a voter")
 	errSame      = errors.New("these are the members already")
-	errNoVoter   = errors.New("leadership can only go to another voter")
+	errIgnored   = errors.New("the library ignored it")
 )
 
 // node is a RawNode and its storage, which has entries as soon as their write begins. Whitewater
@@ -40,11 +43,15 @@ type node struct {
 	writes [][]message
 	// Whether the simulator has set the present election timeout.
 	isSet bool
+	// For the next answer. The log and the view are wanted only if the node is verbose.
+	failed    []protocol.Failed
+	logged    lines
+	isVerbose bool
 
 	// Private fields of the library: the election timeout, the ticks since its start, and up to where
 	// entries must be applied before the next change of members.
-	timeout, elapsed       *int
-	pendingChange, applied *uint64
+	timeout, elapsed *int
+	pendingChange    *uint64
 }
 
 // start makes a node from what its disk holds.
@@ -52,6 +59,7 @@ func start(call *protocol.Call) (protocol.Node, error) {
 	n := &node{
 		MemoryStorage: raft.NewMemoryStorage(),
 		id:            call.ID,
+		isVerbose:     call.Verbose,
 		options:       call.Options,
 		random:        rand.New(rand.NewPCG(call.Seed, 0)),
 		members:       field(confStateOf(&call.Members)),
@@ -74,6 +82,12 @@ func start(call *protocol.Call) (protocol.Node, error) {
 		Vote:   field(new(idOf(call.Vote))),
 		Commit: field(new(max(call.Commit, applied))),
 	})
+	logger := log.New(io.Discard, "", 0)
+	if *withLog {
+		logger.SetOutput(os.Stderr)
+	} else if call.Verbose {
+		logger.SetOutput(&n.logged)
+	}
 	config := raft.Config{
 		ID:                        idOf(call.ID),
 		ElectionTick:              call.Options.ElectionTimeoutTicksMin,
@@ -95,7 +109,6 @@ func start(call *protocol.Call) (protocol.Node, error) {
 	n.timeout = private[int](n.RawNode, "randomizedElectionTimeout")
 	n.elapsed = private[int](n.RawNode, "electionElapsed")
 	n.pendingChange = private[uint64](n.RawNode, "pendingConfIndex")
-	n.applied = private[uint64](n.RawNode, "raftLog", "applied")
 	return n, nil
 }
 
@@ -105,19 +118,7 @@ func (n *node) InitialState() (hardState, confState, error) {
 	return n.hard, n.members, nil
 }
 
-// Snapshot is for followers. A snapshot from before they joined is useless to them.
-func (n *node) Snapshot() (snapshot, error) {
-	s, err := n.MemoryStorage.Snapshot()
-	known := everyone(membersFrom(s.Metadata.ConfState))
-	for _, id := range everyone(membersFrom(n.members)) {
-		if !slices.Contains(known, id) {
-			return s, raft.ErrSnapshotTemporarilyUnavailable
-		}
-	}
-	return s, err
-}
-
-// Do makes a call to the library. What the library would silently ignore is refused.
+// Do makes a call to the library.
 func (n *node) Do(call *protocol.Call) error {
 	hasDrawn = false
 	switch call.Call {
@@ -142,12 +143,12 @@ func (n *node) Do(call *protocol.Call) error {
 	case "propose":
 		return n.Propose([]byte(call.Data))
 	case "change":
-		return n.change(&call.Members)
+		return n.change(&call.Members, call.Request)
 	case "read":
-		if n.statusNow().Leader < 0 {
-			return errNoLeader
-		}
 		n.ReadIndex([]byte(call.Request))
+		if n.statusNow().Leader < 0 {
+			return errNoLeader // the library has dropped it
+		}
 	case "transfer":
 		return n.transfer(call.To)
 	case "campaign":
@@ -180,6 +181,14 @@ func (n *node) Take(out *protocol.Output) {
 	for out.Write == nil && (*isAsync || len(n.writes) == 0) && n.HasReady() {
 		n.take(out)
 	}
+	if !n.HasReady() {
+		out.Progress = n.progress()
+	}
+	out.Failed, n.failed = n.failed, nil
+	if n.isVerbose {
+		out.Log, n.logged = n.logged, nil
+		out.View = n.view()
+	}
 	if hasDrawn {
 		n.drawTimeout()
 	}
@@ -189,6 +198,7 @@ func (n *node) take(out *protocol.Output) {
 	before := n.status
 	n.ready = n.Ready()
 	n.status = n.statusNow()
+	out.Progress = n.progress()
 
 	write := &protocol.Write{Entries: entriesFrom(n.ready.Entries)}
 	if s := n.ready.Snapshot; !raft.IsEmptySnap(s) {
@@ -266,14 +276,11 @@ func (n *node) stepAll(messages []message) {
 
 // change proposes what leads from the present members to others. The library decides whether that
 // takes a joint configuration.
-func (n *node) change(to *protocol.Members) error {
+func (n *node) change(to *protocol.Members, request string) error {
 	now := membersFrom(n.members)
-	if n.statusNow().Leader != n.id {
-		return errNotLeader
-	}
-	// The library would add an empty entry to the log instead.
-	if *n.pendingChange > *n.applied || len(now.Outgoing) > 0 {
-		return errPending
+	// The library leaves it to its host to validate a change, and panics when it applies this one.
+	if len(to.Voters) == 0 {
+		return errNoVoters
 	}
 	var changes []string
 	for _, id := range to.Voters {
@@ -292,20 +299,26 @@ func (n *node) change(to *protocol.Members) error {
 		}
 	}
 	if len(changes) == 0 {
-		return errSame
+		return errSame // to the library, an empty change means the end of a joint one
 	}
 	parsed, err := pb.ConfChangesFromString(strings.Join(changes, " "))
 	must(err)
-	return n.ProposeConfChange(&pb.ConfChangeV2{Changes: parsed})
+	pending := *n.pendingChange
+	err = n.ProposeConfChange(&pb.ConfChangeV2{Changes: parsed})
+	if err == nil && *n.pendingChange == pending {
+		why := "the library replaced it by an empty entry"
+		n.failed = append(n.failed, protocol.Failed{Call: "change", Request: request, Why: why})
+	}
+	return err
 }
 
 func (n *node) transfer(to int) error {
 	if n.statusNow().Leader != n.id {
-		return errNotLeader
-	}
-	if to == n.id || !slices.Contains(membersFrom(n.members).Voters, to) {
-		return errNoVoter
+		return errNotLeader // the library would pass it on
 	}
 	n.TransferLeader(idOf(to))
+	if n.BasicStatus().LeadTransferee != idOf(to) {
+		return errIgnored
+	}
 	return nil
 }

@@ -40,11 +40,8 @@ func (n *node) drawTimeout() {
 }
 
 // private finds a private field in the state of a RawNode. The library offers no other way to set a
-// timeout, or to know whether it would ignore a change of members.
-func private[T any](rawNode any, path ...string) *T {
-	value := reflect.ValueOf(rawNode).Elem().FieldByName("raft").Elem()
-	for _, name := range path {
-		value = reflect.Indirect(value).FieldByName(name)
-	}
+// timeout, or to know whether it has ignored a change of members.
+func private[T any](rawNode any, name string) *T {
+	value := reflect.ValueOf(rawNode).Elem().FieldByName("raft").Elem().FieldByName(name)
 	return (*T)(unsafe.Pointer(value.UnsafeAddr()))
 }

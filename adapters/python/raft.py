@@ -12,12 +12,25 @@ leaves all that to Whitewater.
 import json
 import random
 import sys
+from collections.abc import Sequence
+from typing import Any
 
 NOBODY = -1
 
+Json = dict[str, Any]  # Entries, messages and answers are JSON objects.
+
 
 class Server:
-    def __init__(self, id, members, options, seed, term, vote, entries):
+    def __init__(
+        self,
+        id: int,
+        members: list[int],
+        options: Json,
+        seed: int,
+        term: int,
+        vote: int,
+        entries: list[Json],
+    ) -> None:
         self.id = id
         self.members = members
         self.peers = [member for member in members if member != id]
@@ -33,21 +46,22 @@ class Server:
         self.role = "follower"
         self.leader = NOBODY
         self.commit_index = 0
-        self.votes = set()  # Of a candidate: the servers that voted for it.
-        self.next_index = {}  # Of a leader: the next entry to send to each server.
-        self.match_index = {}  # Of a leader: the last entry that each server is known to store.
+        self.votes: set[int] = set()  # Of a candidate: the servers that voted for it.
+        self.next_index: dict[int, int] = {}  # Of a leader: the next entry to send to each server.
+        self.match_index: dict[int, int] = {}  # Of a leader: what each server is known to store.
+        self.elapsed = 0  # Ticks since the timer was restarted.
         self.restart_election_timer()
 
         # What the host must do: store the entries, which replace the log from the first one's index
         # on, and then send the messages.
-        self.unsaved = []
-        self.messages = []
+        self.unsaved: list[Json] = []
+        self.messages: list[tuple[int, Json]] = []
 
-    def send(self, receiver, kind, **arguments):
+    def send(self, receiver: int, kind: str, **arguments: Any) -> None:
         message = {"kind": kind, "sender": self.id, "term": self.current_term, **arguments}
         self.messages.append((receiver, message))
 
-    def receive(self, kind, sender, term, **arguments):
+    def receive(self, kind: str, sender: int, term: int, **arguments: Any) -> None:
         """Takes a message, which may be late, arrive twice, or overtake others."""
         if term > self.current_term:
             self.start_term(term)
@@ -56,7 +70,7 @@ class Server:
 
     # Elections (5.2)
 
-    def tick(self):
+    def tick(self) -> None:
         """Time passes. A leader sends heartbeats. The others campaign when they hear none."""
         self.elapsed += 1
         if self.role == "leader":
@@ -65,21 +79,21 @@ class Server:
         elif self.elapsed >= self.election_timeout:
             self.campaign()
 
-    def restart_election_timer(self):
+    def restart_election_timer(self) -> None:
         """Timeouts are random, so that one server usually campaigns before the others."""
         shortest = self.options["electionTimeoutTicksMin"]
         longest = self.options["electionTimeoutTicksMax"]
         self.election_timeout = self.random.randint(shortest, longest)
         self.elapsed = 0
 
-    def start_term(self, term):
+    def start_term(self, term: int) -> None:
         """A server enters a new term as a follower that has not voted (5.1)."""
         self.current_term = term
         self.voted_for = NOBODY
         self.role = "follower"
         self.leader = NOBODY
 
-    def campaign(self):
+    def campaign(self) -> None:
         """Votes for itself in a new term, and asks the others for their votes."""
         self.start_term(self.current_term + 1)
         self.restart_election_timer()
@@ -92,7 +106,9 @@ class Server:
         # Messages wait until the state is stored, so its own vote does not count before that.
         self.send(self.id, "vote-response", granted=True)
 
-    def on_vote_request(self, candidate, term, last_log_index, last_log_term):
+    def on_vote_request(
+        self, candidate: int, term: int, last_log_index: int, last_log_term: int
+    ) -> None:
         """Votes for one candidate per term, whose log must be at least as up to date (5.4.1).
 
         A majority stores each committed entry, and any two majorities share a server. So a
@@ -109,7 +125,7 @@ class Server:
             self.elapsed = 0
         self.send(candidate, "vote-response", granted=granted)
 
-    def on_vote_response(self, voter, term, granted):
+    def on_vote_response(self, voter: int, term: int, granted: bool) -> None:
         if self.role != "candidate" or term != self.current_term or not granted:
             return
         self.votes.add(voter)
@@ -123,26 +139,26 @@ class Server:
 
     # Replication (5.3)
 
-    def append(self, **content):
+    def append(self, **content: Any) -> None:
         """Adds an entry to the leader's log, and sends it to the followers."""
         index = len(self.log)
         self.store([{"index": index, "term": self.current_term, **content}])
         self.replicate()
         self.send(self.id, "append-response", success=True, index=index)
 
-    def store(self, entries):
+    def store(self, entries: list[Json]) -> None:
         """Replaces the log from the first of these entries on."""
         del self.log[entries[0]["index"] :]
         self.log += entries
         self.unsaved += entries
 
-    def replicate(self):
+    def replicate(self) -> None:
         """Sends each follower what it may lack. Without entries, that is a heartbeat."""
         self.elapsed = 0
         for peer in self.peers:
             self.send_entries(peer)
 
-    def send_entries(self, peer):
+    def send_entries(self, peer: int) -> None:
         index = self.next_index[peer]
         self.send(
             peer,
@@ -155,8 +171,14 @@ class Server:
         )
 
     def on_append_request(
-        self, leader, term, prev_log_index, prev_log_term, entries, leader_commit
-    ):
+        self,
+        leader: int,
+        term: int,
+        prev_log_index: int,
+        prev_log_term: int,
+        entries: list[Json],
+        leader_commit: int,
+    ) -> None:
         """Makes the log equal to the leader's, up to the last of these entries."""
         if term == self.current_term:
             self.role = "follower"  # A candidate learns here that another one has won.
@@ -177,10 +199,12 @@ class Server:
         self.commit_index = max(self.commit_index, min(leader_commit, index))
         self.send(leader, "append-response", success=True, index=index)
 
-    def has(self, index, term):
+    def has(self, index: int, term: int) -> bool:
         return index < len(self.log) and self.log[index]["term"] == term
 
-    def on_append_response(self, follower, term, success, index, known=0):
+    def on_append_response(
+        self, follower: int, term: int, success: bool, index: int, known: int = 0
+    ) -> None:
         if self.role != "leader" or term != self.current_term:
             return
         if success:
@@ -191,7 +215,7 @@ class Server:
             self.next_index[follower] = known + 1
             self.send_entries(follower)
 
-    def advance_commit_index(self):
+    def advance_commit_index(self) -> None:
         """Commits what a majority stores, if it ends with an entry of this term.
 
         An older entry could still be replaced, even if a majority has it (5.4.2, Figure 8).
@@ -204,14 +228,25 @@ class Server:
 class Host:
     """Connects a server to Whitewater, as docs/protocol.md describes."""
 
-    def __init__(self, id, members, options, seed, term, vote, entries, **_):
+    def __init__(
+        self,
+        id: int,
+        members: Json,
+        options: Json,
+        seed: int,
+        term: int,
+        vote: int,
+        entries: list[Json],
+        **_: Any,
+    ) -> None:
         self.server = Server(id, members["voters"], options, seed, term, vote, entries)
-        self.status = None
+        self.status: Json = {}
         self.stored = (term, vote)
-        self.own_messages = []  # For each write under way: what the server has sent to itself.
+        # For each write under way: what the server has sent to itself.
+        self.own_messages: list[list[Json]] = []
         self.last_applied = 0
 
-    def call(self, call, body=None, data="", ticks=0, **_):
+    def call(self, call: str, body: Any = None, data: str = "", ticks: int = 0, **_: Any) -> Json:
         """Tells the server what happens. Returns what it wants done."""
         server = self.server
         if call == "propose" and server.role != "leader":
@@ -231,8 +266,9 @@ class Host:
             server.election_timeout = ticks
         return self.output()
 
-    def output(self):
-        server, output = self.server, {}
+    def output(self) -> Json:
+        server = self.server
+        output: Json = {}
         status = {
             "role": server.role,
             "term": server.current_term,
@@ -261,7 +297,7 @@ class Host:
         return output
 
 
-def describe(receiver, message):
+def describe(receiver: int, message: Json) -> Json:
     """Adds what the checks and diagrams need to know. Only `body` is delivered."""
     kind = message["kind"]
     about = {"kind": kind, "to": receiver, "term": message["term"], "body": message}
@@ -277,11 +313,18 @@ def describe(receiver, message):
     return about
 
 
-def answer(hosts, call, node=None, nodes=(), count=0, **arguments):
+def answer(
+    hosts: dict[int, Host],
+    call: str,
+    node: int = NOBODY,
+    nodes: Sequence[int] = (),
+    count: int = 0,
+    **arguments: Any,
+) -> Json:
     if call == "hello":
         can, options = ["campaign", "timeouts"], ["electionTimeoutTicksMax"]
         about = {"name": "raft.py", "version": "1", "contract": {"applies": "during-write"}}
-        return {"protocol": 1, "can": can, "options": options, **about}
+        return {"protocol": 2, "can": can, "options": options, **about}
     if call == "tick":
         # Time stops as soon as a server wants something done.
         for ticks in range(1, count + 1):
@@ -299,6 +342,6 @@ def answer(hosts, call, node=None, nodes=(), count=0, **arguments):
 
 
 if __name__ == "__main__":
-    hosts = {}
+    hosts: dict[int, Host] = {}
     for line in sys.stdin.buffer:
         print(json.dumps(answer(hosts, **json.loads(line))), flush=True)

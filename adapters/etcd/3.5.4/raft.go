@@ -7,6 +7,7 @@ type (
 	Config        = raft.Config
 	DefaultLogger = raft.DefaultLogger
 	MemoryStorage = raft.MemoryStorage
+	ProgressType  = raft.ProgressType
 	RawNode       = raft.RawNode
 	Ready         = raft.Ready
 )
@@ -17,8 +18,6 @@ const (
 )
 
 var (
-	ErrSnapshotTemporarilyUnavailable = raft.ErrSnapshotTemporarilyUnavailable
-
 	IsEmptySnap      = raft.IsEmptySnap
 	NewMemoryStorage = raft.NewMemoryStorage
 	NewRawNode       = raft.NewRawNode

@@ -3,16 +3,21 @@
 //! voter never committed. The host follows the documentation: messages of `Ready::messages` leave at
 //! once, and `advance_append_async` comes before the write is durable.
 use raft::eraftpb::{Entry, Message, Snapshot};
-use raft::{storage::MemStorage, Config, RawNode};
+use raft::{Config, RawNode, storage::MemStorage};
 
-struct Host { node: RawNode<MemStorage>, unsaved: Vec<u64>, applied: Vec<String> }
+struct Host {
+    node: RawNode<MemStorage>,
+    unsaved: Vec<u64>,
+    applied: Vec<String>,
+}
 
 impl Host {
     fn new(id: u64) -> Host {
         let mut config = Config::new(id);
         config.max_size_per_msg = 1 << 20;
         let store = MemStorage::new_with_conf_state((vec![1], vec![2]));
-        let node = RawNode::new(&config, store, &slog::Logger::root(slog::Discard, slog::o!())).unwrap();
+        let node =
+            RawNode::new(&config, store, &slog::Logger::root(slog::Discard, slog::o!())).unwrap();
         Host { node, unsaved: vec![], applied: vec![] }
     }
     /// Handles all readies. `saves`: whether the disk finishes its writes.
@@ -23,13 +28,24 @@ impl Host {
             out.extend(ready.take_messages());
             assert_eq!(*ready.snapshot(), Snapshot::default());
             self.node.mut_store().wl().append(ready.entries()).unwrap();
-            if let Some(hs) = ready.hs() { self.node.mut_store().wl().set_hardstate(hs.clone()); }
+            if let Some(hs) = ready.hs() {
+                self.node.mut_store().wl().set_hardstate(hs.clone());
+            }
             let after = ready.take_persisted_messages();
             let committed: Vec<Entry> = ready.take_committed_entries();
             self.unsaved.push(ready.number());
             self.node.advance_append_async(ready);
-            for e in &committed { self.applied.push(format!("{}@{} {}", e.index, e.term, String::from_utf8_lossy(&e.data))); }
-            if let Some(e) = committed.last() { self.node.advance_apply_to(e.index); }
+            for e in &committed {
+                self.applied.push(format!(
+                    "{}@{} {}",
+                    e.index,
+                    e.term,
+                    String::from_utf8_lossy(&e.data)
+                ));
+            }
+            if let Some(e) = committed.last() {
+                self.node.advance_apply_to(e.index);
+            }
             if saves {
                 out.extend(after);
                 self.node.on_persist_ready(self.unsaved.pop().unwrap());
@@ -45,8 +61,12 @@ fn talk(voter: &mut Host, learner: &mut Host, voter_saves: bool) {
     loop {
         let mut messages = voter.run(voter_saves);
         messages.extend(learner.run(true));
-        if messages.is_empty() { return; }
-        for m in messages { let _ = if m.to == 1 { voter.node.step(m) } else { learner.node.step(m) }; }
+        if messages.is_empty() {
+            return;
+        }
+        for m in messages {
+            let _ = if m.to == 1 { voter.node.step(m) } else { learner.node.step(m) };
+        }
     }
 }
 
@@ -61,7 +81,10 @@ fn main() {
     voter.node.campaign().unwrap();
     voter.node.propose(vec![], b"committed".to_vec()).unwrap();
     talk(&mut voter, &mut learner, true);
-    for _ in 0..4 { voter.node.tick(); talk(&mut voter, &mut learner, true); }
+    for _ in 0..4 {
+        voter.node.tick();
+        talk(&mut voter, &mut learner, true);
+    }
     println!("voter applied   {:?}\nlearner applied {:?}", voter.applied, learner.applied);
     assert_eq!(voter.applied, learner.applied);
 }

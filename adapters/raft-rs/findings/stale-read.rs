@@ -3,15 +3,23 @@
 //! retries. A late answer to the first attempt then confirms the second one, and with it "b", a read
 //! that began after the cluster had a new leader.
 use raft::eraftpb::Message;
-use raft::{storage::MemStorage, Config, RawNode};
+use raft::{Config, RawNode, storage::MemStorage};
 
-struct Host { node: RawNode<MemStorage>, committed: u64, reads: Vec<(String, u64)> }
+struct Host {
+    node: RawNode<MemStorage>,
+    committed: u64,
+    reads: Vec<(String, u64)>,
+}
 
 impl Host {
     fn new(id: u64) -> Host {
         let store = MemStorage::new_with_conf_state((vec![1, 2, 3], vec![]));
         let log = slog::Logger::root(slog::Discard, slog::o!());
-        Host { node: RawNode::new(&Config::new(id), store, &log).unwrap(), committed: 0, reads: vec![] }
+        Host {
+            node: RawNode::new(&Config::new(id), store, &log).unwrap(),
+            committed: 0,
+            reads: vec![],
+        }
     }
     /// Handles all readies, and returns what the node sends.
     fn run(&mut self) -> Vec<Message> {
@@ -22,7 +30,9 @@ impl Host {
                 self.reads.push((String::from_utf8(read.request_ctx).unwrap(), read.index));
             }
             self.node.mut_store().wl().append(ready.entries()).unwrap();
-            if let Some(hs) = ready.hs() { self.node.mut_store().wl().set_hardstate(hs.clone()); }
+            if let Some(hs) = ready.hs() {
+                self.node.mut_store().wl().set_hardstate(hs.clone());
+            }
             sent.extend(ready.take_messages());
             sent.extend(ready.take_persisted_messages());
             sent.extend(self.node.advance(ready).take_messages());
@@ -36,8 +46,11 @@ impl Host {
 /// Delivers all messages between some nodes until they are quiet. Others get and send nothing.
 fn talk(hosts: &mut [Host], nodes: &[u64]) {
     loop {
-        let sent: Vec<Message> = nodes.iter().flat_map(|id| hosts[*id as usize - 1].run()).collect();
-        if sent.is_empty() { return; }
+        let sent: Vec<Message> =
+            nodes.iter().flat_map(|id| hosts[*id as usize - 1].run()).collect();
+        if sent.is_empty() {
+            return;
+        }
         for m in sent.into_iter().filter(|m| nodes.contains(&m.to)) {
             let _ = hosts[m.to as usize - 1].node.step(m);
         }

@@ -1,6 +1,7 @@
 //! Connects raft-rs to Whitewater.
 
 mod convert;
+mod log;
 mod storage;
 
 use std::collections::VecDeque;
@@ -8,7 +9,7 @@ use std::collections::VecDeque;
 use convert::*;
 use protobuf::Message as _;
 use raft::eraftpb::{self, ConfChangeSingle, ConfChangeType, ConfChangeV2, EntryType, HardState};
-use raft::{Config, INVALID_ID, RaftState, RawNode, Ready, SnapshotStatus, StateRole};
+use raft::{Config, RaftState, RawNode, Ready, SnapshotStatus, StateRole};
 use rand::{Rng, SeedableRng, rngs::StdRng};
 use storage::Disk;
 use whitewater_adapter::*;
@@ -21,6 +22,9 @@ struct RaftRs {
     random: StdRng,
     longest_timeout: usize,
     timeout: usize,
+    /// For the next answer.
+    failed: Vec<Failed>,
+    logged: log::Lines,
 }
 
 impl Node for RaftRs {
@@ -52,20 +56,20 @@ impl Node for RaftRs {
             applied: disk.base.0,
             ..Config::default()
         };
+        let logged = log::Lines::default();
         Ok(RaftRs {
-            node: RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!()))?,
+            node: RawNode::new(&config, disk, &logged.logger(start.verbose))?,
             writes: VecDeque::new(),
             random: StdRng::seed_from_u64(start.seed),
             longest_timeout: options.election_timeout_ticks_max,
             timeout: 0,
+            failed: vec![],
+            logged,
         })
     }
 
     fn tick(&mut self) -> Outcome {
-        // Until a snapshot is durable, an election would end in a panic. TiKV stops the clock too.
-        if !self.is_restoring() {
-            self.node.tick();
-        }
+        self.node.tick();
         Ok(())
     }
 
@@ -90,8 +94,9 @@ impl Node for RaftRs {
     }
 
     fn campaign(&mut self) -> Outcome {
-        if !self.node.raft.promotable() || self.is_restoring() {
-            return Err("it cannot campaign now".into());
+        // raft-rs obeys this order on any node. Only its timer asks whether the node is a voter.
+        if !self.node.raft.promotable() {
+            return Err("it is not a voter".into());
         }
         Ok(self.node.campaign()?)
     }
@@ -108,10 +113,11 @@ impl Node for RaftRs {
         Ok(())
     }
 
-    fn change(&mut self, members: Members) -> Outcome {
+    fn named_change(&mut self, members: Members, request: String) -> Outcome {
         self.must_lead()?;
-        if self.node.raft.has_pending_conf() {
-            return Err("another change is under way".into());
+        // raft-rs would commit this change, and return an error only when it is applied.
+        if members.voters.is_empty() {
+            return Err("a cluster needs a voter".into());
         }
         let now = members_from(&self.node.raft.prs().conf().to_conf_state());
         let mut change = ConfChangeV2::default();
@@ -127,10 +133,17 @@ impl Node for RaftRs {
         add(ConfChangeType::AddNode, &members.voters, &now.voters);
         add(ConfChangeType::AddLearnerNode, &members.learners, &now.learners);
         add(ConfChangeType::RemoveNode, &all(&now), &all(&members));
+        // To raft-rs, an empty change means the end of a joint one.
         if change.changes.is_empty() {
             return Err("these are the members already".into());
         }
-        Ok(self.node.propose_conf_change(vec![], change)?)
+        let pending = self.node.raft.pending_conf_index;
+        self.node.propose_conf_change(vec![], change)?;
+        if self.node.raft.pending_conf_index == pending {
+            let why = "the library replaced it by an empty entry".into();
+            self.failed.push(Failed { call: "change", request, why });
+        }
+        Ok(())
     }
 
     fn transfer(&mut self, to: u64) -> Outcome {
@@ -143,13 +156,11 @@ impl Node for RaftRs {
     }
 
     fn read(&mut self, request: String) -> Outcome {
-        let raft = &self.node.raft;
-        let is_new = raft.state == StateRole::Leader && !raft.commit_to_current_term();
-        if raft.leader_id == INVALID_ID || is_new {
-            // raft-rs would drop the read without a word.
-            return Err("there is no leader that could confirm it yet".into());
-        }
         self.node.read_index(request.into_bytes());
+        let raft = &self.node.raft;
+        if raft.msgs.is_empty() && raft.read_states.is_empty() {
+            return Err("the library dropped it".into());
+        }
         Ok(())
     }
 
@@ -183,7 +194,28 @@ impl Node for RaftRs {
             self.node.on_persist_ready(last);
         }
         self.replace_timeout();
+        output.failed.append(&mut self.failed);
+        output.log = self.logged.take();
         output
+    }
+
+    fn progress(&self) -> Vec<Progress> {
+        let from = |(id, peer): (u64, &raft::Progress)| Progress {
+            id: id - 1,
+            matched: peer.matched,
+            next: peer.next_idx,
+        };
+        self.peers().into_iter().map(from).collect()
+    }
+
+    fn view(&self) -> String {
+        let raft = &self.node.raft;
+        let mut text = format!("{}: {:?} {}", raft.id, raft.state, raft.raft_log.to_string());
+        for (id, raft::Progress { state, matched, next_idx, paused, .. }) in self.peers() {
+            text +=
+                &format!("; {id}: {state:?} matched={matched} next_idx={next_idx} paused={paused}");
+        }
+        text
     }
 
     fn status(&self) -> Status {
@@ -225,11 +257,6 @@ impl RaftRs {
         if let Some(entry) = committed.last() {
             self.node.advance_apply_to(entry.index);
         }
-        // raft-rs expects its host to stop a leader that was removed, and panics if it goes on.
-        let raft = &mut self.node.raft;
-        if raft.state == StateRole::Leader && !raft.promotable() {
-            raft.become_follower(raft.term, INVALID_ID);
-        }
     }
 
     fn apply(&mut self, entry: &eraftpb::Entry) -> Entry {
@@ -250,6 +277,18 @@ impl RaftRs {
         }
     }
 
+    /// The peers of a leader, in the order of their numbers.
+    fn peers(&self) -> Vec<(u64, &raft::Progress)> {
+        let raft = &self.node.raft;
+        if raft.state != StateRole::Leader {
+            return vec![];
+        }
+        let mut peers: Vec<_> = raft.prs().iter().map(|(id, peer)| (*id, peer)).collect();
+        peers.retain(|(id, _)| *id != raft.id);
+        peers.sort_by_key(|(id, _)| *id);
+        peers
+    }
+
     /// Whether a snapshot that was received is not durable yet.
     fn is_restoring(&self) -> bool {
         self.node.raft.raft_log.applied < self.node.store().base.0
@@ -266,16 +305,16 @@ impl RaftRs {
 
 fn main() -> std::io::Result<()> {
     serve::<RaftRs>(&Hello {
-        protocol: 1,
+        protocol: 2,
         name: "raft-rs",
         version: env!("CARGO_PKG_VERSION"),
         can: &[
             "campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
-            "snapshots",
+            "snapshots", "progress",
         ],
         options: &[
             "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",
         ],
-        contract: Contract::default(),
+        contract: Contract { removed_leader: Some("keeps-leading"), ..Contract::default() },
     })
 }

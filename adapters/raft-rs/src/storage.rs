@@ -84,12 +84,8 @@ impl Storage for Disk {
         Ok(self.base.0 + self.entries.len() as u64)
     }
 
-    fn snapshot(&self, request_index: u64, to: u64) -> Result<Snapshot> {
-        let metadata = self.snapshot.get_metadata();
-        let state = metadata.get_conf_state();
-        let mut members = state.voters.iter().chain(&state.learners).chain(&state.voters_outgoing);
-        // A node ignores a snapshot of a time when it was no member.
-        if metadata.index >= request_index && members.any(|&member| member == to) {
+    fn snapshot(&self, request_index: u64, _to: u64) -> Result<Snapshot> {
+        if self.snapshot.get_metadata().index >= request_index {
             Ok(self.snapshot.clone())
         } else {
             Err(Error::Store(StorageError::SnapshotTemporarilyUnavailable))

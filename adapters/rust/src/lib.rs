@@ -51,6 +51,21 @@ pub trait Node: Sized {
         unsupported()
     }
 
+    /// The same, for a library that may refuse the change later. `request` names it in [`Failed`].
+    fn named_change(&mut self, members: Members, _request: String) -> Outcome {
+        self.change(members)
+    }
+
+    /// How far a leader has replicated to each of its peers, after `output`.
+    fn progress(&self) -> Vec<Progress> {
+        vec![]
+    }
+
+    /// The state of the node in the words of the library. Asked only if [`Start::verbose`] is set.
+    fn view(&self) -> String {
+        String::new()
+    }
+
     /// Hands leadership over.
     fn transfer(&mut self, _to: u64) -> Outcome {
         unsupported()
@@ -122,6 +137,12 @@ pub struct Start {
     pub commit: u64,
     pub snapshot: Option<Snapshot>,
     pub entries: Vec<Entry>,
+    /// It is not one of the nodes that the cluster began with.
+    #[serde(default)]
+    pub joins: bool,
+    /// Whether [`Output::log`] will be shown. It must change nothing else.
+    #[serde(default)]
+    pub verbose: bool,
 }
 
 #[derive(Deserialize)]
@@ -192,7 +213,16 @@ pub struct Output {
     pub committed: Vec<Entry>,
     #[serde(skip_serializing_if = "is_default")]
     pub reads: Vec<Read>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub failed: Vec<Failed>,
+    /// Lines that the library logged.
+    #[serde(skip_serializing_if = "is_default")]
+    pub log: Vec<String>,
     // `serve` fills these in.
+    #[serde(skip_serializing_if = "is_default")]
+    progress: Vec<Progress>,
+    #[serde(skip_serializing_if = "is_default")]
+    view: String,
     #[serde(skip_serializing_if = "is_default")]
     node: Option<u64>,
     #[serde(skip_serializing_if = "is_default")]
@@ -258,6 +288,25 @@ pub struct Read {
     pub index: u64,
 }
 
+/// An earlier call that the library refuses only now. It never takes effect.
+#[derive(PartialEq, Serialize)]
+pub struct Failed {
+    /// `propose`, `read` or `change`.
+    pub call: &'static str,
+    /// The data of a proposal, or the request of the other two.
+    pub request: String,
+    pub why: String,
+}
+
+/// How far a leader has replicated to one peer.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct Progress {
+    pub id: u64,
+    #[serde(rename = "match")]
+    pub matched: u64,
+    pub next: u64,
+}
+
 #[derive(Clone, Copy, PartialEq, Serialize)]
 pub struct Status {
     pub role: Role,
@@ -291,7 +340,7 @@ enum Call {
     Written { node: u64 },
     Propose { node: u64, data: String },
     Read { node: u64, request: String },
-    Change { node: u64, members: Members },
+    Change { node: u64, members: Members, request: Option<String> },
     Transfer { node: u64, to: u64 },
     Campaign { node: u64 },
     Timeout { node: u64, ticks: u64 },
@@ -331,8 +380,25 @@ pub fn serve<N: Node>(hello: &Hello) -> io::Result<()> {
     Ok(())
 }
 
-/// The running nodes, each with the status that it reported last.
-struct Nodes<N>(HashMap<u64, (N, Option<Status>)>);
+/// The running nodes, each with what it reported last.
+struct Nodes<N>(HashMap<u64, (N, Reported)>);
+
+#[derive(Default)]
+struct Reported {
+    is_verbose: bool,
+    status: Option<Status>,
+    progress: Vec<Progress>,
+    view: String,
+}
+
+/// A value if it differs from the last one, which it replaces. Otherwise the empty value.
+fn news<T: Clone + Default + PartialEq>(last: &mut T, value: T) -> T {
+    if *last == value {
+        return T::default();
+    }
+    *last = value.clone();
+    value
+}
 
 impl<N: Node> Nodes<N> {
     fn answer<'a>(&mut self, hello: &'a Hello, call: Call) -> Answer<'a> {
@@ -348,7 +414,9 @@ impl<N: Node> Nodes<N> {
             Call::Written { node } => self.ask(node, |it| it.written()),
             Call::Propose { node, data } => self.ask(node, |it| it.propose(data)),
             Call::Read { node, request } => self.ask(node, |it| it.read(request)),
-            Call::Change { node, members } => self.ask(node, |it| it.change(members)),
+            Call::Change { node, members, request } => {
+                self.ask(node, |it| it.named_change(members, request.unwrap_or_default()))
+            }
             Call::Transfer { node, to } => self.ask(node, |it| it.transfer(to)),
             Call::Campaign { node } => self.ask(node, |it| it.campaign()),
             Call::Timeout { node, ticks } => self.ask(node, |it| it.timeout(ticks)),
@@ -376,7 +444,8 @@ impl<N: Node> Nodes<N> {
     fn start(&mut self, start: Start) -> Output {
         guard(|| {
             let node = start.node;
-            self.0.insert(node, (N::start(start)?, None));
+            let reported = Reported { is_verbose: start.verbose, ..Reported::default() };
+            self.0.insert(node, (N::start(start)?, reported));
             Ok(self.ask(node, |_| Ok(())))
         })
     }
@@ -387,10 +456,10 @@ impl<N: Node> Nodes<N> {
         guard(|| {
             act(it)?;
             let mut output = it.output();
-            let status = Some(it.status());
-            if *reported != status {
-                *reported = status;
-                output.status = status;
+            output.status = news(&mut reported.status, Some(it.status()));
+            output.progress = news(&mut reported.progress, it.progress());
+            if reported.is_verbose {
+                output.view = news(&mut reported.view, it.view());
             }
             Ok(output)
         })

@@ -38,7 +38,7 @@ impl Node for MyRaft {
 
 fn main() -> std::io::Result<()> {
     serve::<MyRaft>(&Hello {
-        protocol: 1,
+        protocol: 2,
         name: "my raft",
         version: "0.1.0",
         // Add a capability once you have written its call, such as `campaign`.

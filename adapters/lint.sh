@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# Runs the formatters, linters and type checkers on the adapters, after build.sh. Name languages to
+# check only those: `adapters/lint.sh go rust`. ESLint and Prettier are part of `npm run lint`.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
+
+lint_go() {
+  local unformatted
+  unformatted=$(gofmt -l . ../tools)
+  if [[ -n $unformatted ]]; then
+    printf 'not formatted; in adapters/, type: gofmt -w %s\n' $unformatted >&2
+    return 1
+  fi
+  go vet -C go . ./protocol
+  go vet -C etcd -trimpath ./...
+  for version in 3.5.4 3.6.0; do
+    go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .
+  done
+}
+
+lint_rust() {
+  for crate in rust raft-rs; do
+    cargo fmt --check --manifest-path "$crate/Cargo.toml"
+    # In the folder and the profile of the build, so that its macros and build scripts are reused.
+    cargo clippy --quiet --release --locked --all-targets --target-dir raft-rs/target \
+      --manifest-path "$crate/Cargo.toml" -- --deny warnings
+  done
+}
+
+lint_python() {
+  local tools=../.whitewater/python
+  [[ -x $tools/bin/pip ]] || python3 -m venv "$tools"
+  "$tools/bin/pip" install --quiet --disable-pip-version-check -r python/lint-requirements.txt
+  "$tools/bin/ruff" format --check --no-cache python
+  "$tools/bin/ruff" check --no-cache python
+  "$tools/bin/mypy" --strict --cache-dir "$tools/cache" python
+}
+
+lint_javascript() {
+  ../node_modules/.bin/tsc -p .
+}
+
+(($# > 0)) || set -- go rust python javascript
+for language; do
+  if ! declare -F "lint_$language" >/dev/null; then
+    echo "there is no language $language; name go, rust, python or javascript" >&2
+    exit 2
+  fi
+  "lint_$language"
+done
