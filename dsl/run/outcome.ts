@@ -37,6 +37,9 @@ import type { Failure, GoldenUpdate, Problem, TestResult, Verdict } from './resu
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
 
+const SILENT =
+  'if it loops or waits for ever, --calls-out calls.jsonl saves its calls for a debugger; if it is only slow, raise --adapter-timeout';
+
 /** A request of a client, its statement, and all requests before it. */
 interface Requested {
   readonly client: number;
@@ -189,7 +192,7 @@ export class Outcome {
       expected: 'an answer to every call',
       observed: lastOutput,
     };
-    if (isSilent) this.fail('stalled', this.state.frames.current(), problem);
+    if (isSilent) this.fail('stalled', this.state.frames.current(), { ...problem, why: [SILENT] });
     else this.violate('violated', 'assertion', problem);
   }
 

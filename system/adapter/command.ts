@@ -9,6 +9,9 @@ import { AdapterProcess, type Taps } from './process.ts';
 /** Seconds that an adapter may take for an answer. */
 export const TIMEOUT_SECONDS = 30;
 
+/** All that were opened. They share one listener, because Node warns about many. */
+const adapters: Adapter[] = [];
+
 /** How an adapter is started. */
 export interface AdapterOptions {
   /** The program and its arguments, quoted as for a shell, or as a list. */
@@ -37,7 +40,8 @@ export function openAdapter(
           ...taps,
         }),
     );
-    process.once('exit', () => opened.end());
+    if (adapters.length === 0) process.once('exit', () => adapters.forEach((one) => one.end()));
+    adapters.push(opened);
     return opened;
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;
