@@ -43,7 +43,7 @@ const PROGRESS = {
 
 export function progressText(progress: Progress): string {
   const version = packageVersion();
-  const head = { format: FORMAT, version, checksum: checksumOf([version, progress]) };
+  const head = { format: FORMAT, version, checksum: checksumOf([version, progress], sorted) };
   return JSON.stringify({ ...head, ...progress });
 }
 
@@ -56,7 +56,7 @@ export function readProgress(text: string): { version?: string; progress?: Progr
     >;
     const isFirstFormat = (format ?? version ?? checksum ?? stored.edition) === undefined;
     const isWhole =
-      isFirstFormat || (format === FORMAT && checksum === checksumOf([version, stored]));
+      isFirstFormat || (format === FORMAT && checksum === checksumOf([version, stored], sorted));
     const progress = { edition: '0.5', ...stored } as Progress;
     return {
       ...(typeof version === 'string' && { version }),
@@ -72,8 +72,14 @@ export function readProgress(text: string): { version?: string; progress?: Progr
 }
 
 /** Eight digits that change with the value. */
-export function checksumOf(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
+export function checksumOf(value: unknown, replacer?: typeof sorted): string {
+  return createHash('sha256').update(JSON.stringify(value, replacer)).digest('hex').slice(0, 8);
+}
+
+/** A tool that rewrites JSON may change the order of keys. */
+function sorted(_key: string, value: unknown): unknown {
+  if (!fits(value, {}) || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Errors: throws if the coverage is damaged. */

@@ -126,6 +126,13 @@ describe('a campaign', () => {
     expect(readdirSync(folder)).toEqual([OLD_PROGRESS]);
   });
 
+  test('continues after a tool has rewritten its JSON', async () => {
+    const { name, text } = await newProgress();
+    const reversed = Object.fromEntries(Object.entries(JSON.parse(text) as object).reverse());
+    const folder = folderWith({ [name]: `\uFEFF${JSON.stringify(reversed, null, 2)}` });
+    expect(await fuzz(folder)).toMatchObject({ status: 0, err: '' });
+  });
+
   test('of a newer version is refused', async () => {
     const { name, text } = await newProgress();
     const { err } = await fuzz(folderWith({ [name]: text.replace(VERSION, '9.1.0') }));
@@ -158,6 +165,7 @@ test('a trace of 0.1.0 opens whole, and a newer one is refused', async () => {
   const { notices, recorded } = await traceOf(text);
   expect([notices, recorded.result.verdict]).toEqual([[], 'passed']);
   expect(recorded.events).toHaveLength(text.trim().split('\n').length - 2);
+  expect((await traceOf(text.replaceAll('\n', '\r'))).recorded).toEqual(recorded);
   await expect(traceOf(text.replace('0.1.0', '9.1.0'))).rejects.toThrow('needs Whitewater 9.1.0');
 });
 

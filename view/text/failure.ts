@@ -81,7 +81,8 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
       return hanging(printable(line), width - 2).map((part) => mark(part));
     });
     const title = hanging('- golden lines, + what `show` prints now:', width);
-    return [[...title, ...indented(lines)]];
+    const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
+    return [[...title, ...indented(lines), ...advice]];
   }
   const way = stepsOf(failure);
   const logs = logsBeside(way, failure.events);

@@ -168,11 +168,15 @@ async function* linesOf(bytes: ReadableStream<Uint8Array>): AsyncGenerator<strin
   const reader = bytes.getReader();
   const decoder = new TextDecoder();
   let rest = '';
+  let isAfterReturn = false;
   try {
     while (rest.length <= LINE_MAX) {
       const { done, value } = await reader.read();
       if (done) break;
-      const lines = decoder.decode(value, { stream: true }).split('\n');
+      const text = decoder.decode(value, { stream: true });
+      // A piece may end between CR and LF.
+      const lines = (isAfterReturn ? text.replace(/^\n/, '') : text).split(/\r\n?|\n/);
+      isAfterReturn = text.endsWith('\r');
       lines[0] = rest + lines[0];
       rest = lines.pop() ?? '';
       yield* lines;
