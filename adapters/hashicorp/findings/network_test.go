@@ -68,7 +68,7 @@ func (t *transport) TimeoutNow(to raft.ServerID, at raft.ServerAddress, q *raft.
 }
 
 func (t *transport) InstallSnapshot(to raft.ServerID, at raft.ServerAddress, q *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, data io.Reader) error {
-	time.Sleep(10 * time.Millisecond) // otherwise a loop of snapshots would stop the clock
+	time.Sleep(100 * time.Millisecond) // otherwise a loop of snapshots would stop the clock
 	return t.send(to, q, func() error { return t.Transport.InstallSnapshot(to, at, q, r, data) })
 }
 
