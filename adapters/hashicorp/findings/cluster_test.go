@@ -4,6 +4,7 @@
 package findings
 
 import (
+	"flag"
 	"fmt"
 	"io"
 	"strconv"
@@ -14,8 +15,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 )
+
+var withLog = flag.Bool("log", false, "show the log of the library")
 
 type cluster struct {
 	*testing.T
@@ -77,6 +81,9 @@ func address(i int) raft.ServerAddress { return raft.ServerAddress(id(i)) }
 func (c *cluster) config(i int) *raft.Config {
 	config := raft.DefaultConfig()
 	config.LocalID, config.LogOutput = id(i), io.Discard
+	if *withLog {
+		config.Logger = hclog.New(&hclog.LoggerOptions{Name: fmt.Sprint("n", i), Output: c.Output()})
+	}
 	c.configure(config)
 	return config
 }

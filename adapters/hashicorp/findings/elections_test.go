@@ -20,6 +20,18 @@ func TestAMajorityWithANewVoterElectsNoLeader(t *testing.T) {
 	})
 }
 
+// runFollower never campaigns without a vote in the latest configuration, even if that is not
+// committed. Section 4.2.2 of the thesis has this example.
+func TestAnInterruptedRemovalOfTheLeaderLeavesNone(t *testing.T) {
+	run(t, "VV", defaults, func(c *cluster) {
+		c.partition()
+		c.nodes[0].RemoveServer(id(0), 0, 0)
+		time.Sleep(time.Second)
+		c.heal()
+		c.expectNoLeader("both nodes run and are connected")
+	})
+}
+
 func (c *cluster) expectNoLeader(although string) {
 	c.Helper()
 	c.candidate.Store(anyone)
@@ -73,4 +85,18 @@ func TestACrashDuringAVoteLosesAnAcknowledgedWrite(t *testing.T) {
 func (c *cluster) transfer(from, to int) {
 	c.nodes[from].LeadershipTransferToServer(id(to), address(to))
 	time.Sleep(100 * time.Millisecond)
+}
+
+// heartbeat takes every response for contact, and does not look at its term.
+func TestRefusedHeartbeatsKeepAReplacedLeader(t *testing.T) {
+	run(t, "VVV", defaults, func(c *cluster) {
+		// After n2 was away, replication to it pauses for up to ten seconds, but heartbeats do not.
+		c.partition([]int{0, 1})
+		time.Sleep(12 * time.Second)
+		c.heal()
+		time.Sleep(time.Second)
+		c.replaceLeaderUnnoticed([]int{0, 2})
+		time.Sleep(5 * time.Second)
+		c.harm(c.nodes[0].State() == raft.Leader, "ten leases after all others have left its term, n0 is a %v", c.nodes[0].State())
+	})
 }

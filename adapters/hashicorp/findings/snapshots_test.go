@@ -35,6 +35,54 @@ func TestAFollowerInstallsTheSameSnapshotForEver(t *testing.T) {
 	})
 }
 
+// appendEntries looks for the previous entry in the log, also if the snapshot ends with it.
+func TestOneLostResponseAfterASnapshotStopsAFollower(t *testing.T) {
+	run(t, "VVV", defaults, func(c *cluster) {
+		c.partition([]int{0, 1})
+		c.write(0, make([]string, raft.DefaultConfig().TrailingLogs+1)...)
+		c.must(c.nodes[0].Raft.Snapshot().Error())
+		c.heal()
+		n := c.nodes[2]
+		c.await("n2 installs the snapshot", func() bool { return n.restores.Load() == 1 })
+		var isLost atomic.Bool
+		c.intercept(func(_, to int, request any, deliver func() error) error {
+			err := deliver()
+			if to == 2 && hasEntries(request) && !isLost.Swap(true) {
+				return errLost
+			}
+			return err
+		})
+		c.write(0, "a")
+		c.await("n2 has installed it three times", func() bool { return n.restores.Load() == 3 })
+		c.harm(n.applied() == "", "n2 installs the same snapshot again and again, and has %q of \"a\"", n.applied())
+	})
+}
+
+// The same defect, where only the follower has compacted its log.
+func TestAFollowerRefusesWhatItsSnapshotCovers(t *testing.T) {
+	run(t, "VVV", shortLogs, func(c *cluster) {
+		c.intercept(func(_, to int, _ any, deliver func() error) error {
+			if err := deliver(); to != 2 {
+				return err
+			}
+			return errLost
+		})
+		c.write(0, "a", "b", "c")
+		n := c.nodes[2]
+		c.await("n2 applies", func() bool { return n.applied() == "abc" })
+		c.must(n.Raft.Snapshot().Error())
+		c.heal()
+		c.write(0, "d")
+		time.Sleep(time.Minute)
+		c.harm(n.applied() == "abc", "after a minute, n2 has %q of \"abcd\"", n.applied())
+	})
+}
+
+func hasEntries(request any) bool {
+	q, ok := request.(*raft.AppendEntriesRequest)
+	return ok && len(q.Entries) > 0
+}
+
 // installSnapshot does not compare the snapshot with what the node has applied.
 func TestALateSnapshotTakesTheStateBack(t *testing.T) {
 	run(t, "VVV", shortLogs, func(c *cluster) {
