@@ -273,7 +273,7 @@ function mirrored(node: Node): MirroredNode {
 function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
   const { remote, mirror } = mirrored(node);
   if (call.call !== 'snapshot') mirror.writesInRow = 0;
-  const ahead = turn === undefined ? undefined : remote.reach(turn);
+  const ahead = turn === undefined ? undefined : remote.reach(turn, call);
   return (ahead ?? remote.ask(call)).refused;
 }
 

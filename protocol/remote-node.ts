@@ -30,6 +30,11 @@ export function addressed(node: number, asked: NodeCall): Call<NodeCall['call']>
   return asked.call === 'step' ? { node, call: 'step', body: asked.body } : { node, ...asked };
 }
 
+/** A read gets a new name if the attempt before it has ended, which a guess cannot foresee. */
+function readNameOf(asked: Asked | undefined): string | undefined {
+  return typeof asked === 'object' && asked.call === 'read' ? asked.request : undefined;
+}
+
 export class RemoteNode {
   /** Names the node in calls. The adapter may not have it, or it may have gone on as another copy. */
   number = 0;
@@ -121,10 +126,10 @@ export class RemoteNode {
   }
 
   /** The world has come to something. Returns the answer if the node has given it already. */
-  reach(turn: Turn): AdapterOutput | undefined {
+  reach(turn: Turn, call?: NodeCall): AdapterOutput | undefined {
     const { guesses } = this;
     const [next] = guesses;
-    if (next?.turn !== turn) {
+    if (next?.turn !== turn || readNameOf(next.asked) !== readNameOf(call)) {
       this.goBack();
       return undefined;
     }

@@ -369,13 +369,12 @@ function loseContact(contact: Contact): void {
 }
 
 /** Whether a leader steps down because it hands over, or because its disk has a write to finish. */
-function makesWay({ out, raft }: WorldView, { disk }: Server): boolean {
+function makesWay({ out }: WorldView, { disk }: Server): boolean {
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
     return true;
   if (disk.pending.length === 0) return false;
-  // Only an implementation that claims this says when its disk is the reason.
-  if (!raft.about.can.has('stalled-disks')) return true;
-  return [...out.events].some(
-    (event) => event.kind === 'stepped-down' && event.reason === 'stalled-disk',
+  // Unless it gives another reason.
+  return [...out.events].every(
+    (event) => event.kind !== 'stepped-down' || ['stalled-disk', 'unknown'].includes(event.reason),
   );
 }

@@ -29,6 +29,11 @@ export class LeaseWatch implements Listener {
     if (code === 'campaign' || code === 'forget-leader') this.hurried(server);
     else if (code === 'pause' || code.startsWith('clock stops')) this.stopped(server);
     else if (code.startsWith('clock ')) this.checkPaces();
+    else if (code.startsWith('leaderTimeout') && insideOf(server.core) === undefined) {
+      // When that timer runs out cannot be seen.
+      const { timeoutGiven, options } = server;
+      if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
+    }
   }
 
   /** A node can also be elected while its clock is stopped. */
@@ -62,14 +67,11 @@ export class LeaseWatch implements Listener {
    * second assumption if the node heard from its leader less than the shortest election timeout
    * ago.
    */
-  hurried({ id, name, core: node }: Server): void {
-    const core = insideOf(node);
-    if (core === undefined || core.role.kind === 'leader') return;
-    const isWaiting =
-      core.leaderId !== NOBODY && core.electionElapsed < core.options.electionTimeoutTicksMin;
-    if (!isWaiting && core.promisedTicks === 0) return;
+  hurried(server: Server, inTicks = 0): void {
+    const { id, name } = server;
     const { now } = this.world;
-    const until = Math.max(...this.leadersByLease(id).map((leader) => now + leaseTicks(leader)));
+    if (!mayBeWaiting(server, now)) return;
+    const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
     if (until <= this.doubtUntil) return;
     this.doubtUntil = until;
     const why = `the scenario kept ${name} from waiting for its leader (tick ${now})`;
@@ -126,6 +128,19 @@ export class LeaseWatch implements Listener {
     copy.doubtUntil = this.doubtUntil;
     return copy;
   }
+}
+
+/** Whether a node may still be bound to wait for its leader, also one from before a restart. */
+function mayBeWaiting(server: Server, now: number): boolean {
+  const { core: node, options, incarnation, since } = server;
+  if (node === null || node.role.kind === 'leader') return false;
+  const core = insideOf(node);
+  if (core === undefined) {
+    return node.leaderId !== NOBODY || (incarnation > 1 && now - since <= leaseTicks(server));
+  }
+  const hasHeard =
+    core.leaderId !== NOBODY && core.electionElapsed < options.electionTimeoutTicksMin;
+  return hasHeard || core.promisedTicks > 0;
 }
 
 /** The longest time, in ticks of the world, until the present leases of a leader have ended. */

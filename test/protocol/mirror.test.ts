@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../protocol/index.ts';
+import { answerer } from './core-adapter.ts';
+
+type Twist = (answer: AdapterOutput, call: Call) => unknown;
+
+function adapterWith(twist: Twist): Adapter {
+  return new Adapter(() =>
+    connectionTo(() => {
+      const answer = answerer();
+      return (call) => twist(answer(call) as AdapterOutput, call);
+    }),
+  );
+}
+
+function run(lines: string, twist: Twist = (answer) => answer) {
+  const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
+  expect(diagnostics).toEqual([]);
+  return runTest(tests[0], { raft: adapterWith(twist) });
+}
+
+const ONE_WRITE = 'cluster of 3; campaign 0; settle; client a; tick 10';
+
+test.each([
+  [{ fixed: { preVote: true } }, '`preVote` in both `options` and `fixed`: keep it'],
+  [
+    { contract: { firstEntry: 'members', joiners: 'first-members' } },
+    'leave out `contract.joiners`',
+  ],
+  [{ can: ['joint-consensus'] }, 'but not `changes`: add'],
+  [{ can: [], options: [], fixed: { jointConsensus: true } }, '`can` lacks `joint-consensus`: add'],
+  [{ can: ['changes'] }, '`contract.snapshots` is `library`, but `can` lacks `snapshots`: add'],
+  [{ contract: { ids: 'sometimes' } }, 'expected "reusable", "never-reused"'],
+])('a hello with %j is refused with what to do', (part, sentence) => {
+  expect(() => adapterWith((hello) => ({ ...hello, ...part }))).toThrow(sentence);
+});
+
+test.each([
+  [{ compact: 1 }, 'n0 removes the entries up to 1, but has stored no snapshot'],
+  [{ entries: [{ index: 2, term: 0, kind: 'no-op' }] }, 'n0 appends 2@0 after 1@1'],
+  [{ entries: [{ index: 2, term: 1, kind: 'configuration' }] }, 'without `members`: add them'],
+])('the write %j is reported as the library’s', (write, sentence) => {
+  const { failure } = run(ONE_WRITE, (answer, { call }) =>
+    call === 'propose' ? { write } : answer,
+  );
+  expect(failure?.message).toContain(sentence);
+});
+
+test('writes without end are a finding, and no overflow of the stack', () => {
+  const { failure } = run(ONE_WRITE, (answer, { call }) =>
+    call === 'written' ? { write: {} } : answer,
+  );
+  expect(failure?.message).toContain('with another write 500 times in a row');
+});
+
+test('the library gets a transfer that it must refuse', () => {
+  const calls: string[] = [];
+  const { verdict } = run(
+    `${ONE_WRITE}; expect error leads-already: transfer leadership to 0`,
+    (answer, { call }) => {
+      calls.push(call);
+      return answer;
+    },
+  );
+  expect([verdict, calls.includes('transfer')]).toEqual(['passed', true]);
+});
+
+test('two attempts of a read that arrive in one tick are both answered', () => {
+  const lines =
+    'cluster of 1; campaign 0; tick 5; hold client-request; client 1 reads x; tick 30; release; tick 300';
+  expect(run(lines).failure?.message).toBeUndefined();
+});
+
+test('a forced campaign that breaks a lease is not held against a library', () => {
+  const lines =
+    'cluster of 3 with leases on; campaign 0; tick 10; cut 0 <-> {1 2}; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; client 2 reads x by lease from 0; settle';
+  const { verdict, notes } = run(lines);
+  expect([verdict, notes.join()]).toEqual([
+    'passed',
+    expect.stringContaining('lease reads are not checked'),
+  ]);
+});
