@@ -95,7 +95,9 @@ export function shownLines(shown: Shown, scope: Scope): readonly string[] {
       return cutLines(world.network.everCut(), world);
     case 'trace': {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
-      return eventLines((world.trace?.events ?? []).slice(-count)).map(printable);
+      // A library's log may have real times, which no golden line could match.
+      const events = world.trace?.events.filter(({ said }) => said === undefined) ?? [];
+      return eventLines(events.slice(-count)).map(printable);
     }
     case 'request':
       return requestLines(shown.client, shown.sequence, scope);

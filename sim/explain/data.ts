@@ -19,7 +19,7 @@ export function whyValue(world: World, id: NodeId, key: string | null): readonly
   if (!isRunning(server) || world.setup.machine !== undefined) return [];
   const { lastApplied: applied } = server.machine;
   const { committedIndex: committed } = world.checker;
-  const writes = writesOf(server);
+  const writes = writesOf(world, server);
   const last = writes.findLast((entry) => isWriteOf(key, entry));
   const commit = last && commitOf(world, last);
   const written = last && clause('written', [id], { ...last, key, tick: commit?.tick }, commit);
@@ -33,12 +33,12 @@ export function whyValue(world: World, id: NodeId, key: string | null): readonly
 }
 
 /** The commands that took effect at a node after its snapshot, found by applying them again. */
-function writesOf(server: Seen): readonly Entry[] {
+function writesOf(world: World, server: Seen): readonly Entry[] {
   const { log, snapshot } = server.core;
   const replayed =
     log.baseIndex > 0 && snapshot !== null
       ? StateMachine.ofText(snapshot.data)
-      : new StateMachine();
+      : new StateMachine(world.setup.sessionsMax);
   return entriesOf(server).filter((entry) => {
     if (entry.index <= replayed.lastApplied || entry.index > server.machine.lastApplied)
       return false;

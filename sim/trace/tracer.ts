@@ -117,23 +117,25 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   writing(server: Server, core: NodeView, write: PendingWrite): void {
-    write.cause = this.recordWrite(server, core, 'write', write.fromIndex);
+    write.cause = this.recordWrite(server, core, 'write', write.fromIndex, write);
   }
 
   synced(server: Server, core: NodeView, fromIndex: LogIndex): void {
-    this.recordWrite(server, core, 'sync', fromIndex);
+    this.recordWrite(server, core, 'sync', fromIndex, server.disk);
   }
 
-  /** Records a write of the node's present state, with the requests whose entries are in it. */
+  /** Records a write, with the requests whose entries are in it. */
   private recordWrite(
     { id }: Server,
     core: NodeView,
     kind: 'write' | 'sync',
     fromIndex: LogIndex,
+    { term, votedFor }: Pick<PendingWrite, 'term' | 'votedFor'>,
   ): number {
-    const { currentTerm: term, log } = core;
-    const { lastIndex } = log;
-    const what = `term ${term}, its vote and the log up to ${lastIndex}`;
+    const { lastIndex } = core.log;
+    // A library may write its term and its vote one after the other.
+    const vote = votedFor === core.votedFor ? ', its vote' : '';
+    const what = `term ${term}${vote} and the log up to ${lastIndex}`;
     const text = kind === 'write' ? `starts to write ${what}` : `makes ${what} durable`;
     const requests = fromIndex === 0 ? [] : requestsAfter(core, fromIndex - 1, lastIndex);
     return this.record({ kind, node: id, text, requests, change: { kind, term, lastIndex } });

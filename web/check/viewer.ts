@@ -1,6 +1,7 @@
 // The single file, opened from disk without a network.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { scratchFile, viewerOf, whitewater } from './browser.ts';
 import {
   assertAccessible,
@@ -49,6 +50,29 @@ check(
   },
   OFFLINE,
 );
+
+check('a library’s log lines and views are shown as text', async (page) => {
+  const trace = scratchFile('plain.jsonl');
+  whitewater('run', scratchFile('failing.raft', FAILING), '--trace-out', trace);
+  const text = '<img src=x onerror=alert(1)>';
+  const lines = readFileSync(trace, 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const event = JSON.parse(line) as { kind: string };
+      const said = { timer: 'log', sync: 'view' }[event.kind];
+      return said === undefined
+        ? line
+        : JSON.stringify({ ...event, kind: 'note', change: null, said, text });
+    });
+  await visit(page, viewerOf(scratchFile('talking.jsonl', `${lines.join('\n')}\n`)));
+  await sees(page, '.steps samp', `n2 logs: ${text}`);
+  await page.locator('#filter').fill('logs:');
+  await sees(page, '.list [data-kind=log]', text);
+  await page.getByRole('tab', { name: 'State' }).click();
+  assert.deepEqual(await page.locator('.state samp').allTextContents(), [text]);
+  await assertAccessible(page);
+});
 
 check('a trace file shows the same logs as its scenario', async (page) => {
   const [scenario, trace] = ['scenarios/replication/figure-7.raft', scratchFile('trace.jsonl')];

@@ -1,7 +1,8 @@
 // Writes a change into a scenario. Each way to write it is run before it is accepted, the most
 // readable first, so a fork never changes the past.
 
-import { isClient, type TraceEvent } from '../../sim/index.ts';
+import { parseFile } from '../../dsl/index.ts';
+import { endpointNamed, isClient, type TraceEvent } from '../../sim/index.ts';
 import { Draft } from './draft.ts';
 import { type Edit, insertBefore, unfold, writeInto, writeRecovery } from './edits.ts';
 import type { Offer } from './offers.ts';
@@ -140,9 +141,16 @@ function attempt(job: Job, gap: Gap, text: string): Fork {
 
 /** Only a plan can name the nodes that a random run adds, so the test becomes one if it must. */
 function withAddedNodes({ scenario, old }: Job, edit: Edit): Edit {
-  const error = testOf({ ...scenario, text: edit.draft.text });
-  const unknown = typeof error === 'string' ? /no node n(\d+)/.exec(error) : null;
-  if (unknown === null || Number(unknown[1]) >= old.nodes) return edit;
+  const { text } = edit.draft;
+  const error = parseFile(scenario.path, text, scenario.files).diagnostics.at(0);
+  if (error?.code !== 'no-such-node') return edit;
+  const { line, column, endColumn } = error.span;
+  const name =
+    text
+      .split('\n')
+      .at(line - 1)
+      ?.slice(column - 1, endColumn - 1) ?? '';
+  if (!((endpointNamed(name) ?? Number(name)) < old.nodes)) return edit;
   return { draft: edit.draft.replace(old.test.clusterSpan.line, 0, ['plan']), line: edit.line + 1 };
 }
 

@@ -214,7 +214,10 @@ export function statusOf(node: NodeState, id: number): string {
   if (isPaused) return `${state}, paused`;
   if (state.endsWith('candidate')) {
     if (members?.outgoing.length !== 0) return `${state}, ${counted(ballots.length, 'vote')}`;
-    const missing = (members.voters.length >> 1) + 1 - ballots.length;
+    const missing =
+      (members.voters.length >> 1) +
+      1 -
+      members.voters.filter((voter) => ballots.includes(voter)).length;
     return missing > 0 ? `${state}, needs ${counted(missing, 'more vote')}` : state;
   }
   if (members === null || state === 'read-only' || members.voters.includes(id)) return state;
