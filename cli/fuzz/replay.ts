@@ -32,6 +32,7 @@ import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
 import { openTicket } from '../ticket.ts';
+import { savedRun } from './saved-run.ts';
 import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
@@ -85,33 +86,41 @@ export async function replayCommand(
   };
   const progress = await createProgress(host);
   const known = modules.known?.match(result);
+  const { interrupted } = host;
+  const plan = (): string => run.planText([`ticket ${ticket.trim()}`]);
+  const isNews = result.failure !== undefined && known?.isAccepted !== true;
+  const saved = isNews
+    ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, progress)
+    : undefined;
+  // A trace file has the text of the random run, so its failure names the lines of that.
+  const own =
+    isNews && (saved === undefined || traced !== undefined)
+      ? await explainTest(engine, test, result, interrupted, progress)
+      : result;
   const outcome: TestOutcome = {
     warnings,
     known,
-    result: known?.isAccepted
-      ? result
-      : await explainTest(engine, test, result, host.interrupted, progress),
-    sources: test.sources,
+    result: saved?.result ?? own,
+    sources: (saved?.test ?? test).sources,
     path: tracing.path,
     replay,
   };
   progress.hide();
-  tracing.end(outcome.result, replay, engine);
+  tracing.end(own, replay, engine);
   traced?.close();
   const tally = new Tally(host);
   tally.count(outcome);
-  const { interrupted } = host;
   if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
   else {
-    const finished = await asScenario(run, replay, engineOf(modules), interrupted);
-    reporter.tested({ ...outcome, replay: await keepPage(finished) });
+    const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
+    reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
-    const plan = run.planText([`ticket ${ticket.trim()}`]);
-    replaceFile(target, plan, typed.save);
+    const text = plan();
+    replaceFile(target, text, typed.save);
     if (typed.json === true) {
-      writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(plan) });
-    } else host.out.write(`${savedLines(typed.save, plan, typed)}\n`);
+      writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(text) });
+    } else host.out.write(`${savedLines(typed.save, text, typed)}\n`);
   }
   await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
   const stale = accountLines({ gaps: [], knownFindings: modules.known?.summary({}) });
@@ -121,7 +130,7 @@ export async function replayCommand(
   const { status } = tally.summary(1, interrupted.aborted);
   if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
   const { openPrompt } = await import('../repl/repl.ts');
-  const text = run.planText([`ticket ${ticket.trim()}`]);
+  const text = plan();
   const file = { path: resolve(host.folder, 'ticket.raft'), shown: 'ticket.raft' };
   const opening = { file, text, test: 0, isKnown: true };
   const opened = await openPrompt(opening, { ...testedIn(typed), seed: spec.seed }, host);
