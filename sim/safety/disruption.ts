@@ -56,6 +56,8 @@ export class DisruptionWatch implements Listener {
   private contacts: Contact[];
   private leader: NodeId = NOBODY;
   private term: Term = 0;
+  /** Whether the leader got a response of a later term. */
+  private isOutdated = false;
   /** The highest term that any node campaigned for. */
   private campaignedTerm: Term = 0;
   /** The index of the leader's newest configuration, and its own clock when that was noticed. */
@@ -112,6 +114,8 @@ export class DisruptionWatch implements Listener {
   }
 
   answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
+    // A leader that learns of a later term may step down without entering it.
+    if (term > this.term && server.id === this.leader) this.isOutdated = true;
     if (term !== this.term || server.id !== this.leader || this.isBusy(server)) return;
     const contact = this.contacts[by];
     if (!this.hasRpcs) contact.answeredAt = server.ownTicks;
@@ -206,6 +210,7 @@ export class DisruptionWatch implements Listener {
       this.leader = id;
       this.term = currentTerm;
       this.configurationIndex = -1;
+      this.isOutdated = false;
       this.forget();
     }
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
@@ -293,7 +298,8 @@ export class DisruptionWatch implements Listener {
     tick: number,
     { rule, what, observed }: Record<'rule' | 'what' | 'observed', string>,
   ): void {
-    if (currentTerm !== this.term + 1) return;
+    // Followers may vote for their own leader, whose campaign shows that it no longer leads.
+    if (currentTerm !== this.term + 1 || server.id === this.leader) return;
     if (!hasMajority(configuration, (id) => (this.contacts.at(id)?.since ?? NEVER) < tick)) return;
     this.world.reportViolation({
       property: 'no-disruption',
@@ -307,7 +313,7 @@ export class DisruptionWatch implements Listener {
   }
 
   private checkStepDown({ id, name, ownTicks }: Server, node: NodeView): void {
-    if (id !== this.leader || node.currentTerm !== this.term) return;
+    if (id !== this.leader || node.currentTerm !== this.term || this.isOutdated) return;
     const span = node.options.electionTimeoutTicksMin;
     // With a new configuration, other nodes count than at the leader's last check.
     if (ownTicks - this.configuredAt < span) return;

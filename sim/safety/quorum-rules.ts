@@ -100,13 +100,28 @@ function neighbours(
   if (offset < 0) return [];
   const own = configurations[offset];
   const previous = configurations[offset - 1] as ConfigurationAt | undefined;
-  const next = configurations.at(offset + 1);
-  const found = next === undefined || isJoint(own.configuration) ? [] : [next.configuration];
+  // The same call may have appended others. What follows a joint one counts once a quorum has that.
+  const found: Configuration[] = [];
+  for (let at = offset; at + 1 < configurations.length; at++) {
+    if (isOpenJoint(history, node, configurations[at])) break;
+    found.push(configurations[at + 1].configuration);
+  }
   if (previous === undefined || index > own.index) return found;
   // The old members may commit what precedes a change. If only one voter changes, they may also commit
   // the change itself, because each of their majorities meets each new one (thesis 4.1).
   const isSingle = !isJoint(own.configuration) && !isJoint(previous.configuration);
   return index < own.index || isSingle ? [...found, previous.configuration] : found;
+}
+
+function isOpenJoint(
+  history: History,
+  { log }: NodeView,
+  { index, configuration }: ConfigurationAt,
+): boolean {
+  const entry = log.entryAt(index);
+  if (entry === undefined || index <= history.committedIndex || !isJoint(configuration))
+    return false;
+  return !hasMajority(configuration, (id) => stores(history.world.nodes[id], entry));
 }
 
 /** Half of the voters are enough only if no node without the entry can be elected by its own members. */
