@@ -17,8 +17,9 @@ export const campaign = statement({
     const start = (id: number): boolean => {
       if (!faults.startCampaign(world, id, force ? { preVote: false, force } : {})) return false;
       const server = world.node(id);
-      // Another implementation may act only when its write is complete.
-      const isKnown = world.raft.about.isAlwaysCurrent || server.disk.pending.length === 0;
+      // An implementation may act only when its write is complete.
+      const isKnown =
+        world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
       if (isKnown && !world.halted) ignored ??= ignoredBy(server);
       return true;
     };

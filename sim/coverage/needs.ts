@@ -14,11 +14,7 @@ const FAMILY_NEEDS: Readonly<Partial<Record<Family, Capability>>> = {
 /** By capability: the situations that need it, besides those of its family. */
 const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> = {
   'automatic-promotion': ['learner-caught-up', 'learner-promotes-itself', 'promotion-refused'],
-  'check-quorum': [
-    'leader-loses-quorum',
-    'vote-refused-hears-leader',
-    'pre-vote-refused-hears-leader',
-  ],
+  'check-quorum': ['leader-loses-quorum'],
   'concurrent-writes': ['commit-before-own-disk', 'overtaken-write', 'answer-waits-for-disk'],
   'damaged-memory': ['damaged-entry-not-applied', 'damaged-entry-not-taken'],
   'inner-state': [
@@ -36,6 +32,23 @@ const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> =
     'stale-read-behind',
     'transfer-aborted',
     'window-full',
+    // A refusal may be silence, which shows neither that there was one nor its reason.
+    'log-mismatch-refused',
+    'old-leader-refused',
+    'pre-vote-lost',
+    'pre-vote-refused-hears-leader',
+    'pre-vote-refused-log-behind',
+    'restarted-voter-refuses',
+    'vote-refused-hears-leader',
+    'vote-refused-log-behind',
+    'vote-refused-term-over',
+    'vote-refused-voted',
+    // Nothing says whether a library forwards reads, or refuses requests instead of holding them.
+    'change-refused-in-progress',
+    'read-asked-of-former-leader',
+    'read-through-follower',
+    'read-waits-for-apply',
+    'request-refused-in-transfer',
   ],
   'joint-consensus': [
     'joint-configuration',
@@ -50,7 +63,6 @@ const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> =
   changes: ['promotion-under-load'],
   'lease-reads': ['lease-read-at-once', 'lease-run-out'],
   'members-on-append': ['configuration-rolled-back'],
-  'pre-vote': ['pre-vote-refused-hears-leader', 'pre-vote-refused-log-behind', 'pre-vote-lost'],
   reads: ['read-under-load'],
   recovery: ['cluster-recovered', 'server-fenced-off'],
   'reused-ids': ['wiped-server-comes-back'],

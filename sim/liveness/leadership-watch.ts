@@ -290,11 +290,10 @@ function hasSentAll({ evidence, nodes }: World, leader: NodeView, target: NodeId
     return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
   }
   // During a write, a leader may have entries that it has not shown yet.
-  return (
-    leader.role.kind === 'leader' &&
-    nodes[id].disk.pending.length === 0 &&
-    evidence.acknowledged(leader, target) === log.lastIndex
-  );
+  if (leader.role.kind !== 'leader' || nodes[id].disk.pending.length > 0) return false;
+  const acknowledged = evidence.acknowledged(leader, target);
+  const isSent = acknowledged > 0 && leader.role.nextIndex[target] === log.lastIndex + 1;
+  return isSent || acknowledged === log.lastIndex;
 }
 
 /**

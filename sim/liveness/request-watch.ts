@@ -263,15 +263,26 @@ export class RequestWatch implements Listener {
     wait: Extract<Wait, { for: 'clear-links' }>,
   ): string | undefined {
     const { world } = this;
-    const { term, configuration, since, sent } = wait;
-    if (!leads(node, term) || node.configuration !== configuration) {
+    const { term, since, sent } = wait;
+    const { configuration } = node;
+    if (!leads(node, term)) {
       open.wait = UNKNOWN;
       return undefined;
     }
+    const isEstablished = node.log.termAt(node.commitIndex) === term;
+    if (isEstablished && hasMajority(configuration, (id) => id === server.id)) {
+      return 'it is a quorum by itself';
+    }
     const couldConfirm =
-      node.log.termAt(node.commitIndex) === term &&
+      configuration === wait.configuration &&
+      isEstablished &&
       hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
-    open.wait = { ...wait, since: couldConfirm ? since : world.now, sent: world.lastMessageId };
+    open.wait = {
+      ...wait,
+      configuration,
+      since: couldConfirm ? since : world.now,
+      sent: world.lastMessageId,
+    };
     return couldConfirm && world.now - since > clearTicks(world, server)
       ? 'no message between it and a quorum was lost or late'
       : undefined;

@@ -38,9 +38,7 @@ const OF_THE_HOST = ['compacted-before-snapshot-durable', 'lost-write-not-detect
 const MISSED = {
   'forwarded-read-carries-term-and-is-dropped': 'a message does not say which read it forwards',
   'lagging-learner-promoted': 'a library cannot claim that it refuses such a promotion',
-  'proposals-accepted-during-transfer': 'a transfer is checked only once its target has caught up',
   'reads-dropped-on-stepdown': 'the host refuses the reads of a node that loses its leader',
-  'reconfig-does-not-release-waiting-reads': 'the check of a read ends when the members change',
   'truncate-below-commit': 'it shortens the log only in memory, and the protocol shows writes',
 };
 

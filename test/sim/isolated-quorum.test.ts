@@ -67,6 +67,11 @@ describe('an isolated quorum', () => {
     expect(judged.why.join('\n')).toContain('n1 is a follower in term 1; its election timer is at');
   });
 
+  it('needs neither pre-vote nor check-quorum, because frozen nodes disturb no election', () => {
+    const world = led({ options: { preVote: false, checkQuorum: false } });
+    expect(checkIsolatedQuorum(world, [0, 1, 2]).state).toBe('recovered');
+  });
+
   it('gets no new members from a waiting operator', () => {
     const world = led({ nodes: 3 });
     operators.changeMembers(world, { kind: 'set', voters: [0, 1, 2, 3, 4, 5, 6] }, { through: 0 });
@@ -97,15 +102,6 @@ describe('not checked', () => {
     );
     expect(checkIsolatedQuorum(world, [1, 2]).state).toBe('recovered');
     expect(checkIsolatedQuorum(world, [0, 1, 3]).state).toBe('recovered');
-  });
-
-  it('nodes that other nodes can disrupt', () => {
-    expect(reasonOf(led({ options: { preVote: false } }), [0, 1, 2])).toBe(
-      'n0 runs without pre-vote, so other nodes can disrupt it',
-    );
-    expect(reasonOf(led({ options: { checkQuorum: false } }), [0, 1, 2])).toBe(
-      'n0 runs without check-quorum, so other nodes can disrupt it',
-    );
   });
 
   it('nodes that lost or damaged confirmed entries, or belong to no cluster', () => {
