@@ -32,7 +32,7 @@ function project(said = '', mode = '') {
   const folder = folderWith({
     'odd.mjs': ADAPTER,
     'said.txt': said,
-    'a.raft': 'for n in 1..5\ncluster of 1\ntick 3\n',
+    'a.raft': 'for $n in 1 2 3 4 5\ncluster of 1\ntick $n\n',
   });
   const program = join(folder, 'odd.mjs');
   const adapter = `"${process.execPath}" "${program}" ${mode}`;

@@ -1,0 +1,118 @@
+// Known findings against planted bugs: the same defect stays known, and anything else is new.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadModules } from '../../../system/engine-loader.ts';
+import type { KnownFile } from '../../../system/known/format.ts';
+import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+
+const EARLY_READ = resolve('fixtures/bugs/readindex-before-noop-commit');
+const LOCAL_READ = resolve('fixtures/bugs/leader-local-read-no-quorum');
+const EARLY_ACK = resolve('fixtures/bugs/ack-append-before-fsync');
+
+const json = <Data>(...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8')) as Data;
+
+async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
+  const common = {
+    known: 'known.json',
+    edition: '0.5',
+    json: true,
+    cause: false,
+    shrink: false,
+  } as const;
+  const done = await campaign(
+    hostIn(folder),
+    { ...common, ...options },
+    { ...localSetup(undefined, true), loadModules },
+  );
+  const lines = objectsIn(done);
+  return { ...done, summary: lines.at(-1)!, bugs: lines.filter(({ type }) => type === 'bug') };
+}
+
+test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
+  const edits = [EARLY_READ, LOCAL_READ].flatMap(
+    (bug) => json<{ edits: object[] }>(bug, 'bug.json').edits,
+  );
+  const folder = folderWith({
+    'both/bug.json': JSON.stringify({ ...json<object>(EARLY_READ, 'bug.json'), id: 'both', edits }),
+    'both/scenario.raft': 'cluster of 1\n',
+  });
+  const first = await fuzz(folder, {
+    bug: EARLY_READ,
+    runs: 150,
+    updateKnown: true,
+    shrink: true,
+    shrinkRuns: 30,
+  });
+  expect(first.status).toBe(0);
+  expect(first.bugs[0]).toMatchObject({ level: 'harm' });
+
+  const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
+  expect(same.bugs).toEqual([]);
+  expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
+  expect(same.summary.accepted).toBeGreaterThan(0);
+
+  const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
+  expect(other.status).toBe(1);
+  // The first defect is still there and still known, so only the facts tell them apart.
+  expect(other.summary.accepted).toBeGreaterThan(0);
+  for (const { signature } of other.bugs)
+    expect(signature).toMatch(/^linearizability\/stale-read .*replaced-leader/);
+});
+
+const LOSES_A_WRITE = `cluster of 3
+campaign 0
+settle
+crash 2
+disk 1 slow 50
+client foo
+tick 10
+crash 0 1
+disk 1 works
+restart 1 2
+tick 100
+client bar
+tick 20
+`;
+
+test('harm after known rules is a finding of its own, also when it is shrunk', async () => {
+  const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
+  const type = (...words: string[]) =>
+    whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
+  expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
+  const list = json<KnownFile>(folder, 'known.json');
+  expect(list.findings.pop()?.cases[0].property).toBe('state-machine-safety');
+  writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
+
+  await type('shrink', 'a.raft', '--runs', '40', '--out', 'small.raft');
+  const { out, status } = await type('run', 'small.raft', '--no-cause');
+  expect(status).toBe(1);
+  expect(out).toMatch(
+    /violates +state machine safety[^]*level +harm\n +after +a known finding in tick/,
+  );
+});
+
+test('the ticket of a run that went on past a known rule replays with the list', async () => {
+  const folder = folderWith({});
+  await fuzz(folder, { bug: EARLY_ACK, runs: 10, updateKnown: true });
+  const { bugs } = await fuzz(folder, { bug: EARLY_ACK, runs: 10, out: 'later' });
+  const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
+  expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
+  const words = [
+    'replay',
+    ticket,
+    '--bug',
+    EARLY_ACK,
+    '--known',
+    'known.json',
+    '--json',
+    '--no-cause',
+  ];
+  expect(JSON.parse((await whitewater(folder, words)).out)).toMatchObject({
+    hash,
+    accepted: false,
+    failure: { finding },
+  });
+});
