@@ -10,6 +10,9 @@ inputs:
   minutes:
     description: How long to search for bugs with random runs
     default: '10'
+  known:
+    description: A list of known findings, which do not fail the job
+    default: ''
 runs:
   using: composite
   steps:
@@ -22,11 +25,12 @@ runs:
         path: whitewater-out
         key: whitewater-${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: whitewater-
-    - run: '"$GITHUB_ACTION_PATH/integrations/github/test-adapter.sh" "$ADAPTER" "$MINUTES" "$BUILD"'
+    - run: '"$GITHUB_ACTION_PATH/integrations/github/test-adapter.sh" "$ADAPTER" "$MINUTES" "$BUILD" "$KNOWN"'
       shell: bash
       env:
         ADAPTER: ${{ inputs.adapter }}
         BUILD: ${{ inputs.build }}
+        KNOWN: ${{ inputs.known }}
         MINUTES: ${{ inputs.minutes }}
     - uses: actions/cache/save@v4
       if: always()
