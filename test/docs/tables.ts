@@ -85,9 +85,16 @@ const TABLES: Readonly<Record<string, () => string>> = {
     ),
   invariants: () =>
     table(
-      ['property', 'what must be true', 'source', 'checked in'],
-      PROPERTIES.map(({ id, name, statement, source }) => [
+      [
+        'property',
+        '[level](known-findings.md#levels)',
+        'what must be true',
+        'source',
+        'checked in',
+      ],
+      PROPERTIES.map(({ id, name, level, statement, source }) => [
         `${name} (\`${id}\`)`,
+        level,
         statement,
         source,
         placesThatReport(id),
