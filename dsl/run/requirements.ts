@@ -15,6 +15,7 @@ import { kinds, leavesOf } from '../statements/kinds.ts';
 import type { Action, Term } from '../syntax/ast.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { assumptionsOf } from './assumptions.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
 
 /**
@@ -33,9 +34,13 @@ export function lackFor(
   if (isPlan) return undefined;
   const ofSetup = lackOfSetup(clusterSetup(test), about);
   if (ofSetup !== undefined) return { ...ofSetup, line: test.clusterSpan.line };
-  for (const { action, span } of reachable(test.statements, test.define)) {
+  const statements = reachable(test.statements, test.define);
+  const assumptions = assumptionsOf(statements);
+  for (const [offset, { action, span }] of statements.entries()) {
     const lack =
-      lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about) ?? lackOfTerms(action, about);
+      lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about) ??
+      lackOfTerms(action, about) ??
+      lackOf(assumptions[offset], about);
     if (lack !== undefined) return { ...lack, line: span.line };
   }
   return undefined;

@@ -1,0 +1,30 @@
+// A test that takes a design for granted is skipped on the others. One that is written for them runs.
+
+import { expect, test } from 'vitest';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { runText } from './run-text.ts';
+
+const NO_OP = 'tick until all.commitIndex is 1';
+
+test.each([
+  ['no-no-op', NO_OP, 'begin each term with an empty entry'],
+  ['first-entry', NO_OP, 'start with an empty or a made-up log'],
+  ['mapped-terms', 'check 0.term is 1', 'count its terms one by one'],
+  ['mapped-terms', 'eventually all.log is [1]', 'count its terms one by one'],
+])('%s skips `%s`', (design, line, lack) => {
+  expect(resultOf(design, line).skipped).toMatchObject({ reason: `it cannot ${lack}`, line: 3 });
+  expect(resultOf('paper', line).verdict).toBe('passed');
+});
+
+test.each([
+  ['no-no-op', `client foo\n${NO_OP}`],
+  ['no-no-op', 'check not 0.commitIndex is 1'],
+  ['first-entry', 'tick until all.commitIndex is 2 and all.term is 2'],
+  ['mapped-terms', 'check 0.term is 1000 and 0.term >= 1'],
+])('%s runs `%s`', (design, lines) => {
+  expect(resultOf(design, lines).verdict).toBe('passed');
+});
+
+function resultOf(design: string, lines: string) {
+  return runText(() => createDesign(design), `cluster of 3\nelect 0\n${lines}`);
+}
