@@ -1,0 +1,156 @@
+// `check-adapter` fails an adapter that declares what it does not do, and says what to declare.
+
+import { describe, expect, test } from 'vitest';
+import { type Call, connectionTo, type HelloAnswer, rehearse } from '../../protocol/index.ts';
+import { HelloAnswerSchema } from '../../protocol/messages.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { answering } from '../protocol/mistakes.ts';
+
+type Value = string | number | boolean | undefined;
+
+/** For each field: designs, and what is true of them. */
+const TRUTHS: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
+  'contract.configuration': {
+    paper: 'append',
+    'always-joint': 'append',
+    'members-on-apply': 'apply',
+  },
+  'contract.applies': {
+    paper: 'after-write',
+    'status-after-write': 'after-write',
+    'applies-during-write': 'during-write',
+  },
+  'contract.removedLeader': {
+    paper: 'steps-down',
+    'steps-down-later': 'steps-down-later',
+    'keeps-leading': 'keeps-leading',
+  },
+  'contract.removedNodes': { paper: 'not-told', 'tells-removed': 'told' },
+  'contract.ids': { paper: 'reusable', 'fresh-ids': 'never-reused' },
+  'contract.commitQuorum': { paper: 'majority', 'half-commits': 'half' },
+  'contract.joiners': { paper: 'first-members', 'empty-joiners': 'empty' },
+  'contract.firstEntry': { paper: 'none', 'first-entry': 'members' },
+  'contract.snapshots': { paper: 'host', 'own-snapshots': 'library' },
+  'contract.terms': { paper: 'plain', 'mapped-terms': 'mapped' },
+  'contract.rpcTimeout': { paper: undefined, rpc: 2, 'lost-messages': 2 },
+  'contract.heartbeatsPerTimeout': { paper: undefined, 'derived-heartbeat': 5 },
+  'fixed.preVote': { 'never-pre-vote': false, 'always-pre-vote': true },
+  'fixed.checkQuorum': { 'never-check-quorum': false, 'always-check-quorum': true },
+  'fixed.noOp': { paper: true, 'no-no-op': false },
+  'fixed.jointConsensus': { paper: false, 'always-joint': true },
+};
+
+test('every field that can be declared is tested', () => {
+  const fields = (['contract', 'fixed'] as const).flatMap((group) =>
+    Object.keys(HelloAnswerSchema.properties[group].properties).map((field) => `${group}.${field}`),
+  );
+  expect(Object.keys(TRUTHS).sort()).toEqual(fields.sort());
+});
+
+describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
+  test.each(Object.entries(truths))('of %s is %s', (design, truth) => {
+    const advice =
+      truth === undefined
+        ? `leave out \`${name}\``
+        : `declare \`${name}: ${JSON.stringify(truth)}\``;
+    for (const value of new Set(Object.values(truths))) {
+      // `never-reused` may be a rule for hosts, which a library does not enforce.
+      const isTrue = value === truth || value === 'never-reused';
+      expect(declaring(design, name, value), String(value)).toMatchObject(
+        isTrue
+          ? { outcome: 'passed' }
+          : { outcome: 'failed', advice: `${advice} in the answer to \`hello\`` },
+      );
+    }
+  });
+});
+
+test.each([
+  ['rpc', 'contract.rpcTimeout', 1, 2],
+  ['rpc', 'contract.rpcTimeout', 10, 2],
+  ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 10, 5],
+  ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 2, 5],
+])('%s cannot declare %s as %i', (design, name, value, truth) => {
+  expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
+});
+
+test.each(Object.entries(TRUTHS).filter(([name]) => name.startsWith('fixed.')))(
+  '%s cannot be listed as an option',
+  (name, truths) => {
+    const option = name.slice('fixed.'.length);
+    for (const [design, truth] of Object.entries(truths)) {
+      const create = greeting(design, (hello) => ({ ...hello, fixed: {}, options: [option] }));
+      const [{ advice }] = rehearse(connectionTo(create), `options.${option}`);
+      expect(advice).toContain(`declare \`${name}: ${String(truth)}\``);
+    }
+  },
+);
+
+test.each([
+  [
+    'contract.configuration',
+    'has no `members`',
+    answering(({ write }) => write?.entries?.forEach((entry) => delete entry.members)),
+  ],
+  [
+    'the progress of peers',
+    'the last `progress` is nothing',
+    answering((output) => delete output.progress),
+  ],
+])('%s notices what is not reported', (name, answered, mistake) => {
+  const [result] = rehearse(
+    connectionTo(() => mistake(createDesign('paper'))),
+    name,
+  );
+  expect(result.answered).toContain(answered);
+});
+
+test('the order of keys means nothing', () => {
+  let answers = 0;
+  const reversed = <T extends object>(value: T): T =>
+    Object.fromEntries(Object.entries(value).reverse()) as T;
+  const reordering = answering((output) => {
+    if (output.status && ++answers % 7 === 0) output.status = reversed(output.status);
+    if (output.write?.snapshot) output.write.snapshot = reversed(output.write.snapshot);
+  });
+  const results = [...rehearse(connectionTo(() => reordering(createDesign('paper'))))];
+  expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
+});
+
+test('an adapter for version 1 gets only the calls and fields of that version', () => {
+  const create = greeting('paper', (hello) => ({ ...hello, protocol: 1 }));
+  const results = [...rehearse(connectionTo(create))];
+  const calls = results.flatMap(({ exchanges }) => exchanges.map(({ call }) => call));
+  const fieldsOf = (name: Call['call']): string =>
+    [...new Set(calls.flatMap((one) => (one.call === name ? Object.keys(one) : [])))]
+      .sort()
+      .join(' ');
+  expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
+  expect(fieldsOf('start')).toBe(
+    'call commit entries id members node options seed snapshot term vote',
+  );
+  expect(fieldsOf('change')).toBe('call members node');
+  expect([...new Set(calls.map(({ call }) => call))].sort().join(' ')).toBe(
+    'campaign change compact delivered propose read snapshot start step stop tick timeout transfer written',
+  );
+});
+
+/** How the conversation about a field goes, if a design declares this value. */
+function declaring(design: string, name: string, value: Value) {
+  const [group, field] = name.split('.') as ['contract' | 'fixed', string];
+  const create = greeting(design, (hello) => ({
+    ...hello,
+    [group]: { ...hello[group], [field]: value },
+  }));
+  const [{ outcome, advice }] = rehearse(connectionTo(create), name);
+  return { outcome, advice };
+}
+
+/** A design with another answer to `hello`. */
+function greeting(design: string, change: (hello: HelloAnswer) => object) {
+  return () => {
+    const answer = createDesign(design);
+    const hello = JSON.stringify(change(answer({ call: 'hello', protocol: 2 }) as HelloAnswer));
+    return (call: Call): unknown => (call.call === 'hello' ? JSON.parse(hello) : answer(call));
+  };
+}
