@@ -1,7 +1,7 @@
 // The words of the command line: commands, options and help. Each command is loaded when it is used.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { bugOption } from '../system/clone.ts';
+import { bugOption, loadZoo } from '../system/clone.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
@@ -16,6 +16,7 @@ import {
   runProgram,
   wholeNumber,
 } from './commander.ts';
+import { anywayOption, currentWords } from './deprecated.ts';
 import { DIAGRAM_FORMATS } from './diagram/options.ts';
 import { CAMPAIGN_REPORTERS, REPORTERS, type SeedRange, TRACE_FORMS } from './run/options.ts';
 
@@ -35,7 +36,8 @@ export async function runCommandLine(words: readonly string[], host: Host): Prom
       return complete(words.slice(1), program, host);
     }
     if (words[0] === 'help') refuseUnknownTopic(program, words[1]);
-    await program.parseAsync([...words], { from: 'user' });
+    if (words[0] === 'zoo') return (await loadZoo()).runZoo(words.slice(1), host);
+    await program.parseAsync(currentWords(words), { from: 'user' });
     return status;
   });
 }
@@ -447,6 +449,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .addOption(knownOption())
     .addOption(stderrOption())
     .addOption(callsOption())
+    .addOption(anywayOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (ticket, typed) => {
       const { replayCommand } = await import('./fuzz/replay.ts');

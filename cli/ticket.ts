@@ -20,19 +20,24 @@ export function looksLikeTicket(text: string): boolean {
  */
 export function openTicket(
   ticket: string,
-  tested: Tested,
+  tested: Tested & { readonly anyway?: boolean | undefined },
   { readTicket, raft, wordOf }: Modules,
   { err, folder }: Host,
 ): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
   const read = readTicket(ticket);
-  if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);
+  const warnings: string[] = [];
+  try {
+    if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);
+  } catch (error) {
+    if (tested.anyway !== true || !(error instanceof UsageError)) throw error;
+    warnings.push(`${error.message}, so this is another run`);
+  }
   if (!read.ok) throw new UsageError(read.problem, read.hint);
   const { version, implementation: made, bug, spec } = read;
   const { edition = DEFAULT_EDITION } = spec;
   if ((tested.edition ?? edition) !== edition) {
     throw new UsageError(`this ticket names a run of edition ${edition}`, 'leave out --edition');
   }
-  const warnings: string[] = [];
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
   if (made !== used) {
     const shipped = 'the implementation that ships';

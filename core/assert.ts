@@ -19,8 +19,14 @@ export class AssertionFailure extends Error {
 /** Receives an assertion that failed. */
 export type OnFailure = (sentence: string, observed: unknown) => void;
 
-/** Set only while `continueAfterFailures` runs. */
 let onFailure: OnFailure | null = null;
+
+/** Null lets assertions throw. Returns what was set before. */
+export function setOnFailure(report: OnFailure | null): OnFailure | null {
+  const outer = onFailure;
+  onFailure = report;
+  return outer;
+}
 
 /**
  * Calls `run`, and reports assertions that fail in it to `report` instead of throwing. The node
@@ -28,8 +34,7 @@ let onFailure: OnFailure | null = null;
  * bug does to the cluster.
  */
 export function continueAfterFailures<Result>(report: OnFailure, run: () => Result): Result {
-  const outer = onFailure;
-  onFailure = report;
+  const outer = setOnFailure(report);
   try {
     return run();
   } finally {

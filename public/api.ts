@@ -27,3 +27,4 @@ export {
   type TickSpan,
   type TraceChoice,
 } from '../api/index.ts';
+export * from './deprecated/api.ts';

@@ -20,7 +20,6 @@ export {
   type ChangeOutcome,
   type ChangeRefusal,
   checksumAfter,
-  compactLog,
   completeOptions,
   type Configuration,
   type ConfigurationAt,
@@ -132,3 +131,4 @@ export {
   type Write,
   type WritePosition,
 } from '../core/index.ts';
+export * from './deprecated/core.ts';

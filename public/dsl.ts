@@ -73,3 +73,4 @@ export {
   withoutLacks,
   withValues,
 } from '../dsl/index.ts';
+export * from './deprecated/dsl.ts';

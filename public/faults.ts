@@ -11,7 +11,6 @@ export {
   crash,
   crashBeforeSync,
   crashTorn,
-  cut,
   delay,
   deliverByHand,
   dropInFlight,
@@ -45,3 +44,4 @@ export {
   stopClock,
   wipe,
 } from '../sim/faults/index.ts';
+export * from './deprecated/faults.ts';

@@ -31,3 +31,4 @@ export {
   ticketOf,
   wordOf,
 } from '../fuzz/index.ts';
+export * from './deprecated/fuzz.ts';

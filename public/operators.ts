@@ -9,3 +9,4 @@ export {
   tickOperators,
   transferLeadership,
 } from '../sim/clients/operators.ts';
+export * from './deprecated/operators.ts';

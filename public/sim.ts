@@ -160,5 +160,6 @@ export {
   type WorldSetup,
   type WorldView,
 } from '../sim/index.ts';
+export * from './deprecated/sim.ts';
 export * as faults from './faults.ts';
 export * as operators from './operators.ts';

@@ -11,6 +11,7 @@ import { linkKey, type LossReason } from './network/network.ts';
 import { reportLoss, reportSnapshot } from './server/host-duties.ts';
 import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
+import { fence } from './server/server-lifecycle.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
@@ -160,6 +161,9 @@ function take(
 function isOfAnotherCluster(world: World, server: Server, packet: Packet): boolean {
   if (world.generation > 0 && world.nodes[packet.from].generation !== server.generation) {
     lose(world, packet, 'refused');
+    const sender = world.nodes[packet.from];
+    const older = sender.generation < server.generation ? sender : server;
+    if (world.edition.fencesOnContact && older.core !== null) fence(world, older);
     return true;
   }
   return server.options.memberAfterIndex > 0 && isForFormer(world, server, packet);

@@ -4,7 +4,8 @@
 import { existsSync } from 'node:fs';
 import { Option } from '@commander-js/extra-typings';
 import type * as Planting from '../tools/planting/index.ts';
-import { UsageError } from './exit.ts';
+import { type ExitStatus, UsageError } from './exit.ts';
+import type { Host } from './host.ts';
 
 /** The source of the tool, or what `npm run build` makes of it. The installed package has neither. */
 const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
@@ -20,10 +21,21 @@ export function bugOption(): Option<'--bug <folder>'> {
 }
 
 /** The tool. Errors: a `UsageError` outside of a clone. */
-export async function loadPlanting(): Promise<typeof Planting> {
-  if (existsSync(TOOL)) return (await import(/* @vite-ignore */ TOOL.href)) as typeof Planting;
+export function loadPlanting(): Promise<typeof Planting> {
+  return loadTool(TOOL, '--bug');
+}
+
+/** For `whitewater zoo` of 0.1.0, which is now `npm run zoo`. Errors: as `loadPlanting`. */
+export function loadZoo(): Promise<{
+  runZoo(words: readonly string[], host: Host): Promise<ExitStatus>;
+}> {
+  return loadTool(new URL(`../zoo/zoo.${ending}`, TOOL), 'zoo');
+}
+
+async function loadTool<Tool>(file: URL, name: string): Promise<Tool> {
+  if (existsSync(file)) return (await import(/* @vite-ignore */ file.href)) as Tool;
   throw new UsageError(
-    '--bug needs the sources of Whitewater, which the installed package does not include',
+    `${name} needs the sources of Whitewater, which the installed package does not include`,
     'clone the repository, type npm ci there, and use its command',
   );
 }

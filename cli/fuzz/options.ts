@@ -1,7 +1,7 @@
 // What `fuzz` can be asked for.
 
 import { availableParallelism } from 'node:os';
-import { RANDOM_PROFILES, type RandomProfile, suggestion } from '../../dsl/index.ts';
+import { currentName, RANDOM_PROFILES, type RandomProfile, suggestion } from '../../dsl/index.ts';
 import {
   isProfile,
   isTicketSeed,
@@ -80,7 +80,7 @@ function campaignSeed(typed: string): { readonly seed: string; readonly isDrawn:
 }
 
 function profileOf(typed: string): RandomProfile {
-  const word = typed.toLowerCase();
+  const word = currentName(typed.toLowerCase());
   if (isProfile(word)) return word;
   const hint = suggestion(word, [...RANDOM_PROFILES]);
   throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);

@@ -22,6 +22,7 @@ import {
   type Tested,
   quoted,
 } from '../../view/index.ts';
+import { OLD_FIELDS } from '../deprecated.ts';
 import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
@@ -92,7 +93,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = reporterOn(out, 'json', engine);
   return {
-    begin: ({ campaign, runs, timeMs, jobs, out: folder, resumed, warnings }) => {
+    begin: ({ campaign, runs, timeMs, jobs, out: folder, resumed, warnings, ...head }) => {
       // JSON has no Infinity: what has no bound is null.
       line({
         type: 'campaign',
@@ -125,7 +126,15 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
     },
     coverage: ({ coverage, faults }, { missing, missingFaults, reason }) => {
       const isRequired = reason === null;
-      line({ type: 'coverage', ...coverage, faults, missing, missingFaults, isRequired });
+      line({
+        type: 'coverage',
+        ...coverage,
+        faults,
+        missing,
+        missingFaults,
+        isRequired,
+        ...OLD_FIELDS.coverage(faults, missingFaults),
+      });
     },
     end: ({ campaign: _campaign, totals, ...rest }) => {
       const { runs, ticks, failed, skipped, accepted } = totals;

@@ -161,7 +161,9 @@ export class Prompt {
     if (/[\u0000-\u0008\u000b-\u001f\u007f\ufffd]/.test(line)) {
       throw new UsageError(`this line has characters that cannot be typed: ${line.slice(0, 40)}`);
     }
-    const word = promptWord(line);
+    // `judge` is the name that `verdict` had in 0.1.0, unless the scenario defines it.
+    const isJudge = /^\s*judge\s*$/i.test(line) && this.tools.session.mistakesIn(line).length > 0;
+    const word = isJudge ? 'verdict' : promptWord(line);
     if (this.block.length > 0) return this.addToBlock(line, word);
     if (line.trim() === '') return;
     const rest = line.trim().replace(/^\S+\s*/, '');

@@ -24,7 +24,7 @@ export function eachLink(
   const to = endpointsOf(link.to, scope);
   if (from.length === 0) return noMatch(link.from, scope);
   if (to.length === 0) return noMatch(link.to, scope);
-  if (new Set([...from, ...to]).size === 1) {
+  if (new Set([...from, ...to]).size === 1 && scope.world.edition.failsOnRefusal) {
     const observed = `both ends are ${endpointNames(from)}`;
     return { message: `this names no link: ${observed}`, expected: 'two different ends', observed };
   }

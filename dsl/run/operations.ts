@@ -59,7 +59,7 @@ export class Operations {
         this.transfers = [...this.transfers, { target: ask.target, place }];
       if (error === undefined || this.allows(place, ended.request.client, error)) return;
       if (ended.outcome.status === 'unknown') this.doubt(place, error, whyUnknown(ended, error));
-      else fail(place, refusalOf(ended, error));
+      else if (world.edition.failsOnRefusal) fail(place, refusalOf(ended, error));
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
   }

@@ -39,13 +39,15 @@ export interface RecordingText {
   readonly comments?: readonly string[];
   /** Omit the `expect violation` line. */
   readonly withoutExpectation?: boolean;
+  /** @deprecated Omits the `plan` line. */
+  readonly withoutPlan?: boolean;
 }
 
 /** A recording as a file with one test, a plan. */
 export function recordingText(
   test: TestCase,
   recording: Recording,
-  { comments = [], withoutExpectation = false }: RecordingText = {},
+  { comments = [], withoutExpectation = false, withoutPlan = false }: RecordingText = {},
 ): string {
   const cluster = replaced(test.cluster, test.variables) as ClusterAction;
   const { expectedViolation, clusterSpan } = test;
@@ -53,7 +55,7 @@ export function recordingText(
   const lines = [
     ...comments.map((comment) => `# ${comment}`.trimEnd()),
     `edition ${recording.edition ?? test.edition ?? DEFAULT_EDITION}`,
-    'plan',
+    ...(withoutPlan ? [] : ['plan']),
     `seed ${seedText(recording.seed)}`,
     ...printStatements([{ action: cluster, span: clusterSpan }]),
     ...printStatements(recording.statements),

@@ -56,6 +56,8 @@ export interface RunOptions {
   readonly invariants?: readonly Invariant[];
   /** A custom state machine for all nodes. */
   readonly stateMachine?: MachineDefinition | undefined;
+  /** @deprecated Use `stateMachine`. */
+  readonly machine?: MachineDefinition;
   /** Keep every statement that is carried out, for `TestRun.recording`. */
   readonly record?: boolean;
   /** More statements may follow: the run waits after the last one until it is closed. */

@@ -205,7 +205,11 @@ export class TestRun {
   }
 
   /** Gives more statements to an open run that has none left, and the later form of its test that has them. */
-  continueWith(test: TestCase, statements: readonly Statement[]): void {
+  continueWith(test: TestCase, statements: readonly Statement[]): void;
+  /** @deprecated Pass the statements. */
+  continueWith(test: TestCase, done: number, upTo: number): void;
+  continueWith(test: TestCase, next: readonly Statement[] | number, upTo?: number): void {
+    const statements = typeof next === 'number' ? test.statements.slice(next, upTo) : next;
     this.state.test = test;
     this.state.frames = new FrameStack([frameOf(statements, test.file, test.variables)]);
   }
@@ -455,7 +459,7 @@ function seedOf(test: TestCase, options: RunOptions): string {
 }
 
 function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
-  const { stateMachine, raft, disabled = [] } = options;
+  const { stateMachine = options.machine, raft, disabled = [] } = options;
   const expected = test.expectedViolation?.name.toLowerCase();
   const world = new World({
     ...clusterSetup(test),

@@ -48,7 +48,7 @@ export const partition = statement({
     const last = members.at(-1) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);
-    if (run.world.nodes.some(isOutside)) return undefined;
+    if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnRefusal) return undefined;
     const half = Math.trunc(last.length / 2);
     const example = `partition ${last.slice(0, half).join(' ')} | ${last.slice(half).join(' ')}`;
     return {

@@ -1,9 +1,20 @@
 import { randomFrame } from '../run/frames.ts';
+import { currentName } from '../run/old-names.ts';
 import { RANDOM_FAULTS, RANDOM_PROFILES } from '../run/random-port.ts';
 import { numberOf } from '../run/scope.ts';
-import { after, count, either, list, name, orNone, statement } from '../syntax/index.ts';
+import { after, count, either, list, orNone, statement, valueOf } from '../syntax/index.ts';
 
-const fault = name('FAULT', 'profile or fault', [...RANDOM_PROFILES, ...RANDOM_FAULTS]);
+const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
+
+const fault = valueOf(
+  'FAULT',
+  'name',
+  ({ text }) => text,
+  (one, by) => {
+    if (!NAMES.includes(currentName(one.text.toLowerCase())))
+      by.oneOf(one, NAMES, 'profile or fault');
+  },
+);
 
 export const runRandom = statement({
   family: 'random runs',
@@ -35,7 +46,7 @@ export const runRandom = statement({
       return run.fail({ message, expected, observed: 'none' }, 'broken');
     }
     const until = length.kind === 'covered' ? null : world.now + numberOf(length.count, run);
-    const words = faults.map(({ text }) => text.toLowerCase());
+    const words = faults.map(({ text }) => currentName(text.toLowerCase()));
     const { seed, now: from } = world;
     const order = { seed, ordinal: state.randomRuns, from, until, words };
     state.randomRuns += 1;

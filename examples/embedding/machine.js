@@ -15,7 +15,11 @@ export class Machine {
   /** @type {Map<string, string[]>} */
   #lists = new Map();
   #sessions = new SessionTable(SESSIONS_MAX);
-  /** What counts towards `STATE_MAX`. */
+  /**
+   * What counts towards `STATE_MAX`. Null for a store of version 0.1.0, which has no limits, because
+   * they would drop writes in its log that were acknowledged.
+   * @type {number | null}
+   */
   #size = 0;
 
   /**
@@ -38,7 +42,7 @@ export class Machine {
 
   /** Reads what `toText` wrote. */
   static ofText(/** @type {string} */ text) {
-    const { lists, sessions, size = 0 } = JSON.parse(text);
+    const { lists, sessions, size = null } = JSON.parse(text);
     const machine = new Machine();
     machine.#lists = new Map(lists);
     machine.#sessions = SessionTable.of(SESSIONS_MAX, sessions);
@@ -73,9 +77,10 @@ export class Machine {
     if (parts === null) return { outcome: 'mismatch', value: 'unknown command' };
     const [name, value] = parts;
     const list = [...(this.#lists.get(name) ?? []), value];
-    const size = this.#size + Machine.command(name, value).length + SESSION_SIZE;
+    const size =
+      this.#size === null ? null : this.#size + Machine.command(name, value).length + SESSION_SIZE;
     // Nothing ever shrinks, so a repeated request gets the same response without a session.
-    if (size > STATE_MAX || JSON.stringify(list).length > LIST_MAX)
+    if (size !== null && (size > STATE_MAX || JSON.stringify(list).length > LIST_MAX))
       return { outcome: 'mismatch', value: 'no space left' };
     this.#lists.set(name, list);
     this.#size = size;

@@ -3,7 +3,7 @@
 // has its own stream of draws, so overriding one changes no other. Source: A. Groce and others,
 // "Swarm testing", 2012.
 
-import { RANDOM_PROFILES } from '../../dsl/index.ts';
+import { currentName, RANDOM_PROFILES } from '../../dsl/index.ts';
 import { type Streams, streamsOf } from './dice.ts';
 import { FAULT_KINDS, type FaultKind, PROFILES } from './fault-kinds.ts';
 
@@ -73,7 +73,7 @@ export function drawProfile(
   const faults = drawFaults(dice, words);
   const hasFaults = faults.some(([{ family }]) => family !== 'clients');
   return {
-    pace: overrides.pace ?? drawPace(seed),
+    pace: currentName(overrides.pace) ?? drawPace(seed),
     gap: overrides.gap ?? dice('gap').pick([3, 5, 8, 12, 20, 35]),
     quiet: isQuiet ? dice('quiet length').pick([20, 50, 100]) : 0,
     quietEvery: dice('quiet distance').pick([100, 200, 400]),

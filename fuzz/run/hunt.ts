@@ -20,6 +20,8 @@ export interface HuntOptions {
    * find.
    */
   readonly clean?: HuntEngine;
+  /** @deprecated Use `clean`. */
+  readonly twin?: HuntEngine;
   /** Whether violated assertions end a run even so. */
   readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
@@ -70,7 +72,7 @@ export class Hunt {
 
   constructor(engine: HuntEngine, options: HuntOptions) {
     this.engine = engine;
-    this.options = options;
+    this.options = options.twin === undefined ? options : { clean: options.twin, ...options };
     this.run = this.start();
   }
 

@@ -15,7 +15,7 @@ import {
 import type { TraceEvent } from '../../sim/index.ts';
 import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
-import { type RunSpec, specText } from './spec.ts';
+import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
 
 export class RandomRun {
   readonly spec: RunSpec;
@@ -24,7 +24,8 @@ export class RandomRun {
   readonly faults = new Set<RandomFault>();
   private readonly run: TestRun;
 
-  constructor(spec: RunSpec, options: RunOptions = {}) {
+  constructor(given: GivenSpec, options: RunOptions = {}) {
+    const spec = currentSpec(given);
     this.spec = spec;
     const test = testOf(specText(spec));
     this.test = options.raft === undefined ? test : withoutLacks(test, options.raft.about);

@@ -2,7 +2,7 @@
 // determine a scenario of a few lines that ends in `run random`, and with it everything that
 // happens.
 
-import { RANDOM_PROFILES, type RandomProfile, seedText } from '../../dsl/index.ts';
+import { currentName, RANDOM_PROFILES, type RandomProfile, seedText } from '../../dsl/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
@@ -33,6 +33,19 @@ export interface RunSpec {
   readonly overrides: Overrides;
   /** Default '0.5'. */
   readonly edition?: EditionName | undefined;
+}
+
+/** A run that may have the names of 0.1.0. */
+export interface GivenSpec extends Omit<RunSpec, 'profile' | 'overrides'> {
+  readonly profile: RandomProfile | 'calm';
+  readonly overrides: Omit<Overrides, 'pace'> & {
+    readonly pace?: Overrides['pace'] | 'storm' | 'script';
+  };
+}
+
+export function currentSpec(spec: GivenSpec): RunSpec {
+  const [profile, pace] = [currentName(spec.profile), currentName(spec.overrides.pace)];
+  return { ...spec, profile, overrides: { ...spec.overrides, ...(pace && { pace }) } } as RunSpec;
 }
 
 export function isProfile(word: string): word is RandomProfile {
@@ -67,7 +80,8 @@ const STEADY_TICKS: Weights = [
 ];
 
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
-export function specText({ seed, profile, overrides, edition }: RunSpec): string {
+export function specText(spec: GivenSpec): string {
+  const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const size = overrides.nodes ?? dice('nodes').weighted(SIZES);

@@ -1,9 +1,16 @@
 // A ticket names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
 
-import { RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
+import { currentName, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
 import { DEFAULT_EDITION, editionOfVersion, foldText, isEdition } from '../../sim/index.ts';
-import { type Branch, isProfile, type Overrides, type RunSpec } from './spec.ts';
+import {
+  type Branch,
+  currentSpec,
+  type GivenSpec,
+  isProfile,
+  type Overrides,
+  type RunSpec,
+} from './spec.ts';
 
 /** The run that a ticket names, or why the ticket is refused, with a hint. */
 export type ReadTicket =
@@ -34,10 +41,11 @@ export function isTicketSeed(seed: string): boolean {
 /** The ticket of a run by this version, maybe of another implementation, or with a planted bug. */
 export function ticketOf(
   version: string,
-  { seed, profile, overrides, edition = DEFAULT_EDITION }: RunSpec,
+  spec: GivenSpec,
   implementation?: string,
   bug?: string,
 ): string {
+  const { seed, profile, overrides, edition = DEFAULT_EDITION } = currentSpec(spec);
   const parts = [version, profile, seed, ...overrideParts(overrides)];
   if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
   if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
@@ -81,12 +89,8 @@ export function readTicket(text: string): ReadTicket {
   return { ...readParts(parts), version: parts[0] };
 }
 
-function readParts([
-  version = '',
-  profile = '',
-  seed = '',
-  ...rest
-]: readonly string[]): ReadTicket {
+function readParts([version = '', named = '', seed = '', ...rest]: readonly string[]): ReadTicket {
+  const profile = currentName(named);
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;
     return refused(
@@ -133,8 +137,9 @@ function takeOverride(part: string, overrides: MutableOverrides, branches: Branc
     overrides.unrestricted = true;
     return true;
   }
-  if (part === 'pace=steady' || part === 'pace=stepwise') {
-    overrides.pace = part === 'pace=steady' ? 'steady' : 'stepwise';
+  const pace = currentName(/^pace=(.*)/.exec(part)?.[1]);
+  if (pace === 'steady' || pace === 'stepwise') {
+    overrides.pace = pace;
     return true;
   }
   const [, name = '', value = ''] = /^([a-z]+)=([0-9]{1,9})$/.exec(part) ?? [];

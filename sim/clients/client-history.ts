@@ -104,7 +104,7 @@ interface Asked {
 }
 
 /** All requests for keys, in the order in which they ended. Requests without an outcome come last. */
-function askedOf(world: World): readonly Asked[] {
+export function askedOf(world: World): readonly Asked[] {
   const all = new Map<string, Asked>();
   for (const record of world.history.records) {
     const operation = operationOf(record);

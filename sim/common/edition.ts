@@ -7,17 +7,23 @@ export type EditionName = '0.1' | '0.5' | '0.6';
 /** Everything that differs between editions. */
 export interface Edition {
   readonly name: EditionName;
+  /** A test fails if an operation is refused, or if a line about the network names no link. */
+  readonly failsOnRefusal: boolean;
+  /** After `recover`, an old member stops for good as soon as it meets a recovered node. */
+  readonly fencesOnContact: boolean;
   /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
   readonly prefersSettledQuorums: boolean;
 }
 
 const EDITION_0_5: Edition = {
   name: '0.5',
+  failsOnRefusal: true,
+  fencesOnContact: false,
   prefersSettledQuorums: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
-  '0.1': { ...EDITION_0_5, name: '0.1' },
+  '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
   '0.6': { ...EDITION_0_5, name: '0.6', prefersSettledQuorums: false },
 };

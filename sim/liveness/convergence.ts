@@ -61,7 +61,7 @@ export class Convergence {
   /** Why it is impossible; empty otherwise. */
   reason = '';
   /** The same as a code. */
-  excuse: Excuse['code'] | undefined;
+  code: Excuse['code'] | undefined;
   /** The client that makes the new write, and the number of its request. */
   private probe = PROBE;
   private sequence = 0;
@@ -122,7 +122,7 @@ export class Convergence {
   private endAsImpossible({ code, detail }: Excuse): void {
     this.state = 'impossible';
     this.reason = detail;
-    this.excuse = code;
+    this.code = code;
     this.world.suspend('convergence', detail, code);
   }
 

@@ -58,7 +58,7 @@ export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): Isola
   const end = { ...result, world: copy, ticks: copy.now - world.now };
   if (copy.halted) return { ...end, state: 'violated' };
   if (state === 'converged') return { ...end, state: 'recovered' };
-  const { reason, excuse } = convergence;
+  const { reason, code: excuse } = convergence;
   if (excuse !== undefined) return { ...end, state, reason, excuse };
   const cause = convergence.cause();
   return { ...end, state, reason: convergence.missing(), why: convergence.why(), cause };

@@ -87,6 +87,8 @@ function rebound(release: string, project: string): Map<string, string> {
     if (today.has(name)) exported.set(symbol.declarations?.[0], name);
   }
   const rebind = (node: ts.Statement): string => {
+    // Members that are added to a class are checked against the release that had them first.
+    if (ts.isModuleDeclaration(node)) return '';
     const text = node.getText();
     const isClass = ts.isClassDeclaration(node);
     if (!isClass && !ts.isInterfaceDeclaration(node) && !ts.isTypeAliasDeclaration(node))

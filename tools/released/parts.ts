@@ -8,7 +8,7 @@ import { fieldsOf, type Line, type Workspace } from './workspace.ts';
 
 export type Part = (user: Workspace) => void | Promise<void>;
 
-export const ADAPTER = 'node adapter/main.mjs';
+const ADAPTER = 'node adapter/main.mjs';
 export const FORGETFUL = 'node adapter/forgetful.mjs';
 export const CAMPAIGN = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
 export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --adapter';
@@ -49,6 +49,12 @@ export const PARTS: Record<string, Part> = {
     user.whitewater('check mistaken.raft');
     user.whitewater('shrink failing.raft --runs 20');
     user.whitewater('explore --scope', '1 term, 3 lines');
+  },
+  lines(user) {
+    // For what no other part types, such as flags that the help no longer shows.
+    for (const name of user.list('.', 'commands.txt')) {
+      for (const line of user.read(name).split('\n')) verdicts(user, line.split(' ')[0], line);
+    }
   },
   adapter(user) {
     user.whitewater('check-adapter', ADAPTER);
@@ -108,7 +114,7 @@ export const PARTS: Record<string, Part> = {
   },
 };
 
-export function verdicts(user: Workspace, group: string, line: string, ...more: string[]): void {
+function verdicts(user: Workspace, group: string, line: string, ...more: string[]): void {
   for (const { file, test, verdict, property } of user.whitewater(line, ...more).of('test')) {
     user.gives(`${group} ${file}: ${test}`, `${verdict} ${property ?? ''}`.trim());
   }

@@ -69,7 +69,15 @@ class Comparison {
         this.found.set(`${path}.${name}`, 'gone');
     }
     if (this.fits(was, is)) return;
-    if (was.isUnion() || is.isUnion() || !isObject(was) || !isObject(is) || this.elementOf(was)) {
+    if (
+      was.isUnion() ||
+      is.isUnion() ||
+      is.isClass() ||
+      isBuiltIn(is) ||
+      !isObject(was) ||
+      !isObject(is) ||
+      this.elementOf(was)
+    ) {
       const lost = casesOf(was).filter((each) => !this.fits(each, is));
       this.found.set(
         path,
@@ -140,20 +148,31 @@ class Comparison {
     for (const parameter of before.flatMap(({ parameters }) => parameters))
       this.noteInput(this.typeOf(parameter));
     const isClass = was.getCallSignatures().length === 0;
-    if (before.length > 1 || now.length !== 1 || before[0].typeParameters) {
-      if (!isClass && !this.fits(is, was)) this.found.set(path, `gives ${this.text(is)}`);
+    if (now.length === 0 || before[0].typeParameters) {
+      if (!this.fits(is, was)) this.found.set(path, `gives ${this.text(is)}`);
       return;
     }
-    const [{ parameters }] = now;
-    before[0].parameters.forEach((parameter, offset) => {
+    for (const signature of before) {
+      const attempts = now.map((overload) => {
+        const attempt = new Comparison(this.checker);
+        attempt.pass(path, signature, overload);
+        if (!isClass)
+          attempt.read(`${path}()`, signature.getReturnType(), overload.getReturnType(), depth + 1);
+        return attempt.found;
+      });
+      const [best] = attempts.sort((a, b) => a.size - b.size);
+      for (const [at, problem] of best) this.found.set(at, problem);
+    }
+  }
+
+  private pass(path: string, was: ts.Signature, is: ts.Signature): void {
+    was.parameters.forEach((parameter, offset) => {
       const at = `${path}(${parameter.name})`;
-      if (offset >= parameters.length) this.found.set(at, 'gone');
-      else this.write(at, this.typeOf(parameter), this.typeOf(parameters[offset]));
+      if (offset >= is.parameters.length) this.found.set(at, 'gone');
+      else this.write(at, this.typeOf(parameter), this.typeOf(is.parameters[offset]));
     });
-    const required = requiredOf(now[0]).at(requiredOf(before[0]).length);
+    const required = requiredOf(is).at(requiredOf(was).length);
     if (required) this.found.set(`${path}(${required.name})`, 'required');
-    if (!isClass)
-      this.read(`${path}()`, before[0].getReturnType(), now[0].getReturnType(), depth + 1);
   }
 
   /** The type parameters of two declarations are never assignable, so equal texts count too. */

@@ -11,7 +11,7 @@ import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/ind
 export interface Target {
   readonly bug: Bug;
   readonly property: PropertyId;
-  /** Statements of the scenario that was written by hand; null without one. */
+  /** Statements of the bug's own scenario; null without one. */
   readonly handwritten: number | null;
 }
 

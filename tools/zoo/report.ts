@@ -9,7 +9,7 @@ import { columnsFor, remarkLines, totalSentences } from './table.ts';
 
 const LEGEND =
   'Medians over the hunts for a bug. original: statements of the run that found it; shrunk: what is left of them; ' +
-  'by hand: those of its scenario.raft; ratio: shrunk divided by by hand. A property in parentheses is not the one ' +
+  'fixture: those of its scenario.raft; ratio: shrunk divided by fixture. A property in parentheses is not the one ' +
   'that the bug is known to violate.';
 
 export interface ZooReporter {

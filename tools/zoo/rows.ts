@@ -21,7 +21,7 @@ export interface Row {
   readonly original: number | null;
   readonly shrunk: number | null;
   readonly handwritten: number | null;
-  /** Shrunk by hand-written. */
+  /** The shrunk size divided by that of the fixture. */
   readonly ratio: number | null;
   /** In the order of their seeds. */
   readonly trials: readonly Trial[];

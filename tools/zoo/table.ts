@@ -34,7 +34,7 @@ const NUMBERS: readonly Column<Row>[] = [
 const SIZES: readonly Column<Row>[] = [
   numbers('original', 8, ({ original }) => original?.toString() ?? NONE),
   numbers('shrunk', 6, ({ shrunk }) => shrunk?.toString() ?? NONE),
-  numbers('by hand', 7, ({ handwritten }) => handwritten?.toString() ?? NONE),
+  numbers('fixture', 7, ({ handwritten }) => handwritten?.toString() ?? NONE),
   {
     ...numbers('ratio', 5, ({ ratio }) => ratio?.toFixed(2) ?? NONE),
     mark: ({ ratio }, { remark }) => ((ratio ?? 0) > RATIO_MAX ? remark : String),
@@ -79,7 +79,7 @@ export function totalSentences(rows: readonly Row[], asked: number): string[] {
   }
   if (medianRatio !== null && worstRatio !== null) {
     sentences.push(
-      `Shrunk to ${medianRatio.toFixed(2)} times what was written by hand, in the median; ` +
+      `Shrunk to ${medianRatio.toFixed(2)} times the size of the fixture, in the median; ` +
         `at worst ${worstRatio.ratio.toFixed(2)} times (${worstRatio.id})`,
     );
   }
@@ -105,9 +105,9 @@ export async function pageOf(
     '- `found`: how many of the searches found the bug.',
     '- `runs`, `ticks` and `seconds`: how long a search took, on one core.',
     '- `property seen`: what the bug broke. Brackets mark one that is not related to the property in `bug.json`.',
-    '- `original`, `shrunk` and `by hand`: the number of statements in the random run that failed, in its',
+    '- `original`, `shrunk` and `fixture`: the number of statements in the random run that failed, in its',
     '  smallest version, and in the scenario in `fixtures/bugs/`.',
-    '- `ratio`: `shrunk` divided by `by hand`.',
+    '- `ratio`: `shrunk` divided by `fixture`.',
     '',
     ...totalSentences(rows, rows.length + unusableBugs.length).map((sentence) => `- ${sentence}.`),
     '',

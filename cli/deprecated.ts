@@ -1,0 +1,35 @@
+// The words and JSON fields of 0.1.0. They work, but the help does not show them.
+
+import { Option } from '@commander-js/extra-typings';
+
+const OLD_PACES = new Map([
+  ['storm', 'steady'],
+  ['script', 'stepwise'],
+]);
+
+/** A command line with today's values of `--pace`. */
+export function currentWords(words: readonly string[]): string[] {
+  return words
+    .flatMap((word) =>
+      word.startsWith('--pace=') ? ['--pace', word.slice('--pace='.length)] : word,
+    )
+    .map((word, offset, all) =>
+      all[offset - 1] === '--pace' ? (OLD_PACES.get(word) ?? word) : word,
+    );
+}
+
+/** Replays the seed of a ticket that would be refused for its version. */
+export function anywayOption(): Option<'--anyway'> {
+  return new Option('--anyway').hideHelp();
+}
+
+/** By the type of a line of `fuzz --json`. */
+export const OLD_FIELDS = {
+  campaign: (head: { readonly isDrawn: boolean; readonly bug?: string | undefined }) => ({
+    drawn: head.isDrawn,
+    shownBug: head.bug ?? null,
+  }),
+  coverage: (kinds: object, missingKinds: readonly string[]) => ({ kinds, missingKinds }),
+  // A run counts only once it has been repeated.
+  summary: { unaudited: 0 },
+};
