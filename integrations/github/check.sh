@@ -11,4 +11,5 @@ GITHUB_STEP_SUMMARY=summary.md "$root/integrations/github/test-adapter.sh" ./ada
   "cp '$root/adapters/bin/etcd-3.7.0' adapter" >/dev/null || status=$?
 cat summary.md
 ((status == 0)) || ls whitewater-pages/*.html
-((status <= 1)) && (($(wc -l <summary.md) <= 15)) && grep -q '[^ ]' summary.md
+unfolded=$(sed '/^<details>/,/^<\/details>/d' summary.md | grep -c .)
+((status <= 1)) && ((unfolded <= 15)) && grep -q '[^ ]' summary.md
