@@ -1,46 +1,42 @@
-// What people found out about other implementations: `adapters/findings.json`. The rest of the page is
-// measured.
+// What was traced about other implementations: the lists in `adapters/known/`. The rest of the page is measured.
 
-import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { shownPath } from '../../system/files/port.ts';
+import { type KnownEntry, readKnownFile } from '../../system/known/format.ts';
+import { Scenarios } from '../../system/known/scenarios.ts';
+import { quoted } from '../../view/index.ts';
+import type { Program } from './programs.ts';
 
-/** A program that runs an implementation. */
-export interface Program {
-  /** How the page calls it, such as `etcd-3.7.0`. */
-  readonly id: string;
-  /** The library, with its version. */
-  readonly library: string;
-  /** For `--adapter`. */
-  readonly adapter: string;
+/** An entry of a program's list. One with a title is a defect, which gets a section of the page. */
+export interface Listed extends KnownEntry {
+  readonly program: Program;
 }
 
-/** Why a scenario that ships does not pass. */
-export interface KnownFailure {
-  readonly programs: readonly string[];
-  readonly files: readonly string[];
-  readonly cause: string;
+export function listOf({ id }: Program): string {
+  return `adapters/known/${id}.json`;
 }
 
-/** A defect that was traced to its cause. */
-export interface Finding {
-  readonly programs: readonly string[];
-  readonly title: string;
-  /** The scenario that shows it. */
-  readonly file: string;
-  /** Ids of the properties that it violates in random runs, or their verdicts. */
-  readonly breaks: readonly string[];
-  readonly cause: string;
-  /** The address of the issue in the project of the library. */
-  readonly issue?: string;
-  /** How sure we are, and why. */
-  readonly certainty: string;
+export function entriesOf(program: Program): Listed[] {
+  const file = listOf(program);
+  return readKnownFile(file, file).findings.map((entry) => ({ ...entry, program }));
 }
 
-export interface Known {
-  readonly programs: readonly Program[];
-  readonly failures: readonly KnownFailure[];
-  readonly findings: readonly Finding[];
+/** The options that test a program with its list. */
+export function optionsOf(program: Program): string[] {
+  return ['--adapter', program.adapter, '--known', listOf(program)];
 }
 
-export function readKnown(): Known {
-  return JSON.parse(readFileSync('adapters/findings.json', 'utf8')) as Known;
+/** The arguments that show an entry's first case. It needs the list only if it follows another finding. */
+export function commandOf({ program, cases: [first] }: Listed): string {
+  const { seed, edition, after } = first;
+  const folder = process.cwd();
+  const path = new Scenarios(resolve(listOf(program)), folder).pathOf(first);
+  return [
+    ...['run', shownPath(path, folder)],
+    ...(seed === undefined ? [] : ['--seed', seed]),
+    ...(edition === undefined ? [] : ['--edition', edition]),
+    ...(after === undefined ? ['--adapter', program.adapter] : [...optionsOf(program), '--trace']),
+  ]
+    .map(quoted)
+    .join(' ');
 }

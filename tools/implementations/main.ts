@@ -1,47 +1,73 @@
-// `npm run implementations [-- --check [ID …]]`: runs the scenarios and a fuzzing campaign on other
-// implementations, and writes `docs/implementations.md`. `--check` only runs the scenarios and the files
-// of the findings, and fails if the page does not name the cause of a failure, or names a finding that
-// does not show.
+// `npm run implementations -- [ID …]` runs the scenarios and a campaign on other implementations, and
+// writes `docs/implementations.md`. With IDs or `--reuse`, it takes the last measurements of the others.
+// `--check` only runs the scenarios, and fails if the lists of known findings or the page are out of date.
 
-import { writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { format, resolveConfig } from 'prettier';
-import { readKnown } from './known.ts';
-import { fuzz, runScenarios } from './measure.ts';
-import { differences, isFailed, type Measured, pageText, summaryOf } from './page.ts';
+import { UNEXPLAINED } from '../../system/known/format.ts';
+import { entriesOf, listOf } from './known.ts';
+import { fuzz, isFailed, runScenarios, type Suite } from './measure.ts';
+import { findingsText, type Measured, pageText, summaryOf } from './page.ts';
+import { type Program, PROGRAMS } from './programs.ts';
 
 const PAGE = 'docs/implementations.md';
+const KEPT = '.whitewater/implementations';
 
-const { values, positionals } = parseArgs({
+const { values, positionals: ids } = parseArgs({
   allowPositionals: true,
   options: {
     check: { type: 'boolean', default: false },
+    reuse: { type: 'boolean', default: false },
     runs: { type: 'string', default: '1000' },
+    jobs: { type: 'string' },
   },
 });
-const known = readKnown();
-const measured: Measured[] = [];
-const problems: string[] = [];
-for (const program of known.programs) {
-  if (values.check && positionals.length > 0 && !positionals.includes(program.id)) continue;
-  const tests = runScenarios(program, ['scenarios']);
-  console.log(summaryOf(program, tests));
-  problems.push(...differences(program, tests, known));
-  for (const { programs, file } of known.findings) {
-    if (programs.includes(program.id) && !runScenarios(program, [file]).some(isFailed))
-      problems.push(`${program.id}: ${file} passes, but it should show a finding`);
-  }
-  if (!values.check)
-    measured.push({ program, tests, campaign: fuzz(program, Number(values.runs)) });
-}
-if (!values.check) {
-  const text = await format(pageText(measured, known), {
-    ...(await resolveConfig(PAGE)),
-    parser: 'markdown',
-  });
-  writeFileSync(PAGE, text);
-}
+const chosen = PROGRAMS.filter(({ id }) => ids.includes(id) || (ids.length === 0 && !values.reuse));
+const entries = PROGRAMS.flatMap(entriesOf);
+const problems = [
+  ...ids
+    .filter((id) => !chosen.some((one) => one.id === id))
+    .map((id) => `${id} is not in tools/implementations/programs.ts`),
+  ...entries
+    .filter(({ reason }) => reason.startsWith(UNEXPLAINED))
+    .map(({ program, reason }) => `${listOf(program)}: ${reason}`),
+];
+if (values.check) {
+  chosen.forEach(checkedSuite);
+  if (!readFileSync(PAGE, 'utf8').endsWith(await formatted(findingsText(entries))))
+    problems.push(`${PAGE} has other findings than the lists; type npm run implementations`);
+} else writeFileSync(PAGE, await formatted(pageText(PROGRAMS.map(measured), entries)));
 if (problems.length > 0) {
-  console.error(`${PAGE} does not say what happens here:\n${problems.join('\n')}`);
+  console.error(`${problems.join('\n')}\nhint: docs/known-findings.md says how to update a list`);
   process.exitCode = 1;
+}
+
+function measured(program: Program): Measured {
+  const file = `${KEPT}/${program.id}.json`;
+  if (!chosen.includes(program) && existsSync(file))
+    return JSON.parse(readFileSync(file, 'utf8')) as Measured;
+  const { tests } = checkedSuite(program);
+  const result = { program, tests, campaign: fuzz(program, values) };
+  mkdirSync(KEPT, { recursive: true });
+  writeFileSync(file, JSON.stringify(result));
+  return result;
+}
+
+/** Runs the scenarios, and notes where the program's list disagrees with them. */
+function checkedSuite(program: Program): Suite {
+  const suite = runScenarios(program);
+  const list = listOf(program);
+  console.log(summaryOf(program, suite.tests));
+  for (const { file, line, failure, accepted } of suite.tests.filter(isFailed)) {
+    if (failure !== undefined && !accepted)
+      problems.push(`${list} lacks ${file}:${line}: ${failure.message}`);
+  }
+  for (const { scenario, finding, problem } of suite.stale)
+    problems.push(`${list}: ${scenario} no longer shows ${finding}: ${problem}`);
+  return suite;
+}
+
+async function formatted(text: string): Promise<string> {
+  return format(text, { ...(await resolveConfig(PAGE)), parser: 'markdown' });
 }

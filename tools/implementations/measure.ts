@@ -4,7 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Program } from './known.ts';
+import type { CountedGap } from '../../cli/report/account.ts';
+import type { KnownSummary } from '../../system/known/list.ts';
+import { optionsOf } from './known.ts';
+import type { Program } from './programs.ts';
 
 /** The result of a test. */
 export interface Tested {
@@ -12,12 +15,15 @@ export interface Tested {
   readonly test: string;
   readonly line: number;
   readonly verdict: string;
+  /** The known findings that it shows, and whether its failure is one. */
+  readonly known: readonly string[];
+  readonly accepted: boolean;
   readonly failure?: { readonly message: string };
   readonly skipped?: { readonly reason: string };
 }
 
 /** Runs that failed alike. */
-export interface Bug {
+interface Bug {
   readonly runs: number;
   readonly smallest: {
     readonly property: string;
@@ -29,32 +35,49 @@ export interface Bug {
 /** A fuzzing campaign. */
 export interface Campaign {
   readonly runs: number;
+  /** Runs that ended with a new finding, with a known one, or were skipped. */
   readonly failed: number;
+  readonly accepted: number;
+  readonly skipped: number;
+  readonly gaps: readonly CountedGap[];
+  readonly knownFindings: KnownSummary;
   readonly bugs: readonly Bug[];
 }
 
-/** Runs scenarios. */
-export function runScenarios({ adapter }: Program, paths: readonly string[]): readonly Tested[] {
-  return whitewater(['run', ...paths, '--adapter', adapter]).flatMap((line) =>
-    line.type === 'test' ? [line as unknown as Tested] : [],
-  );
+/** What the scenarios that ship came to. */
+export interface Suite {
+  readonly tests: readonly Tested[];
+  readonly stale: KnownSummary['stale'];
+}
+
+/** Whether a test fails without the list. */
+export function isFailed({ failure, known }: Tested): boolean {
+  return failure !== undefined || known.length > 0;
+}
+
+export function runScenarios(program: Program): Suite {
+  const lines = whitewater(['run', 'scenarios', ...optionsOf(program)]);
+  const [{ knownFindings }] = ofType<Pick<Campaign, 'knownFindings'>>(lines, 'summary');
+  return { tests: ofType(lines, 'test'), stale: knownFindings.stale };
 }
 
 /** Makes random runs with seed 1. */
-export function fuzz({ adapter }: Program, runs: number): Campaign {
+export function fuzz(program: Program, { runs, jobs }: { runs: string; jobs?: string }): Campaign {
   const out = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  const options = ['--runs', String(runs), '--no-shrink', '--out', out];
-  const lines = whitewater(['fuzz', '--adapter', adapter, ...options]);
+  const options = ['--runs', runs, '--no-shrink', '--out', out, ...(jobs ? ['--jobs', jobs] : [])];
+  const lines = whitewater(['fuzz', ...optionsOf(program), ...options]);
   rmSync(out, { recursive: true });
-  const summary = lines.find(({ type }) => type === 'summary') as unknown as Campaign;
-  const bugs = lines.filter(({ type }) => type === 'bug') as unknown as Bug[];
-  return { runs: summary.runs, failed: summary.failed, bugs };
+  return { ...ofType<Campaign>(lines, 'summary')[0], bugs: ofType(lines, 'bug') };
+}
+
+function ofType<Line>(lines: readonly { readonly type: string }[], type: string): Line[] {
+  return lines.filter((line) => line.type === type) as Line[];
 }
 
 function whitewater(words: readonly string[]): readonly { readonly type: string }[] {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ['bin/whitewater.js', ...words, '--json'],
+    ['bin/whitewater.js', ...words, '--no-cause', '--json'],
     { encoding: 'utf8', maxBuffer: Infinity },
   );
   // 1 says that something failed, which is what we want to know.

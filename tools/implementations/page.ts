@@ -1,8 +1,10 @@
 // `docs/implementations.md` as text.
 
-import { counted } from '../../view/index.ts';
-import type { Finding, Known, KnownFailure, Program } from './known.ts';
-import type { Bug, Campaign, Tested } from './measure.ts';
+import { findProperty } from '../../sim/index.ts';
+import { counted, grouped, quoted } from '../../view/index.ts';
+import { commandOf, type Listed, optionsOf } from './known.ts';
+import { type Campaign, isFailed, type Tested } from './measure.ts';
+import type { Program } from './programs.ts';
 
 /** What an implementation did. */
 export interface Measured {
@@ -13,27 +15,29 @@ export interface Measured {
 
 /** Reasons that skip fewer tests than this in every program are only summed up. */
 const FREQUENT = 5;
+/** Files that are named for each cause. */
+const FILES_MAX = 5;
 
 const INTRODUCTION = `# Other implementations
 
 This page shows what Whitewater finds when it runs other Raft libraries. It is written by
-\`npm run implementations\`, and each result has the command that repeats it.
+\`npm run implementations\` from the [known findings](known-findings.md) in \`adapters/known/\`, and each result has the command that repeats it.
 
 Read it with care. A failed scenario is not always a defect: Raft leaves choices to its
-implementations, and the adapter can be wrong. So each failure has a cause that a person has traced,
+implementations, and the adapter can be wrong. So each failure has a model-traced cause,
 and each finding says how sure we are. Most of these libraries run in production, behind servers that
 avoid some of what random runs do.`;
 
-export function pageText(all: readonly Measured[], known: Known): string {
+export function pageText(all: readonly Measured[], known: readonly Listed[]): string {
   return [
     INTRODUCTION,
     ...scenarioSections(all, known),
     ...campaignSections(all, known),
-    ...findingSections(known),
+    findingsText(known),
   ].join('\n\n');
 }
 
-function scenarioSections(all: readonly Measured[], { failures }: Known): string[] {
+function scenarioSections(all: readonly Measured[], known: readonly Listed[]): string[] {
   const folders = [...new Set(all.flatMap(({ tests }) => tests.map(folderOf)))].sort();
   const rows = [...folders, ''].map((folder) => [
     folder === '' ? '**all**' : folder,
@@ -46,21 +50,32 @@ function scenarioSections(all: readonly Measured[], { failures }: Known): string
   ]);
   return [
     '## Scenarios',
-    'Tests passed / failed / skipped, by folder of `scenarios/`:',
+    'Tests passed / failed / skipped, by folder of `scenarios/`. A test that goes on past a known finding counts as failed.',
     table(['', ...all.map(({ program }) => program.id)], rows),
     'To repeat a column:',
-    commands(all.map(({ program }) => `run scenarios --adapter ${typed(program)}`)),
+    commands(all.map(({ program }) => `run scenarios ${typed(program)}`)),
     '### Why tests fail',
-    failures.map(failureLine).join('\n'),
+    failureLines(all, known).join('\n'),
     '### Why tests are skipped',
     'A test is skipped if it needs what a library or its adapter cannot do. It counts for one reason only.',
     skipTable(all),
   ];
 }
 
-function failureLine({ programs, files, cause }: KnownFailure): string {
-  const names = files.map((file) => `\`${file}\``).join(', ');
-  return `- **${programs.join(', ')}**: ${cause} (${names})`;
+/** For each known finding, the programs and files that it fails. */
+function failureLines(all: readonly Measured[], known: readonly Listed[]): string[] {
+  const failures = all.flatMap(({ program, tests }) =>
+    tests.flatMap(({ file, known: reasons }) =>
+      reasons.map((reason) => ({ id: program.id, file, reason })),
+    ),
+  );
+  return distinct(failures.map(({ reason }) => reason)).map((reason) => {
+    const here = failures.filter((failure) => failure.reason === reason);
+    const files = distinct(here.map(({ file }) => `\`${file}\``));
+    const more = files.length > FILES_MAX ? ` and ${files.length - FILES_MAX} more` : '';
+    const ids = distinct(here.map(({ id }) => id)).join(', ');
+    return `- **${ids}**: ${linked(reason, known)} (${files.slice(0, FILES_MAX).join(', ')}${more})`;
+  });
 }
 
 /** How many tests are skipped for each reason. Programs with the same numbers share a column. */
@@ -101,76 +116,81 @@ function count(reasons: readonly string[], reason: string): number {
   return reasons.filter((one) => one === reason).length;
 }
 
-function campaignSections(all: readonly Measured[], known: Known): string[] {
-  const rows = all.map(({ program, campaign: { runs, failed, bugs } }) => {
-    const found = bugs.map((bug) => {
-      const { property, ticket } = bug.smallest;
-      const traced = findingOf(program, bug, known);
-      return traced === undefined
-        ? `${property}, not traced yet (\`${ticket}\`)`
-        : `[${traced.title}](#${anchorOf(traced)})`;
-    });
-    return [program.id, String(runs), String(failed), [...new Set(found)].join('; ') || 'nothing'];
+function campaignSections(all: readonly Measured[], known: readonly Listed[]): string[] {
+  const rows = all.map(({ program, campaign }) => {
+    const { runs, failed, accepted, skipped, bugs, knownFindings } = campaign;
+    const found = [
+      ...knownFindings.seen.map((one) => `${linked(one.reason, known)} (${grouped(one.runs)})`),
+      ...bugs.map(
+        ({ runs, smallest }) =>
+          `${smallest.property}, not traced yet (${grouped(runs)}, \`${smallest.ticket}\`)`,
+      ),
+    ];
+    return [
+      program.id,
+      grouped(runs - skipped),
+      grouped(failed + accepted),
+      found.join('<br>') || 'nothing',
+    ];
   });
+  const gaps = all.map(
+    ({ campaign }) =>
+      new Map(
+        campaign.gaps
+          .filter(({ kind }) => kind !== 'skipped')
+          .map(({ kind, text, runs }) => [`${kind}: ${text}`, runs]),
+      ),
+  );
   return [
     '## Random runs',
-    'Each campaign has the default profile and seed 1. A run is assigned to a known cause if it violates the property that this cause violates. We did not trace each run, so some may have another cause. Findings without a cause may be the fault of the adapter or of Whitewater.',
-    table(['', 'runs', 'failed', 'found'], rows),
+    'Each campaign has the default profile and seed 1. A run goes on past a known rule or expectation, and is assigned to a cause by [its rule and facts](known-findings.md#what-matches). We did not trace each run, so some may have another cause. Findings without a cause may be the fault of the adapter or of Whitewater.',
+    table(['', 'runs', 'ended by a finding', 'found (in how many runs)'], rows),
     'To repeat a row:',
-    commands(
-      all.map(
-        ({ program, campaign: { runs } }) => `fuzz --runs ${runs} --adapter ${typed(program)}`,
-      ),
+    commands(all.map(({ program, campaign: { runs } }) => `fuzz --runs ${runs} ${typed(program)}`)),
+    'In how many of these runs a check was excused or left out:',
+    table(
+      ['', ...all.map(({ program }) => program.id)],
+      distinct(gaps.flatMap((here) => [...here.keys()]))
+        .sort()
+        .map((text) => [text, ...gaps.map((here) => grouped(here.get(text) ?? 0))]),
     ),
   ];
 }
 
-function findingOf(program: Program, { smallest }: Bug, known: Known): Finding | undefined {
-  return known.findings.find(
-    ({ programs, breaks }) => programs.includes(program.id) && breaks.includes(smallest.property),
-  );
-}
-
-function findingSections({ findings, programs }: Known): string[] {
+/** The end of the page, which follows from the lists alone. Entries with the same title share a section. */
+export function findingsText(known: readonly Listed[]): string {
   return [
     '## Findings',
-    'To watch a finding on [the page](page.md), type `view` instead of `run`.',
-    ...findings.flatMap((finding) => {
-      const { title, cause, issue, certainty, file } = finding;
-      const affected = programs.filter(({ id }) => finding.programs.includes(id));
-      const [first] = affected;
+    'To watch a finding on [the page](page.md), type `view` instead of `run`, without `--trace`.',
+    ...distinct(known.map(({ title }) => title)).flatMap((title) => {
+      const same = known.filter((entry) => entry.title === title);
+      const said = (field: 'reason' | 'upstream' | 'certainty'): string =>
+        distinct(same.map((entry) => entry[field])).join(' ');
+      const broken = same.flatMap(({ cases }) =>
+        cases.flatMap(({ property }) => findProperty(property) ?? []),
+      );
       return [
         `### ${title}`,
         [
-          `- **In**: ${affected.map(({ library }) => library).join(', ')}`,
-          `- **Cause**: ${cause}`,
-          `- **Known**: ${issue ?? 'we know of no issue'}`,
-          `- **How sure we are**: ${certainty}`,
+          `- **In**: ${distinct(same.map(({ program }) => program.library)).join(', ')}`,
+          `- **Breaks**: ${distinct(broken.map(({ name, level }) => `${name} (${level})`)).join(', ') || 'a test (expectation)'}`,
+          `- **Cause**: ${said('reason')}`,
+          `- **Known**: ${said('upstream') || 'we know of no issue'}`,
+          `- **How sure we are**: ${said('certainty') || 'seen only in Whitewater'}`,
         ].join('\n'),
-        commands(first === undefined ? [] : [`run ${file} --adapter ${typed(first)}`]),
+        commands([commandOf(same[0])]),
       ];
     }),
-  ];
+  ].join('\n\n');
 }
 
-export function isFailed({ verdict }: Tested): boolean {
-  return verdict !== 'passed' && verdict !== 'skipped';
+/** A title as a link to its section, and any other reason as it is. */
+function linked(reason: string, known: readonly Listed[]): string {
+  return known.some(({ title }) => title === reason) ? `[${reason}](#${anchorOf(reason)})` : reason;
 }
 
-/** Tests that fail without a known cause, and files that pass although a cause is known. */
-export function differences({ id }: Program, tests: readonly Tested[], known: Known): string[] {
-  const expected = known.failures.flatMap(({ programs, files }) =>
-    programs.includes(id) ? files : [],
-  );
-  const failed = tests.filter(isFailed);
-  return [
-    ...failed
-      .filter(({ file }) => !expected.includes(file))
-      .map(({ file, line, failure }) => `${id}: ${file}:${line}: ${failure?.message ?? ''}`),
-    ...expected
-      .filter((file) => failed.every((test) => test.file !== file))
-      .map((file) => `${id}: ${file} passes, but it should fail`),
-  ];
+function distinct(texts: readonly (string | undefined)[]): string[] {
+  return [...new Set(texts.filter((text) => text !== undefined))];
 }
 
 export function summaryOf({ id }: Program, tests: readonly Tested[]): string {
@@ -182,15 +202,15 @@ function folderOf({ file }: Tested): string {
   return file.split('/')[1] ?? '';
 }
 
-function anchorOf({ title }: Finding): string {
+function anchorOf(title: string): string {
   return title
     .toLowerCase()
     .replace(/[^\w -]/g, '')
     .replaceAll(' ', '-');
 }
 
-function typed({ adapter }: Program): string {
-  return adapter.includes(' ') ? `"${adapter}"` : adapter;
+function typed(program: Program): string {
+  return optionsOf(program).map(quoted).join(' ');
 }
 
 function commands(lines: readonly string[]): string {
