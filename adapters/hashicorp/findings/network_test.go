@@ -32,6 +32,7 @@ type transport struct {
 }
 
 func (t *transport) send(peer raft.ServerID, request any, deliver func() error) error {
+	time.Sleep(time.Millisecond)
 	to := int(peer[0] - '0')
 	hasBoth := func(side []int) bool { return slices.Contains(side, t.from) && slices.Contains(side, to) }
 	if sides := t.cluster.sides.Load(); sides != nil && !slices.ContainsFunc(*sides, hasBoth) {
@@ -68,7 +69,7 @@ func (t *transport) TimeoutNow(to raft.ServerID, at raft.ServerAddress, q *raft.
 }
 
 func (t *transport) InstallSnapshot(to raft.ServerID, at raft.ServerAddress, q *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, data io.Reader) error {
-	time.Sleep(100 * time.Millisecond) // otherwise a loop of snapshots would stop the clock
+	time.Sleep(100 * time.Millisecond)
 	return t.send(to, q, func() error { return t.Transport.InstallSnapshot(to, at, q, r, data) })
 }
 

@@ -39,7 +39,10 @@ func TestAFollowerInstallsTheSameSnapshotForEver(t *testing.T) {
 func TestOneLostResponseAfterASnapshotStopsAFollower(t *testing.T) {
 	run(t, "VVV", defaults, func(c *cluster) {
 		c.partition([]int{0, 1})
-		c.write(0, make([]string, raft.DefaultConfig().TrailingLogs+1)...)
+		for range raft.DefaultConfig().TrailingLogs {
+			c.nodes[0].Raft.Apply(nil, 0)
+		}
+		c.write(0, "")
 		c.must(c.nodes[0].Raft.Snapshot().Error())
 		c.heal()
 		n := c.nodes[2]
@@ -53,8 +56,9 @@ func TestOneLostResponseAfterASnapshotStopsAFollower(t *testing.T) {
 			return err
 		})
 		c.write(0, "a")
-		c.await("n2 has installed it three times", func() bool { return n.restores.Load() == 3 })
-		c.harm(n.applied() == "", "n2 installs the same snapshot again and again, and has %q of \"a\"", n.applied())
+		time.Sleep(time.Minute)
+		c.harm(n.applied() == "" && n.restores.Load() > 2,
+			"after a minute, n2 has installed %d snapshots, and has %q of \"a\"", n.restores.Load(), n.applied())
 	})
 }
 
