@@ -20,7 +20,7 @@ if has go 'https://go.dev/dl, 1.26' "etcd's raft and hashicorp/raft"; then
     go build -C etcd -trimpath -modfile "$version.mod" -tags "v$version" -o "../bin/etcd-$version"
   done
   # A Go that the kit does not know must not stop the other adapters.
-  CGO_ENABLED=0 go run -C hashicorp whitewater/goroutines/simgo build -trimpath -o ../bin/hashicorp-1.8.0 ||
+  go run -C hashicorp -trimpath whitewater/goroutines/simgo build -trimpath -o ../bin/hashicorp-1.8.0 ||
     { echo 'left out: hashicorp/raft' >&2 && [[ $all != --all ]]; }
 fi
 if has cargo 'https://rustup.rs, 1.95 or newer' raft-rs; then

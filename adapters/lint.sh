@@ -11,7 +11,9 @@ lint_go() {
     printf 'not formatted; in adapters/, type: gofmt -w %s\n' $unformatted >&2
     return 1
   fi
-  go vet -C go . ./protocol
+  go vet -C go -trimpath ./...
+  go run -C go -trimpath ./goroutines/simgo vet -trimpath ./goroutines
+  go vet -C hashicorp -trimpath ./...
   go vet -C etcd -trimpath ./...
   for version in 3.5.4 3.6.0; do
     go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .

@@ -117,8 +117,9 @@ export class SafetyChecker extends History implements Listener {
     before: Pick<Before, 'lastIndex'>,
   ): void {
     if (!this.isChecked(server)) return;
-    checkInstalled(this, server, node, snapshot.index + 1, before.lastIndex);
-    server.chain = this.chainsUpTo(snapshot.index);
+    const covered = (node.snapshot ?? snapshot).index;
+    checkInstalled(this, server, node, covered + 1, before.lastIndex);
+    server.chain = this.chainsUpTo(covered);
     startConfigurations(this, server, node);
     checkSnapshot(this, server, node, snapshot);
   }

@@ -98,7 +98,8 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
   const { before, hash } = world;
   restoreMachine(world, server, snapshot);
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
-  before.skipTo(snapshot);
+  // A library that loads an old snapshot may keep its newer one.
+  before.skipTo(core.snapshot ?? snapshot);
   hash.add(snapshot.index);
   hash.add(snapshot.dataChecksum);
 }
