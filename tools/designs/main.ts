@@ -4,32 +4,38 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
-import { createDesign, DESIGNS, switchesIn } from './designs.ts';
+import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
 import { failedConversations, randomRun, type Trial } from './trial.ts';
 
 const command = new Command('npm run designs --')
   .description('Tests correct implementations of Raft with unusual designs. All of them must pass.')
   .argument('[designs...]', 'such as rpc, like-openraft or rpc+chunks; by default all', known)
-  .option('--runs <n>', 'how many random runs to make of each', natural, 1000)
+  .option('--runs <n>', 'how many random runs to make of each design', natural, 1000)
   .option('--first <n>', 'the number of the first run', natural, 1)
   .option('--out <folder>', 'where to save runs that fail', 'whitewater-out/designs')
   .parse();
 const { runs, first, out } = command.opts();
 const chosen = command.args.length > 0 ? command.args : DESIGNS;
 
-const failed = chosen.filter((design) => !passes(design));
+const failed = chosen.filter((design) => !passes(design, runsOf(design)));
 const { user, system } = process.cpuUsage();
 const seconds = Math.round((user + system) / 1e6);
 console.log(`${chosen.length - failed.length} of ${chosen.length} pass, CPU time: ${seconds} s`);
 process.exitCode = failed.length === 0 ? 0 : 1;
 
-function passes(design: string): boolean {
+/** Unless they are named, the variants of one design share its runs. */
+function runsOf(design: string): number {
+  const variants = Object.values(VARIANTS).find((all) => all.some((one) => one === design));
+  return command.args.length > 0 ? runs : Math.ceil(runs / (variants?.length ?? 1));
+}
+
+function passes(design: string, count: number): boolean {
   const create = () => createDesign(design);
   const adapter = `"node .whitewater/designs/adapter.js ${design}"`;
   const conversations = failedConversations(create);
   for (const failure of conversations) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
   let passed = 0;
-  for (let number = first; number < first + runs; number++) {
+  for (let number = first; number < first + count; number++) {
     const trial = randomRun(create, `${design}-${number}`);
     const { verdict, failure, skipped, seed } = trial.result;
     if (verdict === 'passed') passed += 1;
@@ -38,8 +44,8 @@ function passes(design: string): boolean {
       report(`${seed} ${verdict}: ${why}`, `run ${save(trial)} --adapter ${adapter}`);
     }
   }
-  console.log(`${design}: ${grouped(passed)} of ${grouped(runs)} runs pass`);
-  return conversations.length === 0 && passed === runs;
+  console.log(`${design}: ${grouped(passed)} of ${grouped(count)} runs pass`);
+  return conversations.length === 0 && passed === count;
 }
 
 function save({ run }: Trial): string {

@@ -1,0 +1,32 @@
+// The rules that hold for a design find the bugs that are planted in it.
+
+import { expect, test } from 'vitest';
+import type { TestResult } from '../../dsl/index.ts';
+import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
+import type { Answerer } from '../../tools/designs/raft/index.ts';
+import { randomRun } from '../../tools/designs/trial.ts';
+import { BUGS, type DesignBug } from './bugs.ts';
+import { planted } from './planted.ts';
+import { runText } from './run-text.ts';
+
+/** The first run finds the bug until the generator changes. */
+const RUNS_MAX = 200;
+
+test.each(BUGS)('$design, if it $mistake, breaks $rule', async (bug) => {
+  const faulty = await planted(bug);
+  const shows = attemptsAt(bug).find((run) => run(faulty).failure?.finding?.rule === bug.rule);
+  expect(shows, 'a run that breaks the rule').toBeDefined();
+  const { verdict, failure } = shows!(() => createDesign(bug.design));
+  expect(verdict, `without the bug: ${failure?.message}`).toBe('passed');
+});
+
+test('each design has a bug', () => {
+  const buggy = new Set(BUGS.map(({ design }) => design));
+  expect(Object.values(VARIANTS).filter((all) => !all.some((one) => buggy.has(one)))).toEqual([]);
+});
+
+function attemptsAt({ shownBy }: DesignBug): ((create: () => Answerer) => TestResult)[] {
+  if (typeof shownBy !== 'number') return [(create) => runText(create, shownBy.join('\n'))];
+  const seeds = Array.from({ length: RUNS_MAX }, (_, offset) => String(shownBy + offset));
+  return seeds.map((seed) => (create) => randomRun(create, seed, { ticks: 200 }).result);
+}
