@@ -1,4 +1,4 @@
-// The words and JSON fields of 0.1.0. They work, but the help does not show them.
+// The words of 0.1.0. They work, but the help does not show them.
 
 import { Option } from '@commander-js/extra-typings';
 
@@ -22,14 +22,3 @@ export function currentWords(words: readonly string[]): string[] {
 export function anywayOption(): Option<'--anyway'> {
   return new Option('--anyway').hideHelp();
 }
-
-/** By the type of a line of `fuzz --json`. */
-export const OLD_FIELDS = {
-  campaign: (head: { readonly isDrawn: boolean; readonly bug?: string | undefined }) => ({
-    drawn: head.isDrawn,
-    shownBug: head.bug ?? null,
-  }),
-  coverage: (kinds: object, missingKinds: readonly string[]) => ({ kinds, missingKinds }),
-  // A run counts only once it has been repeated.
-  summary: { unaudited: 0 },
-};

@@ -2,7 +2,7 @@
 // `runTest` and `TestRun` run a test against the simulator; `formatSource` lays a text out; `commands` is
 // the list that help, completion and the language's pages come from.
 
-export { currentName } from './run/old-names.ts';
+export { currentName, OLD_NAMES } from './run/old-names.ts';
 export { explores } from './run/shows.ts';
 export { gapsWithoutLacks, lackForStatement, withoutLacks } from './run/requirements.ts';
 export type {

@@ -22,12 +22,12 @@ import {
   type Tested,
   quoted,
 } from '../../view/index.ts';
-import { OLD_FIELDS } from '../deprecated.ts';
 import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
 import type { Campaign } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
+import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from './options.ts';
 import type { DifferentRun } from './progress-file.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
@@ -104,6 +104,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         out: folder,
         resumed,
         warnings,
+        ...OLD_FIELDS.campaign(head),
       });
     },
     saved: (file, run) => {
@@ -147,6 +148,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         accepted,
         hash: hashText(totals),
         ...rest,
+        ...OLD_FIELDS.summary,
       });
     },
   };

@@ -1,6 +1,6 @@
 // What 0.1.0 called the faults, profiles and paces of random runs. These names work, but are never offered.
 
-const OLD_NAMES: ReadonlyMap<string, string> = new Map(
+export const OLD_NAMES: ReadonlyMap<string, string> = new Map(
   Object.entries({
     calm: 'clients',
     storm: 'steady',

@@ -39,7 +39,10 @@ export function recover(
   const facts = [...logFacts(world, source), ...unfencedFacts(world, voters)];
   world.notes.push([`unsafe: ${what}${copied}`, ...facts].join('; '));
   beginGeneration(world, survivors, source);
-  for (const property of VOIDED_BY_RECOVERY) {
+  // Where old members stop only on contact, the line asks for two clusters until then.
+  const split: PropertyId[] =
+    world.edition.fencesOnContact && fencing.length === 0 ? ['no-split-brain'] : [];
+  for (const property of [...VOIDED_BY_RECOVERY, ...split]) {
     if (world.checker.checks(property)) world.suspend(property, what, 'recovery');
   }
   for (const server of survivors) {

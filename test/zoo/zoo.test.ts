@@ -80,17 +80,14 @@ function plantIn(place: string, id: string, edit: BugEdit): void {
 }
 
 describe('a sample of the planted bugs', () => {
-  test.each(SAMPLE)(
-    '%s is found, and shrunk to at most twice the size of its hand-written scenario',
-    (id) => {
-      const line = lines.get(id);
-      expect(line).toMatchObject({ found: true });
-      expect(line?.runs).toBeGreaterThan(0);
-      expect(line?.seconds).toBeGreaterThan(0);
-      expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
-      expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
-    },
-  );
+  test.each(SAMPLE)('%s is found, and shrunk to at most twice the size of its fixture', (id) => {
+    const line = lines.get(id);
+    expect(line).toMatchObject({ found: true });
+    expect(line?.runs).toBeGreaterThan(0);
+    expect(line?.seconds).toBeGreaterThan(0);
+    expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
+    expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
+  });
 
   test('contains every find', () => {
     expect(summary).toMatchObject({

@@ -4,6 +4,7 @@ import { paintFor } from '../../cli/paint.ts';
 import { type Host, lineWidth, sentenceWidth, writeJson } from '../../system/host.ts';
 import { printable, renderTable, wrapped } from '../../view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
+import { oldRowFields, oldSummaryFields } from './old-fields.ts';
 import { type Row, totalsOf } from './rows.ts';
 import { columnsFor, remarkLines, totalSentences } from './table.ts';
 
@@ -45,10 +46,11 @@ export function jsonReporter({ out }: Host, { targets, unusableBugs }: BugCollec
   const write = (object: object): void => writeJson(out, object);
   return {
     unusableBug: ({ id, problem }) => write({ type: 'bug', bug: id, found: false, problem }),
-    row: ({ id, trials, ...row }) => write({ type: 'bug', bug: id, ...row, hunts: trials }),
+    row: ({ id, trials, ...row }) =>
+      write({ type: 'bug', bug: id, ...row, ...oldRowFields({ id, trials, ...row }) }),
     end: (rows, status) => {
       const totals = totalsOf(rows, targets.length + unusableBugs.length);
-      write({ type: 'summary', ...totals, status });
+      write({ type: 'summary', ...totals, ...oldSummaryFields(rows, totals), status });
     },
   };
 }
