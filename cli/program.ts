@@ -19,6 +19,16 @@ import {
 import { anywayOption, currentWords } from './deprecated.ts';
 import { DIAGRAM_FORMATS } from './diagram/options.ts';
 import { CAMPAIGN_REPORTERS, REPORTERS, type SeedRange, TRACE_FORMS } from './run/options.ts';
+import {
+  callsOption,
+  causeOption,
+  htmlFile,
+  htmlOption,
+  knownOption,
+  stderrOption,
+  traceFile,
+  updateKnownOption,
+} from './shared-options.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
 const RUNS_MAX = 1_000_000_000;
@@ -556,52 +566,4 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .argument('<shell>', 'bash, zsh, fish or powershell')
     .addHelpText('after', COMPLETE_HELP);
   return program;
-}
-
-function knownOption() {
-  return new Option('--known <file>', 'accept the findings that this file lists').argParser(
-    nonEmpty,
-  );
-}
-
-function updateKnownOption() {
-  return new Option('--update-known', 'write what fails into the file of --known');
-}
-
-function stderrOption() {
-  return new Option(
-    '--stderr-out <file>',
-    'write all standard error of the adapter to this file',
-  ).argParser(traceFile);
-}
-
-function callsOption() {
-  return new Option(
-    '--calls-out <file>',
-    'save the adapter’s calls in the first failure, or else in the last run',
-  ).argParser(traceFile);
-}
-
-function causeOption() {
-  return new Option('--no-cause', 'do not search for the lines that cause a failure');
-}
-
-function htmlOption() {
-  return new Option('--html <folder>', 'write a page for each failure into this folder').argParser(
-    (typed) => {
-      if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
-      throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
-    },
-  );
-}
-
-function htmlFile(typed: string): string {
-  if (/\.html?$/i.test(typed)) return typed;
-  throw new InvalidArgumentError('A browser needs the ending .html, as in --out run.html');
-}
-
-/** Refuses a scenario, which is probably the file to run. */
-function traceFile(typed: string): string {
-  if (!typed.endsWith('.raft')) return nonEmpty(typed);
-  throw new InvalidArgumentError('That is a scenario. Use another file, such as trace.jsonl.');
 }

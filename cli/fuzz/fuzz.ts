@@ -103,9 +103,14 @@ function refuseFewer({ totals: { runs } }: Progress, { runs: limit, out }: FuzzO
   );
 }
 
+/** A known panic at every start tests as little as a refusal. */
+function isEmpty({ runs, skipped, accepted, ticks }: Totals): boolean {
+  return skipped === runs || (skipped + accepted === runs && ticks === 0);
+}
+
 function nothingTested({ adapter = '' }: FuzzOptions): UsageError {
   return new UsageError(
-    'every run was skipped, so nothing was tested',
+    'every run was skipped or ended at its start, so nothing was tested',
     `the report says why; to check the adapter, type npx whitewater check-adapter ${quoted(adapter)}`,
   );
 }
@@ -176,7 +181,7 @@ class Fuzz {
       knownFindings: known?.summary(totals.seen),
     });
     if (!interrupted) folder.forget();
-    if (status === EXIT.usage && totals.skipped === totals.runs) throw nothingTested(options);
+    if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(options);
     return status;
   }
 
@@ -327,7 +332,7 @@ class Fuzz {
     if (this.tools.host.interrupted.aborted) return EXIT.interrupted;
     if (different.length > 0) return EXIT.internal;
     if (hasFailed) return EXIT.failed;
-    return this.savedUnreadable > 0 || totals.skipped === totals.runs ? EXIT.usage : EXIT.ok;
+    return this.savedUnreadable > 0 || isEmpty(totals) ? EXIT.usage : EXIT.ok;
   }
 }
 

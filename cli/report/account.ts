@@ -16,9 +16,19 @@ export interface Account {
   readonly knownFindings?: KnownSummary | undefined;
 }
 
-/** The gaps of one run. */
-export function countedGaps({ gaps = [] }: TestResult): CountedGap[] {
-  return gaps.map(({ kind, code, text }) => ({ kind, code, text, runs: 1 }));
+/** Whether a gap says that a whole test was skipped. */
+export function isWholeTest({ code }: Pick<Gap, 'code'>): boolean {
+  return code.startsWith('test/');
+}
+
+/** The gaps of one run. Of a skipped one, only the reason counts. */
+export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
+  return (skipped === undefined ? gaps : gaps.filter(isWholeTest)).map(({ kind, code, text }) => ({
+    kind,
+    code,
+    text,
+    runs: 1,
+  }));
 }
 
 /** Each code once, the most frequent first. */

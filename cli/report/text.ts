@@ -24,7 +24,7 @@ import {
   TraceDiagram,
 } from '../../view/index.ts';
 import type { TraceForm } from '../run/options.ts';
-import { accountLines } from './account.ts';
+import { accountLines, isWholeTest } from './account.ts';
 import { renderFailure, reportLook } from './failure.ts';
 import {
   acceptedText,
@@ -143,7 +143,7 @@ export class TextReporter implements Reporter {
     const lines: string[] = this.spaced ? [] : [''];
     lines.push(...this.skipLines());
     // Skipped tests were just listed with their places.
-    const gaps = summary.gaps.filter(({ code }) => !code.startsWith('test/'));
+    const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
     const account = accountLines({ ...summary, gaps });
     if (account.length > 0)
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');

@@ -44,7 +44,8 @@ async function tested(words: readonly string[], adapter = `${COMMAND} 1.2`) {
 test('a report names the implementation, and groups what was skipped', async () => {
   const { out, status } = await tested(['run']);
   expect(status).toBe(0);
-  expect(out).toContain('tests still raft 1.2; not checked: no disruption, replication progress,');
+  expect(out).toContain('tests still raft 1.2; not checked: replication progress,');
+  expect(out).toContain('unchecked in 1 run: replication progress');
   expect(out).toContain('1 × it cannot start an election when told to: b.raft:2');
   expect(out).toContain('1 × it cannot step down when told to: c.raft:2');
   expect(out).toContain('1 passed, 2 skipped  (3 files');

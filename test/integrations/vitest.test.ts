@@ -174,7 +174,7 @@ describe('a test that does not pass', () => {
       seed: '7',
       random: createRandomPort(),
     });
-    expect(meta).toEqual({ whitewater: { seed: '7', verdict, ticks, hash } });
+    expect(meta).toEqual({ whitewater: { seed: '7', verdict, ticks, hash, level: 'expectation' } });
     expect(error.message).toMatch(
       /^failed: there is no leader .* the test passes without that line\n/,
     );
@@ -192,6 +192,13 @@ describe('a test that does not pass', () => {
       '    at /project/common.raft:2:3',
       '    at /project/my.raft:9:1',
     ]);
+  });
+
+  test('says what it did not check', async () => {
+    const task = { meta: {} };
+    const text = 'cluster of 3\ntick 50\nwipe 0 1\n';
+    await raftFile({ ...setup, sources: [[setup.path, text]] }).run(0, task);
+    expect(task.meta).toMatchObject({ whitewater: { gaps: [{ kind: 'excused' }] } });
   });
 
   test('is left alone when vitest cancels it', async () => {

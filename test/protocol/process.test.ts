@@ -86,8 +86,8 @@ test('fields that the protocol does not have, or that are missing', () => {
   expect(answer('{"protocol":1,"name":"x"}').message).toBe(
     'the adapter’s answer to `hello` lacks the field `version`',
   );
-  expect(answer('{"protocol":2,"name":"x","version":"1","can":[],"options":[]}').message).toBe(
-    'the adapter speaks version 2 of the protocol, but Whitewater knows only 1: update Whitewater',
+  expect(answer('{"protocol":3,"name":"x","version":"1","can":[],"options":[]}').message).toBe(
+    'the adapter speaks version 3 of the protocol, but Whitewater knows only 2: update Whitewater',
   );
   expect(
     answer('{"protocol":1,"name":"x","version":"1","can":[],"options":["preVotes"]}').message,

@@ -37,11 +37,11 @@ test('every field of every object is documented, and properties are given by id'
   expect(failing.map(({ property }) => property)).toContain('elected-by-quorum');
 });
 
-test('Markdown tells what the first bug did, in at most 15 lines', async () => {
+test('Markdown tells what the first bug did, in at most 15 lines before the folded list', async () => {
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const host = hostIn(folderWith({}));
   await campaign(host, { runs: 24, shrinkRuns: 40, reporter: 'markdown', bug });
-  const lines = host.out.text().trimEnd().split('\n');
+  const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
   expect(lines[0]).toMatch(/^### ✗ \d+ bugs? found in 24 random runs$/);
   expect(lines.join('\n')).toContain('- see it again: `npx whitewater run found/');

@@ -1,0 +1,52 @@
+// Options that several commands have.
+
+import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { nonEmpty } from './commander.ts';
+
+export function knownOption() {
+  return new Option('--known <file>', 'accept the findings that this file lists').argParser(
+    nonEmpty,
+  );
+}
+
+export function updateKnownOption() {
+  return new Option('--update-known', 'write what fails into the file of --known');
+}
+
+export function stderrOption() {
+  return new Option(
+    '--stderr-out <file>',
+    'write all standard error of the adapter to this file',
+  ).argParser(traceFile);
+}
+
+export function callsOption() {
+  return new Option(
+    '--calls-out <file>',
+    'save the adapter’s calls in the first failure, or else in the last run',
+  ).argParser(traceFile);
+}
+
+export function causeOption() {
+  return new Option('--no-cause', 'do not search for the lines that cause a failure');
+}
+
+export function htmlOption() {
+  return new Option('--html <folder>', 'write a page for each failure into this folder').argParser(
+    (typed) => {
+      if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
+      throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
+    },
+  );
+}
+
+export function htmlFile(typed: string): string {
+  if (/\.html?$/i.test(typed)) return typed;
+  throw new InvalidArgumentError('A browser needs the ending .html, as in --out run.html');
+}
+
+/** Refuses a scenario, which is probably the file to run. */
+export function traceFile(typed: string): string {
+  if (!typed.endsWith('.raft')) return nonEmpty(typed);
+  throw new InvalidArgumentError('That is a scenario. Use another file, such as trace.jsonl.');
+}
