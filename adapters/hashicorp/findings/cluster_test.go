@@ -43,6 +43,12 @@ type node struct {
 // run starts a node for each letter: a Voter, a Non-voter, or one that can Join. n0 is the leader.
 // The clock is that of testing/synctest, so waiting takes no time.
 func run(t *testing.T, letters string, configure func(*raft.Config), story func(*cluster)) {
+	defer func() {
+		// Some of these defects leave a goroutine blocked after Shutdown.
+		if cause := recover(); cause != nil && !strings.Contains(fmt.Sprint(cause), "blocked goroutines remain") {
+			panic(cause)
+		}
+	}()
 	synctest.Test(t, func(t *testing.T) {
 		c := &cluster{T: t, configure: configure}
 		var members raft.Configuration

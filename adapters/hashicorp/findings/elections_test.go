@@ -100,3 +100,29 @@ func TestRefusedHeartbeatsKeepAReplacedLeader(t *testing.T) {
 		c.harm(c.nodes[0].State() == raft.Leader, "ten leases after all others have left its term, n0 is a %v", c.nodes[0].State())
 	})
 }
+
+// leadershipTransfer sends on triggerDeferErrorCh without watching stopCh. If the channel is full
+// when replication ends, the transfer stays in progress until the node restarts.
+func TestALeaderRefusesAllCommandsAfterTwoFailedTransfers(t *testing.T) {
+	run(t, "VVV", defaults, func(c *cluster) {
+		c.intercept(func(from, to int, request any, deliver func() error) error {
+			if from == 0 && to == 2 && hasEntries(request) {
+				time.Sleep(9 * time.Second)
+			}
+			return deliver()
+		})
+		c.write(0, "a")
+		for range 2 {
+			c.transfer(0, 2)
+			time.Sleep(time.Second)
+		}
+		c.partition([]int{1, 2})
+		c.elect(1)
+		c.heal()
+		time.Sleep(time.Minute)
+		c.transfer(1, 0)
+		time.Sleep(time.Minute)
+		err := c.nodes[0].Raft.Apply([]byte("b"), 0).Error()
+		c.harm(err == raft.ErrLeadershipTransferInProgress, "a minute after n0 was elected again, Apply returns: %v", err)
+	})
+}
