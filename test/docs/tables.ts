@@ -19,7 +19,7 @@ import {
   runTest,
 } from '../../dsl/index.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
-import { CAPABILITIES, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
+import { CAPABILITIES, EXCUSES, OMISSIONS, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import { STORIES } from '../../web/content/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
@@ -99,6 +99,23 @@ const TABLES: Readonly<Record<string, () => string>> = {
         source,
         placesThatReport(id),
       ]),
+    ),
+  excuses: () =>
+    table(
+      ['excuse', 'when it holds'],
+      Object.entries(EXCUSES).map(([id, text]) => [code(id), text]),
+    ),
+  omissions: () =>
+    table(
+      ['reason', 'meaning'],
+      Object.entries(OMISSIONS).map(([id, text]) => [code(id), text]),
+    ),
+  'property-needs': () =>
+    table(
+      ['property', 'capability', 'the implementation can'],
+      PROPERTIES.flatMap(({ name, needs }) =>
+        needs.map((need) => [name, code(need), CAPABILITIES[need]]),
+      ),
     ),
   situations: () =>
     table(
