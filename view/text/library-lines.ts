@@ -7,7 +7,7 @@ import type { Fact } from './facts.ts';
 const LINES_MAX = 3;
 const VIEWS_MAX = 7;
 
-/** By step: the log lines of its node in its tick that are nearest to it. None appears twice. */
+/** By step: the log lines of its node in its tick that are nearest to it. A second step there gets none. */
 export function logsBeside(
   steps: readonly Step[],
   events: readonly TraceEvent[],
@@ -17,10 +17,9 @@ export function logsBeside(
     const step = events.find(({ i }) => i === event);
     const near = [...logs]
       .filter((line) => line.tick === tick && line.node === step?.node)
-      .sort((one, other) => Math.abs(one.i - event) - Math.abs(other.i - event))
-      .slice(0, LINES_MAX);
+      .sort((one, other) => Math.abs(one.i - event) - Math.abs(other.i - event));
     for (const line of near) logs.delete(line);
-    return near.sort((one, other) => one.i - other.i);
+    return near.slice(0, LINES_MAX).sort((one, other) => one.i - other.i);
   });
 }
 

@@ -69,7 +69,7 @@ check('a library’s log lines and views are shown as text', async (page) => {
   await sees(page, '.steps samp', `n2 logs: ${text}`);
   await page.locator('#filter').fill('logs:');
   await sees(page, '.list [data-kind=log]', text);
-  await page.getByRole('tab', { name: 'State' }).click();
+  await page.locator('.tabs button', { hasText: 'state' }).click();
   assert.deepEqual(await page.locator('.state samp').allTextContents(), [text]);
   await assertAccessible(page);
 });

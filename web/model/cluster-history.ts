@@ -51,6 +51,10 @@ export class ClusterHistory {
     if (change !== undefined) update = this.changed(id, change);
     else if (said === 'view') update = { view: printable(text.slice(0, 1_000)) };
     else if (message !== null && kind === 'deliver') update = counted(node, message);
+    else if (message?.kind === 'pre-vote-request' && kind === 'send' && node.ballots.length > 1) {
+      // Only the requests show that a library begins another round.
+      update = { ballots: node.ballots.filter((voter) => voter !== message.to) };
+    }
     if (update !== undefined) supersede(this.lanes[id].states, { ...node, ...update, row });
   }
 
