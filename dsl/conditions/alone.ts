@@ -13,7 +13,15 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const ids = nodesOf(nodes, run);
   if (ids.length === 0) return noMatch(nodes, run);
   if (!world.checker.checks('convergence')) return undefined;
-  const { state, world: copy, ticks, reason, why, excuse, cause } = checkIsolatedQuorum(world, ids);
+  const {
+    state,
+    world: copy,
+    ticks,
+    reason,
+    reasons = [],
+    excuse,
+    cause,
+  } = checkIsolatedQuorum(world, ids);
   outcome.noteTolerated(copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
@@ -26,7 +34,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   if (state === 'stalled') {
     const message = `${names} cannot recover alone within ${ticks} ticks${frozenText(world, ids)}`;
     const expected = `one leader, and a new write that ${names} ${isOne ? 'applies' : 'apply'}`;
-    const problem = { message, expected, observed: reason, why, ...cause };
+    const problem = { message, expected, observed: reason, why: reasons, ...cause };
     outcome.violate('stalled', 'convergence', problem, { place, world: copy });
   }
   const { violation } = copy;

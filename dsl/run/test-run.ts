@@ -443,7 +443,7 @@ export class TestRun {
       message: `the cluster did not recover within ${ticks} ticks after the last statement`,
       expected: propertyOf('convergence').statement,
       observed: convergence.missing(),
-      why: convergence.why(),
+      why: convergence.reasons(),
       ...convergence.cause(),
     });
   }

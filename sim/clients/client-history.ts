@@ -264,6 +264,7 @@ export function checkClientHistory(world: World): void {
     message: windowSentence(window, words),
     expected: 'an order of all requests that explains every answer',
     observed: windowLines(window, words).join('\n'),
+    about: { requests: window.operations.flatMap((each) => known.get(each)?.request ?? []) },
     why: [orderSentence(window, words)],
     ...(blamed === undefined ? {} : { request: blamed.request }),
   });

@@ -77,19 +77,15 @@ function challengeOf(world: World, { id, core, roleSince }: Seen): Clause | unde
   // Much can happen within one tick, in either order.
   if (last !== undefined && last.tick >= roleSince) return campaignClause('campaigned', last);
   // The requests that a node sent before a crash are forgotten.
-  const isUnknown =
-    insideOf(core) === undefined && others.some(({ since }) => since > 0 && since >= roleSince);
+  const isUnknown = others.some(({ since }) => since > 0 && since >= roleSince);
   return isUnknown ? undefined : clause('unchallenged', []);
 }
 
 type Candidacy = Campaigned & { readonly id: NodeId };
 
-/** A status shows only the first of several rounds of pre-votes, but the requests show all. */
-function lastCampaignOf(
-  world: World,
-  { id, campaigned, core }: Server | Seen,
-): Candidacy | undefined {
-  const asked = insideOf(core) === undefined ? world.evidence.campaignOf(id) : undefined;
+/** A status shows only the first of several rounds of pre-votes, and requests may wait for a write. */
+function lastCampaignOf(world: World, { id, campaigned }: Server | Seen): Candidacy | undefined {
+  const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
   if (asked !== undefined && tick > (campaigned?.tick ?? -1)) {
     return { id, tick, term: asked.term, pre: asked.pre, isOrdered: false };
@@ -120,7 +116,8 @@ function whyNotLeading(world: World, server: Seen): readonly Reason[] {
     return [[clause('read-only', [server.id]), clause('source', [], { source, ticks })]];
   }
   if (!isCampaigning(server)) return [whyNotCampaigning(world, server)];
-  const last = lastCampaignOf(world, server);
+  const { id, campaigned } = server;
+  const last = inside && campaigned ? { id, ...campaigned } : lastCampaignOf(world, server);
   // An election may also follow pre-votes or a transfer.
   const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
   return [

@@ -1,7 +1,7 @@
 // What keeps a node or a link from working.
 
 import type { NodeId, Term } from '../../core/index.ts';
-import type { PacketKind } from '../common/packet.ts';
+import type { Packet, PacketKind } from '../common/packet.ts';
 import { linkKey, type PacketFilter } from '../network/network.ts';
 import type { Server } from '../server/server.ts';
 import type { EventPointer } from '../trace/find-event.ts';
@@ -119,13 +119,14 @@ function waysOf({ from, to, topics }: Exchange): readonly Way[] {
 
 function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined {
   const ways = waysOf(exchange);
-  const held = network.held.filter(({ packet }) =>
-    ways.some(
-      ({ from, to, kinds }) =>
-        packet.from === from && packet.to === to && kinds.includes(packet.kind),
-    ),
-  );
-  if (held.length > 0) {
+  const isOn = ({ from, to }: Way, packet: Packet): boolean =>
+    packet.from === from && packet.to === to;
+  const held = network.held.filter(({ packet }) => ways.some((way) => isOn(way, packet)));
+  if (
+    held.some(({ packet }) =>
+      ways.some((way) => isOn(way, packet) && way.kinds.includes(packet.kind)),
+    )
+  ) {
     return clause('held', [exchange.to, exchange.from], {
       kinds: held.map(({ packet }) => packet.kind),
     });

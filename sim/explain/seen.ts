@@ -1,7 +1,7 @@
 // Servers as explanations see them: with the view of their nodes, and nothing that may be unknown.
 
 import type { LogIndex, NodeId, Term } from '../../core/index.ts';
-import type { NodeView } from '../common/node-view.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -11,8 +11,10 @@ export type Seen = Omit<Server, 'core'> & { readonly core: NodeView };
 
 /** Up to where a leader has been told that its log is durable at a node, which may be itself. */
 export function confirmedAt(world: World, leader: NodeView, id: NodeId): LogIndex {
-  const shown = leader.role.kind === 'leader' ? leader.role.matchIndex[id] : undefined;
-  return shown ?? (id === leader.id ? leader.stableIndex : world.evidence.acknowledged(leader, id));
+  // A library reports its progress only between writes, so messages are the better evidence.
+  const role = insideOf(leader)?.role;
+  if (role?.kind === 'leader') return role.matchIndex[id] ?? 0;
+  return id === leader.id ? leader.stableIndex : world.evidence.acknowledged(leader, id);
 }
 
 /** The first commit of an entry; undefined if it is not committed. */

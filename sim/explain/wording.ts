@@ -222,8 +222,15 @@ const REPLICATION = {
 };
 
 const REQUESTS = {
-  waiting: (_: Names, { request, operation, submittedAt, attempts, target }: Outstanding) =>
-    `${requestText(request, operation.ask)} has been waiting since tick ${submittedAt}, sent ${attempts === 1 ? 'once,' : `${attempts} times, last`} to ${endpointName(target)}`,
+  waiting: (
+    _: Names,
+    { request, operation, submittedAt, attempts, target, refused }: Outstanding,
+  ) => {
+    // A late refusal turns a client back to its sender, which it may not have asked last.
+    const last =
+      refused?.by === target ? '' : `, ${attempts === 1 ? '' : 'last '}to ${endpointName(target)}`;
+    return `${requestText(request, operation.ask)} has been waiting since tick ${submittedAt}, sent ${attempts === 1 ? 'once' : `${attempts} times`}${last}`;
+  },
   'request-refused': ([node]: Names, { answer }: NonNullable<Outstanding['refused']>) =>
     `${node} answered: ${refusedText(answer)}`,
   'client-cut': (

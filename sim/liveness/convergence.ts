@@ -12,7 +12,8 @@ import { endpointNames, isProbe, PROBE, PROBES_LAST } from '../common/endpoint.t
 import { checkGap, type Excuse } from '../common/gaps.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
-import { explainStall, missingQuorum, newestConfiguration } from '../explain/explain.ts';
+import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
+import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -222,7 +223,12 @@ export class Convergence {
 
   /** The reasons for a stall. */
   why(): readonly string[] {
-    const why = explainStall(this.world);
+    return this.reasons().map((each) => (typeof each === 'string' ? each : reasonText(each)));
+  }
+
+  /** The same as data, where they are. */
+  reasons(): readonly (Reason | string)[] {
+    const why = whyStalled(this.world);
     return this.unread !== undefined && this.hasEqualLogs() ? [this.unread.why, ...why] : why;
   }
 

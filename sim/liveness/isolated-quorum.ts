@@ -35,6 +35,8 @@ export interface IsolatedQuorumResult {
   readonly cause?: ReturnType<Convergence['cause']>;
   /** The reasons for a stall. */
   readonly why: readonly string[];
+  /** The same as data. */
+  readonly reasons?: ReturnType<Convergence['reasons']>;
 }
 
 /**
@@ -61,7 +63,14 @@ export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): Isola
   const { reason, code: excuse } = convergence;
   if (excuse !== undefined) return { ...end, state, reason, excuse };
   const cause = convergence.cause();
-  return { ...end, state, reason: convergence.missing(), why: convergence.why(), cause };
+  return {
+    ...end,
+    state,
+    reason: convergence.missing(),
+    why: convergence.why(),
+    reasons: convergence.reasons(),
+    cause,
+  };
 }
 
 /** Why some nodes cannot be expected to recover alone; undefined when they can. */

@@ -4,7 +4,7 @@
 import type { Ended } from '../../client/index.ts';
 import type { CoreEvent, Entry, LogIndex } from '../../core/index.ts';
 import { clientEndpoint, type Endpoint, isClient, requestName, WORLD } from '../common/endpoint.ts';
-import type { NodeView } from '../common/node-view.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/properties.ts';
 import type { Violation } from '../common/violation.ts';
@@ -87,7 +87,9 @@ export class Tracer extends TraceLog implements Listener {
     this.world.cause = this.recordPacket(packet.to, 'deliver', packet);
   }
 
-  timedOut({ id }: Server): void {
+  timedOut({ id, core }: Server): void {
+    // A library does not show which of its timers made it a follower.
+    if (insideOf(core) === undefined && core?.role.kind === 'follower') return;
     this.note(id, 'timer', 'its election timer runs out');
   }
 

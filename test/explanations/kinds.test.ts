@@ -1,0 +1,127 @@
+// Kinds of false explanations, each with the right one.
+
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { ticketOf } from '../../fuzz/index.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import type { RaftFactory } from '../../sim/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { coreAdapter } from '../protocol/core-adapter.ts';
+import { failed, judge } from './failing-runs.ts';
+
+/** The reasons for the failure of some lines, which the oracle must agree with. */
+function why(lines: string, raft?: RaftFactory): string {
+  const run = failed(lines.replaceAll('; ', '\n'), raft);
+  expect(judge(run).filter(({ verdict }) => verdict === 'false')).toEqual([]);
+  return run.failure.why.join('\n');
+}
+
+const LED = 'campaign 0; settle; tick 3';
+
+describe.each([
+  ['directly', () => undefined],
+  ['through an adapter', coreAdapter],
+])('%s', (_, raft) => {
+  test('votes that have arrived are counted', () => {
+    expect(
+      why(`cluster of 5; ${LED}; crash 0 1 2; tick 60; settle; check one leader`, raft()),
+    ).toContain('with 2 of 3 pre-votes');
+  });
+
+  test('a rule about entries is not blamed for an election, but a voter that does not know of its vote is', () => {
+    const text = why(
+      `cluster of 2 with 1 learners, joint off; ${LED}; drop all append-request with entries to 2; allow error timed-out: promote 2; tick 40; crash 0; tick 1; check one leader`,
+      raft(),
+    );
+    expect(text).toContain('n2 takes itself for a learner, so it does not campaign');
+    const later = why(
+      `cluster of 5; ${LED}; drop all append-request to 4; tick 3; crash 0 1 2; tick until 3.state is pre-candidate; check one leader`,
+      raft(),
+    );
+    expect(later).toContain('n4 has not answered n3 yet');
+    expect(later).not.toContain('rule');
+  });
+
+  test('an election in the same tick is not overlooked', () => {
+    const text = why(
+      'cluster of 3 with preVote off, checkQuorum off; never 2 leaders; campaign 0; settle; isolate 0; campaign 1; settle',
+      raft(),
+    );
+    expect(text).toContain('n1 won term 2, but n0 is still in term 1');
+    expect(text).not.toContain('no other node has campaigned');
+  });
+
+  test('a write that one node lacks is still a write', () => {
+    const text = why(
+      `cluster of 5; ${LED}; partition 0 1 | 2 3 4; elect 2; client 1 writes x = 1; tick 100; check 0.stateMachine.x is 1`,
+      raft(),
+    );
+    expect(text).toContain('x = 1 is entry 3@2, which n0 does not have');
+  });
+
+  test('what is in a snapshot has still happened', () => {
+    const text = why(
+      `cluster of 1; ${LED}; client 1 writes x = 1; tick 9; compact 0 to 2; check 0.stateMachine.x is 2 or 0.lastIndex is 9 or 0 has "x = 1"`,
+      raft(),
+    );
+    expect(text).toMatch(
+      /no write of x after its snapshot.*\n.*empty after a snapshot.*\nc1.1 \(x = 1\) succeeded/,
+    );
+  });
+});
+
+test('a follower that lost what it had acknowledged does not just lag', () => {
+  const text = why(
+    `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
+  );
+  expect(text).toContain(
+    'n2 has lost entries, after it acknowledged those up to 4 to n0; the leader does not send them again',
+  );
+});
+
+test('a vote that waits for its write is not refused', () => {
+  const blocking = new Adapter(() => connectionTo(() => createDesign('blocking')));
+  const { failure } = failed(
+    'cluster of 3 with preVote off\nset disk.latency to 3..3\ncampaign 0\ntick until 1.term is 1\ncheck one leader',
+    blocking,
+  );
+  expect(failure.why[0]).toContain('n1 waits for its disk');
+  expect(failure.events.filter(({ kind }) => kind === 'refuse')).toEqual([]);
+});
+
+test('a trace has no hints, sizes or reasons that an adapter does not give', () => {
+  const text =
+    `cluster of 3; ${LED}; isolate 2; client a b; tick 12; compact 0 to 3; heal; tick 30; isolate leader; tick 40; check 0.term is 99`.replaceAll(
+      '; ',
+      '\n',
+    );
+  const [direct, mirrored] = [undefined, coreAdapter()].map((raft) =>
+    failed(text, raft)
+      .failure.events.map((event) => event.text)
+      .join('\n'),
+  );
+  for (const inside of [/may agree/, /\d+ to \d+ of \d+/, /no quorum answered/]) {
+    expect(direct).toMatch(inside);
+    expect(mirrored).not.toMatch(inside);
+  }
+  expect(mirrored).toMatch(/refused at \d[^]*snapshot up to 3@1[^]*steps down in term 1/);
+});
+
+test('the replay of a ticket has steps and a cause, in the lines of a file that it saves', async () => {
+  const folder = folderWith({});
+  const ticket = ticketOf('0.5.0', { seed: '1.11', profile: 'network', overrides: { ticks: 40 } });
+  const { out } = await whitewater(folder, [
+    'replay',
+    ticket,
+    '--bug',
+    resolve('fixtures/bugs/quorum-too-small'),
+  ]);
+  const [, file, statement, line] = /✗ (\S+):\d+: .*? the triggers? \w+ `(.*?)` at line (\d+)/.exec(
+    out,
+  )!;
+  expect(readFileSync(join(folder, file), 'utf8').split('\n')[Number(line) - 1]).toBe(statement);
+  expect(out.match(/^ {2}tick \d+ /gm)!.length).toBeGreaterThan(1);
+  expect(out).not.toContain('random run:');
+});

@@ -1,0 +1,66 @@
+// Explanations are true of the trace. measure.ts makes the same runs in large numbers, with any adapter.
+
+import { expect, test } from 'vitest';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { stepsTo } from '../../sim/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
+import { judgeReason, judgeStep } from './oracle.ts';
+
+const javascript = (): Adapter => new Adapter(() => connectionTo(createAdapter));
+
+test.each([
+  ['the core', 40, undefined],
+  ['the JavaScript adapter', 15, javascript()],
+  ['blocking storage', 15, new Adapter(() => connectionTo(() => createDesign('blocking')))],
+])('no sentence is false with %s', (_, runs, raft) => {
+  for (let number = 0; number < runs; number++) {
+    const judged = judge(failed(failingText(number), raft));
+    expect(
+      judged.filter(({ verdict }) => verdict === 'false'),
+      `run ${number}`,
+    ).toEqual([]);
+    expect(judged.some(({ verdict }) => verdict === 'true')).toBe(true);
+  }
+});
+
+const MINORITY =
+  'cluster of 5\nelect 0\nclient 1 writes x = 1\ntick 20\ncrash 0 1 2\ntick 60\ncheck one leader';
+
+test.each([
+  'n3 is a pre-candidate in term 1 with 0 of 3 pre-votes',
+  'n4 has not answered n3 yet',
+  'n4 refused n3 a pre-vote for term 9 in tick 52',
+  'no node has campaigned yet',
+  'no key has been written at n3 yet',
+  'n3 has been cut off from n4 since tick 20',
+  'n3 is reachable and only needs to catch up',
+])('the oracle notices that this is false: %s', (sentence) => {
+  expect(judgeReason(failed(MINORITY).witness, [sentence])[0].verdict).toBe('false');
+});
+
+test('the oracle notices a timer that a library does not show', () => {
+  const { witness } = failed(MINORITY, javascript());
+  expect(judgeReason(witness, ['its election timer is at 0 of 10'])[0].verdict).toBe('false');
+});
+
+test('the oracle notices each count, term and tick that is off by one', () => {
+  const { failure, witness } = failed(MINORITY);
+  const wrong = (text: string, pattern: RegExp): string[] =>
+    [...text.matchAll(pattern)].map(
+      ({ 0: digits, index }) =>
+        text.slice(0, index) + String(Number(digits) + 1) + text.slice(index + digits.length),
+    );
+  const judged = [
+    ...sentencesOf(failure)
+      .flat()
+      .flatMap((text) => wrong(text, /\b\d+/g))
+      .flatMap((text) => judgeReason(witness, [text])),
+    ...stepsTo(failure).flatMap((step) =>
+      wrong(step.text, /\d+(?= times)/g).map((text) => judgeStep(witness, { ...step, text })),
+    ),
+  ];
+  expect(judged.length).toBeGreaterThan(10);
+  expect(judged.filter(({ verdict }) => verdict !== 'false')).toEqual([]);
+});
