@@ -17,7 +17,6 @@ export function staleReadFacts(
   const leader = named === NOBODY ? server : world.nodes[named];
   const isByLease = read.manner === 'lease' && leader.options.leaseReads;
   const facts = isByLease ? ['by-lease'] : [];
-  if (leader !== server) facts.push('forwarded');
   const { core } = leader;
   if (core?.role.kind !== 'leader') return [...facts, 'no-leader'].sort();
   const { checker } = world;
@@ -26,6 +25,8 @@ export function staleReadFacts(
   } else if (checker.commitOf(read.readIndex)?.term !== core.currentTerm) {
     facts.push('no-commit-in-term');
   } else {
+    // Only here may the follower be at fault, and not its leader.
+    if (leader !== server) facts.push('forwarded');
     const isForgotten = (checker.commitOf(read.readIndex + 1)?.tick ?? Infinity) <= leader.since;
     facts.push(
       isForgotten && leader.incarnation > 1 ? 'commit-lost-in-restart' : 'index-behind-commit',

@@ -13,6 +13,8 @@ export interface Edition {
   readonly fencesOnContact: boolean;
   /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
   readonly prefersSettledQuorums: boolean;
+  /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
+  readonly campaignsBreakLeases: boolean;
 }
 
 const EDITION_0_5: Edition = {
@@ -20,12 +22,13 @@ const EDITION_0_5: Edition = {
   failsOnRefusal: true,
   fencesOnContact: false,
   prefersSettledQuorums: true,
+  campaignsBreakLeases: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
-  '0.6': { ...EDITION_0_5, name: '0.6', prefersSettledQuorums: false },
+  '0.6': { ...EDITION_0_5, name: '0.6', prefersSettledQuorums: false, campaignsBreakLeases: false },
 };
 
 /** Oldest first. */

@@ -298,8 +298,9 @@ export class DisruptionWatch implements Listener {
     tick: number,
     { rule, what, observed }: Record<'rule' | 'what' | 'observed', string>,
   ): void {
-    // Followers may vote for their own leader, whose campaign shows that it no longer leads.
-    if (currentTerm !== this.term + 1 || server.id === this.leader) return;
+    if (currentTerm !== this.term + 1) return;
+    // Followers may vote for their own leader once it has stepped down or restarted.
+    if (server.id === this.leader && this.world.before.role !== 'leader') return;
     if (!hasMajority(configuration, (id) => (this.contacts.at(id)?.since ?? NEVER) < tick)) return;
     this.world.reportViolation({
       property: 'no-disruption',

@@ -46,6 +46,7 @@ export function startNode(world: World, server: Server): void {
 function reportBrokenStart(world: World, { id, name }: Server, index: number): void {
   world.reportViolation({
     property: 'durable-promises',
+    rule: 'starts-without-entry',
     node: id,
     message: `${name} starts although entry ${index}, which it had made durable, is damaged or missing`,
     expected: `${name} refuses to start`,
