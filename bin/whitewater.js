@@ -3,6 +3,7 @@
 // what V8 has compiled, so that later commands start sooner.
 'use strict';
 
+const { Buffer } = require('node:buffer');
 const { existsSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');

@@ -33,7 +33,7 @@ function firstFailure(engine: PlantedEngine, property: PropertyId): string {
 }
 
 function count(text: string): number {
-  return text.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#')).length;
+  return text.split('\n').filter((line) => !/^(#|edition |\s*$)/.test(line)).length;
 }
 
 describe.each(['quorum-too-small', 'commit-index-regress'])('%s', (id) => {
