@@ -55,7 +55,7 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
   const last = lastEventOf({ ...ending, events });
   const isViolation = last?.kind === 'violation';
   const past = new Set(last === undefined ? events : pastOf(last, events));
-  const usual = new Set(passing.map(sentenceOf));
+  const usual = new Set(passing.map((event) => sentenceOf(event)));
   const scoreOf = (event: TraceEvent): number => {
     if (event.change?.kind === 'fault' && lines.includes(event.line)) return 20;
     const weight = weightOf(event);
@@ -209,7 +209,7 @@ function seriesKeys(event: TraceEvent): readonly string[] {
   const { kind, node, text, message, change, line, fate } = event;
   if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
-    return [`${message.from} ${message.kind} ${isHeartbeat(message)} ${kind} ${fate}`];
+    return [`${message.from} ${message.kind} ${kind} ${fate}`];
   const attempt =
     change?.kind === 'core'
       ? change.event
@@ -235,7 +235,11 @@ function seriesStep(events: readonly TraceEvent[]): Step {
     events.length > others.length + 1 && (tick > first.tick || first.kind !== 'fault') ? times : [],
     isOrdered(first) && first.line > 0 ? `line ${first.line}` : [],
   ].flat();
-  const sentence = sentenceOf(first);
+  // A series is not called heartbeats if one of its messages has entries.
+  const sentence = sentenceOf(
+    first,
+    events.every(({ message }) => message && isHeartbeat(message)),
+  );
   const text = remarks.length === 0 ? sentence : `${sentence} (${remarks.join('; ')})`;
   return { event: first.i, tick: first.tick, text };
 }

@@ -21,10 +21,10 @@ export function subjectOf(event: TraceEvent): 'node' | 'part' | 'other' {
 }
 
 /** An event as a sentence with a subject. */
-export function sentenceOf(event: TraceEvent): string {
+export function sentenceOf(event: TraceEvent, namesHeartbeats = true): string {
   const { node, kind, text, message } = event;
   if (message !== null && kind !== 'send' && kind !== 'deliver') {
-    const what = isHeartbeat(message) ? 'heartbeat' : message.kind;
+    const what = namesHeartbeats && isHeartbeat(message) ? 'heartbeat' : message.kind;
     return `${endpointName(message.from)}’s ${what} to ${endpointName(message.to)} ${fateOf(event).text}`;
   }
   const name = endpointName(node);

@@ -1,11 +1,13 @@
 // A library's log lines and views, in traces and reports.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Adapter, type Call, connectionTo } from '../../protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { eventObject, failureSections } from '../../view/index.ts';
 import { eventOf } from '../../web/data/trace-lines.ts';
 import { answerer } from '../protocol/core-adapter.ts';
+import { problemsOf, type Schema } from '../view/schema.ts';
 import { failed } from './failing-runs.ts';
 
 /** A failure on a library that adds something to its answer to each message. */
@@ -37,6 +39,13 @@ test('a line controls neither a terminal nor a CI system, and survives a trace f
   const line = events.find(({ said }) => said === 'log')!;
   expect(line.text).toBe('red ∷error∷X #·[error]·]0;·');
   expect(eventOf({ ...eventObject(line) })).toEqual(line);
+});
+
+test('the trace of a library matches the schema', () => {
+  const schema = JSON.parse(readFileSync('docs/trace.schema.json', 'utf8')) as Schema;
+  for (const event of failureWith({ log: ['got it'], view: 'all well' }).events) {
+    expect(problemsOf(JSON.parse(JSON.stringify(eventObject(event))), schema, schema)).toEqual([]);
+  }
 });
 
 test('a flood is cut, and the trace says what to do', () => {

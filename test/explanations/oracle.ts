@@ -45,7 +45,7 @@ export function judgeStep({ events }: Witness, { event, tick, text }: Step): Jud
           kind,
           message?.from,
           message?.kind,
-          own.includes('heartbeat'),
+          text.includes('heartbeat') && own.includes('heartbeat'),
           / (is |waits|will ).*$/.exec(own)?.[0],
         ].join()
       : [change?.kind ?? kind, message?.kind, change?.kind === 'core' && change.event.kind].join();
