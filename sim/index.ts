@@ -185,6 +185,7 @@ export { type Design, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
   DEFAULT_EDITION,
+  EDITIONS,
   EDITION_NAMES,
   type EditionName,
   editionOfVersion,

@@ -110,8 +110,7 @@ export class Outcome {
   }
 
   /** The implementation cannot do what the test needs, which ends the test. Random runs go on without it. */
-  lack(place: Place, given: Lack | string): void {
-    const lack = typeof given === 'string' ? { code: 'refused', reason: given } : given;
+  lack(place: Place, lack: Lack): void {
     const { reason } = lack;
     const { isPlan, world, test, options } = this.state;
     if (isPlan || place.isGenerated === true) {

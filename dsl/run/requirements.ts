@@ -4,6 +4,8 @@
 import { DEFAULT_OPTIONS, type Options } from '../../core/index.ts';
 import {
   type Capability,
+  DEFAULT_EDITION,
+  EDITIONS,
   type Gap,
   type Implementation,
   type Lack,
@@ -68,9 +70,14 @@ export function gapsWithoutLacks(test: TestCase, about: Implementation): readonl
 }
 
 /** By option of the `cluster of` line. */
-function optionLacks({ cluster, variables }: TestCase, about: Implementation) {
+function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
+  const { scalesTimeouts } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
-    lackOfSetup(clusterSetup({ cluster: { ...cluster, options: [option] }, variables }), about),
+    lackOfSetup(
+      clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
+      about,
+      scalesTimeouts,
+    ),
   );
 }
 
@@ -79,20 +86,28 @@ export function lackForStatement(action: Action, about: Implementation): Lack | 
   return lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about);
 }
 
-function lackOfSetup(setup: ClusterSetup, about: Implementation): Lack | undefined {
+function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true): Lack | undefined {
   const { learners = 0, options = {}, logs = [], unsafeRejoin } = setup;
   return (
     lackOf(learners > 0 ? ['learners'] : [], about) ??
-    lackOfOption(options, about) ??
+    lackOfOption(options, about, scales) ??
     lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
     lackOf(unsafeRejoin === true ? ['recovery'] : [], about)
   );
 }
 
-function lackOfOption(options: Partial<Options>, about: Implementation): Lack | undefined {
+function lackOfOption(
+  options: Partial<Options>,
+  about: Implementation,
+  scales: boolean,
+): Lack | undefined {
   for (const [name, value] of Object.entries(options)) {
     const option = name as keyof Options;
     if (about.options === null || about.options.has(option)) continue;
+    // As by default, twice the shortest timeout stands for the range that a library chooses itself.
+    const isDouble =
+      option === 'electionTimeoutTicksMax' && value === 2 * (options.electionTimeoutTicksMin ?? 0);
+    if (isDouble && scales) continue;
     if (value !== (about.fixed[option] ?? DEFAULT_OPTIONS[option])) {
       const reason = `its \`${name}\` cannot be ${typeof value === 'boolean' ? (value ? 'on' : 'off') : value}`;
       return { code: `option-${name}`, reason, general: `its \`${name}\` cannot be chosen` };

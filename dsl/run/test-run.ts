@@ -375,7 +375,7 @@ export class TestRun {
       mayBeSkipped === true && state.options.raft !== undefined
         ? lackForStatement(action, state.world.raft.about)
         : undefined;
-    if (lack !== undefined) return void outcome.lack(place, lack.reason);
+    if (lack !== undefined) return void outcome.lack(place, lack);
     if (kind?.changes !== undefined) {
       const duration = 'duration' in action ? action.duration : null;
       watcher.schedule.note(() => kind.changes?.(action, run) ?? [], duration, run);
@@ -386,7 +386,7 @@ export class TestRun {
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
-      outcome.lack(place, lackIn(error).reason);
+      outcome.lack(place, lackIn(error));
       return undefined;
     }
   }

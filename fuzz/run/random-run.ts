@@ -27,7 +27,7 @@ export class RandomRun {
   constructor(given: GivenSpec, options: RunOptions = {}) {
     const spec = currentSpec(given);
     this.spec = spec;
-    const test = testOf(specText(spec));
+    const test = testOf(specText(spec, options.raft?.about));
     this.test = options.raft === undefined ? test : withoutLacks(test, options.raft.about);
     const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
     this.run = new TestRun(this.test, { ...options, random, record: true });

@@ -3,7 +3,12 @@
 // happens.
 
 import { currentName, RANDOM_PROFILES, type RandomProfile, seedText } from '../../dsl/index.ts';
-import type { EditionName } from '../../sim/index.ts';
+import {
+  DEFAULT_EDITION,
+  type EditionName,
+  EDITIONS,
+  type Implementation,
+} from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
@@ -80,13 +85,14 @@ const STEADY_TICKS: Weights = [
 ];
 
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
-export function specText(spec: GivenSpec): string {
+export function specText(spec: GivenSpec, about?: Implementation): string {
   const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const size = overrides.nodes ?? dice('nodes').weighted(SIZES);
   const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
-  const timing = drawTiming(dice);
+  const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
+  const timing = drawTiming(dice, isFixed && EDITIONS[edition ?? DEFAULT_EDITION].scalesTimeouts);
   const options = [
     ...learnersOption(dice, overrides.learners),
     ...paperOptions(dice),
@@ -176,9 +182,9 @@ interface Timing {
 
 /**
  * Latencies and timeouts that still let elections succeed: a round trip and its disk writes fit
- * well into the shortest election timeout (5.6).
+ * well into the shortest election timeout (5.6). With `doubles`, the longest is twice as long.
  */
-function drawTiming(dice: Streams): Timing {
+function drawTiming(dice: Streams, doubles: boolean): Timing {
   const latency = drawLatency(dice, 'latency', 20, [0, 1, 2, 4]);
   const diskLatency = drawLatency(dice, 'disk', 30, [0, 1, 3, 6]);
   const lines: string[] = [];
@@ -195,7 +201,10 @@ function drawTiming(dice: Streams): Timing {
     ? dice('timeout difference').pick([0, 0, 1])
     : roundTrip + dice('timeout spread').pick([3, 6, 10, 20]);
   const heartbeat = Math.min(least - 1, dice('heartbeat').pick([1, 2, 3, 5]));
-  const options = [`electionTimeout ${least}..${least + spread}`, `heartbeat ${heartbeat}`];
+  const options = [
+    `electionTimeout ${least}..${least + (doubles ? least : spread)}`,
+    `heartbeat ${heartbeat}`,
+  ];
   return { options, lines, heartbeat };
 }
 

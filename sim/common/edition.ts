@@ -13,6 +13,8 @@ export interface Edition {
   readonly fencesOnContact: boolean;
   /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
   readonly prefersSettledQuorums: boolean;
+  /** Random runs keep their shortest election timeout if only the longest cannot be chosen. */
+  readonly scalesTimeouts: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
 }
@@ -22,13 +24,20 @@ const EDITION_0_5: Edition = {
   failsOnRefusal: true,
   fencesOnContact: false,
   prefersSettledQuorums: true,
+  scalesTimeouts: false,
   campaignsBreakLeases: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
-  '0.6': { ...EDITION_0_5, name: '0.6', prefersSettledQuorums: false, campaignsBreakLeases: false },
+  '0.6': {
+    ...EDITION_0_5,
+    name: '0.6',
+    prefersSettledQuorums: false,
+    scalesTimeouts: true,
+    campaignsBreakLeases: false,
+  },
 };
 
 /** Oldest first. */

@@ -1,0 +1,28 @@
+// No design excuses a lasting stall of a connected, intact majority. The libraries are tested once
+// `npm run adapters` has built them.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { startAdapter } from '../../integrations/node/index.ts';
+import { run } from '../dsl/helpers.ts';
+
+describe.each(['dead-after-remove', 'majority-cannot-recover'])('%s', (name) => {
+  const text = readFileSync(`adapters/etcd/findings/${name}.raft`, 'utf8');
+
+  test.for([
+    ['etcd-3.7.0', '', 'stalled'],
+    ['etcd-3.7.0', 'prevote off', 'stalled'],
+    ['etcd-3.7.0', 'electionTimeout 10..10', 'stalled'],
+    ['raft-rs-0.7.0', '', 'passed'],
+  ])('on %s %s: %s', ([program, option, expected], { skip, onTestFinished }) => {
+    skip(!existsSync(`adapters/bin/${program}`));
+    const raft = startAdapter(`adapters/bin/${program}`);
+    onTestFinished(() => void raft.end());
+    const varied = text.replace(/^cluster .*/m, (line) =>
+      option === '' ? line : `${line}${line.includes('with') ? ',' : ' with'} ${option}`,
+    );
+    const { verdict, gaps = [] } = run(varied, { raft });
+    expect(verdict).toBe(expected);
+    expect(gaps.filter(({ kind }) => kind === 'excused')).toEqual([]);
+  });
+});
