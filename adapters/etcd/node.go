@@ -212,12 +212,14 @@ func (n *node) take(out *protocol.Output) {
 		}
 	}
 	must(n.Append(n.ready.Entries))
-	mustWrite := n.ready.MustSync || write.Snapshot != nil
+	messages, afterWrite, afterApply := split(n.ready.Messages)
+	// An asynchronous write with responses must be durable first, even if only the commit index is new.
+	isAwaited := len(afterWrite) > 0 && n.status.Commit != before.Commit
+	mustWrite := n.ready.MustSync || write.Snapshot != nil || isAwaited
 	if mustWrite {
 		out.Write = write
 	}
 
-	messages, afterWrite, afterApply := split(n.ready.Messages)
 	// A leader may send while it writes (thesis, section 10.2.1). Others may not, and neither may a
 	// leader whose own vote is not durable yet.
 	isLeader := before.Role == "leader" && n.status.Role == "leader" && before.Term == n.status.Term
