@@ -5,7 +5,7 @@ import { checkNode } from './check.ts';
 import { openTerm } from './leadership.ts';
 import { mayCampaign } from './membership.ts';
 import type { PreVoteRequest, PreVoteResponse, VoteRequest, VoteResponse } from './messages.ts';
-import { hearsLeader, type Node } from './node.ts';
+import { hearsLeader, leaseBoundTicks, type Node } from './node.ts';
 import type { Output, VoteRefusal } from './output.ts';
 import { type Ballot, tallyBallots } from './quorum.ts';
 import {
@@ -23,26 +23,39 @@ export interface CampaignManner {
   readonly preVote: boolean;
   /** Ask voters that are in contact with a leader to consider the request anyway (thesis 4.2.3). */
   readonly force: boolean;
+  /** Vote even while a lease counts on this node, which can make reads stale. Implied by `force`. */
+  readonly breaksLease?: boolean;
 }
+
+/** How far a candidate's term may be ahead of its disk before it waits for the disk. */
+const UNWRITTEN_TERMS_MAX = 8;
 
 /** One tick of the election timer. A voter campaigns when it expires. */
 export function tickElectionTimer(node: Node, out: Output): void {
   node.electionElapsed += 1;
   if (node.electionElapsed < node.electionTimeout) return;
+  // Its requests for votes wait for a disk that is full or stalled, and so would new ones.
+  const unwrittenTerms = node.currentTerm - node.stableTerm;
+  if (node.role.kind === 'candidate' && unwrittenTerms >= UNWRITTEN_TERMS_MAX) return;
   campaign(node, { preVote: node.options.preVote, force: false }, out);
 }
 
 /** Campaigns as if the election timer had expired, if the node is a voter and does not lead. */
 export function campaign(node: Node, manner: CampaignManner, out: Output): void {
   if (!mayCampaign(node)) return;
+  node.withheldTicks = manner.force || manner.breaksLease === true ? 0 : leaseBoundTicks(node);
   if (manner.preVote) startPreVote(node, out);
   else startElection(node, manner, out);
   checkNode(node);
 }
 
-/** Makes a follower forget its leader and consider candidates. Returns whether it had a leader. */
+/**
+ * Makes a follower forget its leader and consider candidates. Returns false if it has no leader, or
+ * if that leader's lease may count on it.
+ */
 export function forgetLeader(node: Node, out: Output): boolean {
   if (node.role.kind !== 'follower' || node.leaderId === NOBODY) return false;
+  if (leaseBoundTicks(node) > 0) return false;
   out.events.push({ kind: 'leader-forgotten', leader: node.leaderId });
   node.leaderId = NOBODY;
   return true;
@@ -156,6 +169,7 @@ export function handleVoteRequest(node: Node, request: VoteRequest, out: Output)
 
 function checkVote(node: Node, request: VoteRequest): VoteRefusal | null {
   if (request.term < node.currentTerm) return 'stale-term';
+  if (node.withheldTicks > 0 && !request.force) return 'hears-leader';
   if (!mayVoteFor(node, request.from)) return 'voted';
   return isUpToDate(node, request.lastLogTerm, request.lastLogIndex) ? null : 'log-behind';
 }
@@ -195,10 +209,11 @@ export function handleVoteResponse(node: Node, response: VoteResponse, out: Outp
   countVotes(node, out);
 }
 
-/** Counts the candidate's own vote once it is durable. */
+/** Counts the candidate's own vote once it is durable, and no lease counts on the node. */
 export function countOwnVote(node: Node, out: Output): void {
   const role = node.role;
   if (role.kind !== 'candidate' || node.stableTerm !== node.currentTerm) return;
+  if (node.withheldTicks > 0) return;
   recordBallot(role.ballots, node.id, true);
   countVotes(node, out);
 }

@@ -44,6 +44,10 @@ function followUp(node: Node, leader: Leader, out: Output): void {
  */
 export function tick(node: Node, electionTimeout: number, out: Output): void {
   if (node.promisedTicks > 0) node.promisedTicks -= 1;
+  if (node.withheldTicks > 0) {
+    node.withheldTicks -= 1;
+    countOwnVote(node, out);
+  }
   if (node.role.kind !== 'leader') node.unheardTicks += 1;
   if (node.role.kind === 'leader') {
     tickLeader(node, node.role, out);

@@ -288,6 +288,11 @@ export interface Node {
    */
   promisedTicks: number;
   /**
+   * Ticks for which this node gives no vote, not even to itself, because it gave up a leader whose
+   * lease may still count on it. In [0, electionTimeoutTicksMin]. Source: thesis section 6.4.1.
+   */
+  withheldTicks: number;
+  /**
    * Ticks since a leader last confirmed this node's data, or since the node started. Stale reads
    * report it. Campaigns and votes restart the election timer but not this count. 0 for a leader.
    */
@@ -365,6 +370,7 @@ export function restoreNode(
     electionTimeout: UNDRAWN,
     preVoteRound: 0,
     promisedTicks: options.leaseReads && durable.term > 0 ? options.electionTimeoutTicksMin : 0,
+    withheldTicks: 0,
     unheardTicks: 0,
     role: { kind: 'follower' },
   };
@@ -388,4 +394,12 @@ function configurationsOf(durable: DurableState, initial: Configuration): Config
 export function hearsLeader(node: Node): boolean {
   if (node.role.kind === 'leader' || node.promisedTicks > 0) return true;
   return node.leaderId !== NOBODY && node.electionElapsed < node.options.electionTimeoutTicksMin;
+}
+
+/** For how many more ticks another node's lease may count on this one. Source: thesis section 6.4.1. */
+export function leaseBoundTicks(node: Node): number {
+  const { options, role, leaderId, electionElapsed } = node;
+  if (!options.leaseReads || role.kind === 'leader') return 0;
+  const following = leaderId === NOBODY ? 0 : options.electionTimeoutTicksMin - electionElapsed;
+  return Math.max(following, node.promisedTicks, node.withheldTicks);
 }

@@ -46,7 +46,9 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
   const { core } = server;
   if (core === null || !server.isLive || core.role.kind === 'leader') return false;
   world.noteFault(id, 'campaign', 'is instructed to campaign');
-  const whole = { preVote: core.options.preVote, force: false, ...manner };
+  const breaksLease = world.edition.campaignsBreakLeases;
+  const whole = { preVote: core.options.preVote, force: false, breaksLease, ...manner };
+  if (whole.force || whole.breaksLease) world.listeners.leases.hurried(server);
   world.guarded(() =>
     callNode(world, server, core, (out) => {
       world.raft.campaign(core, whole, out);
@@ -71,15 +73,18 @@ export function stepDown(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** Makes a follower forget its leader. Returns false when it knows none. */
+/** Makes a follower forget its leader. Returns false when it knows none, or refuses. */
 export function forget(world: World, id: NodeId): boolean {
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive) return false;
   if (core.role.kind !== 'follower' || core.leaderId === NOBODY) return false;
   world.noteFault(id, 'forget-leader', 'is instructed to forget its leader');
-  world.guarded(() => callNode(world, server, core, (out) => world.raft.forgetLeader(core, out)));
-  return true;
+  return (
+    world.guarded(() =>
+      callNode(world, server, core, (out) => world.raft.forgetLeader(core, out)),
+    ) ?? true
+  );
 }
 
 /**

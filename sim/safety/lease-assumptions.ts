@@ -1,7 +1,7 @@
 // Lease reads are correct only if clocks drift apart by no more than `leaseDriftPercent`, and
 // voters in contact with a leader elect no other (thesis 6.4.1). When a run breaks the first
 // assumption, linearizability is no longer checked. When it breaks the second, for instance by a
-// `campaign` statement, lease reads are not checked until all present leases have ended. The report
+// forced campaign, lease reads are not checked until all present leases have ended. The report
 // says so.
 
 import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../core/index.ts';
@@ -26,7 +26,7 @@ export class LeaseWatch implements Listener {
   faulted(endpoint: Endpoint, code: string): void {
     if (endpoint < 0) return;
     const server = this.world.nodes[endpoint];
-    if (code === 'campaign' || code === 'forget-leader') this.hurried(server);
+    if (code === 'campaign' || code === 'forget-leader') this.urged(server);
     else if (code === 'pause' || code.startsWith('clock stops')) this.stopped(server);
     else if (code.startsWith('clock ')) this.checkPaces();
     else if (code.startsWith('leaderTimeout') && insideOf(server.core) === undefined) {
@@ -50,10 +50,11 @@ export class LeaseWatch implements Listener {
       this.voidLeases(`the clock of ${server.name} was stopped while it led`);
   }
 
-  optionsChanged({ id, name, core, options }: Server, before: Options): void {
+  optionsChanged(server: Server, before: Options): void {
+    const { id, name, core, options } = server;
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
     const mayWait =
-      core !== null && (core.leaderId !== NOBODY || (insideOf(core)?.promisedTicks ?? 0) > 0);
+      core !== null && (core.leaderId !== NOBODY || mayBeWaiting(server, this.world.now));
     if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
       this.voidLeases(
         `${name} got a shorter election timeout while it was in contact with a leader`,
@@ -79,12 +80,17 @@ export class LeaseWatch implements Listener {
     this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
   }
 
+  /** A node that knows of leases must wait for them, whatever it is told without force. */
+  private urged(server: Server): void {
+    if (!server.options.leaseReads) this.hurried(server);
+  }
+
   /** A timer that a scenario has set may run out before the shortest election timeout. */
   timerDue(server: Server): void {
     const { core } = server;
     if (core === null || core.electionTimeout < 0 || core.role.kind === 'leader') return;
     const isEarly = core.electionTimeout < core.options.electionTimeoutTicksMin;
-    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.hurried(server);
+    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.urged(server);
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
@@ -140,7 +146,7 @@ function mayBeWaiting(server: Server, now: number): boolean {
   }
   const hasHeard =
     core.leaderId !== NOBODY && core.electionElapsed < options.electionTimeoutTicksMin;
-  return hasHeard || core.promisedTicks > 0;
+  return hasHeard || core.promisedTicks > 0 || core.withheldTicks > 0;
 }
 
 /** The longest time, in ticks of the world, until the present leases of a leader have ended. */

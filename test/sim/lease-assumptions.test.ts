@@ -32,19 +32,12 @@ function doubtAfter(...lines: string[]): number {
 
 describe('lease reads are not checked', () => {
   it.each<[string, string[], number]>([
-    ['a campaign of a node in contact with the leader', ['campaign 1'], 12],
-    ['a follower is ordered to forget its leader', ['forget leader 1'], 12],
+    ['a campaign of a node in contact with the leader, in edition 0.5', ['campaign 1'], 12],
     ['a timer is advanced by the scenario', ['tick 1 3 times'], 12],
     // The request reaches n2 in tick 13, but not the leader, which would give up its lease.
     ['a forced campaign', ['cut 0 <-> 1', 'campaign 1 by force', 'tick 1'], 13],
   ])('for one lease after %s', (_what, lines, since) => {
     expect(doubtAfter(...lines)).toBe(since + LEASE);
-  });
-
-  it('from the moment a timer set by the scenario expires, not from when it was set', () => {
-    expect(doubtAfter('isolate 1', 'set 1.leaderTimeout to 6', 'tick 2')).toBe(-1);
-    const world = worldAfter('isolate 1', 'set 1.leaderTimeout to 6', 'tick 8');
-    expect(world.listeners.leases.doubtUntil).toBeGreaterThan(12 + LEASE);
   });
 
   it('from the moment a forced vote-request arrives, however late', () => {
@@ -57,6 +50,8 @@ describe('lease reads are not checked', () => {
 describe('lease reads are checked', () => {
   it.each<[string, string[]]>([
     ['without any orders', ['tick 50']],
+    ['after an order to forget the leader', ['expect error refused: forget leader 1']],
+    ['when a timer expires early', ['isolate 1', 'set 1.leaderTimeout to 6', 'tick 8']],
     [
       'after a leadership transfer, for which the leader gives up its lease',
       ['transfer leadership to 1', 'tick 20'],

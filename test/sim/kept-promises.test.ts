@@ -1,0 +1,54 @@
+// The core keeps its promises to a lease, and gives up campaigns that its disk cannot store.
+
+import { describe, expect, it } from 'vitest';
+import { run } from '../dsl/helpers.ts';
+
+const LED = `cluster of 3 with leaseReads on, preVote off
+campaign 0
+settle
+tick 3
+client 1 writes x = 1
+tick 6
+`;
+
+function expectPass(text: string): void {
+  const { verdict, failure, notes } = run(text);
+  expect([verdict, failure?.message, notes]).toEqual(['passed', undefined, []]);
+}
+
+describe('while a lease runs', () => {
+  it('a follower refuses to forget its leader', () => {
+    const { verdict, failure } = run(`${LED}isolate 0\nforget leader 1`);
+    expect(verdict).toBe('failed');
+    expect(failure?.message).toContain('the lease of its leader may count on it');
+  });
+
+  it.each([
+    ['campaigns', 'campaign 1 2\nsettle\ncampaign 2'],
+    ['short timers', 'set {1 2}.leaderTimeout to 0\ntick 1\nset 2.leaderTimeout to 0\ntick 1'],
+  ])('%s elect no other leader', (_what, orders) => {
+    expectPass(`edition 0.6\n${LED}isolate 0\n${orders}\nsettle\ncheck 2.state is not leader`);
+  });
+
+  it('a candidate counts its own vote only once the lease has ended', () => {
+    expectPass(`edition 0.6\n${LED}set 1.leaderTimeout to 500
+cut 0 <-> 1
+tick 15
+isolate 0
+campaign 2
+settle
+check 1.votedFor is 2 and 2.state is candidate
+set 2.leaderTimeout to 500
+tick 10
+check 2.state is leader`);
+  });
+});
+
+it.each(['on', 'off'])('a candidate with a full disk waits for it, with preVote %s', (preVote) => {
+  expectPass(`cluster of 1 with preVote ${preVote}
+disk 0 full
+tick 2000
+check 0.term <= 8
+disk 0 works
+eventually 0.state is leader`);
+});

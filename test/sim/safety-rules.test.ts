@@ -1,0 +1,135 @@
+// Where a safety rule ends: what it lets pass, and the nearest thing that it must still report.
+
+import { describe, expect, it } from 'vitest';
+import { makeEntry, NO_REQUEST } from '../../core/index.ts';
+import { TestRun } from '../../dsl/index.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { parse, run } from '../dsl/helpers.ts';
+
+/** The core after some lines, checked as an implementation that declares `declared`. */
+function worldAfter(text: string, declared: Partial<Implementation> = {}): World {
+  const about = { ...CORE.about, ...declared };
+  const raft = { about, begin: () => ({ ...CORE, about }), end: () => undefined };
+  const running = new TestRun(parse(`${text}\nno convergence`).tests[0], { raft });
+  while (!running.advance(500));
+  expect(running.result().failure?.message).toBeUndefined();
+  return running.scope.world;
+}
+
+/** The rules that n2 breaks by sending n0 a message of term 1. */
+function rulesOfSending(world: World, fields: Partial<Packet>) {
+  world.checker.sent({ from: 2, to: 0, id: 1, term: 1, ...fields } as Packet);
+  return world.violations.map(({ rule }) => rule);
+}
+
+describe('while a node writes its term', () => {
+  const WRITING = 'cluster of 3\ndisk 2 slow 20\ncampaign 0\ntick 6\ncheck 2.term is 1';
+  const HEARTBEAT_ANSWER = { kind: 'append-response', success: true, matchIndex: 0 } as const;
+
+  it.each<Partial<Packet>>([
+    HEARTBEAT_ANSWER,
+    { ...HEARTBEAT_ANSWER, success: false },
+    { kind: 'vote-response', granted: false },
+    { kind: 'snapshot-response', matchIndex: 0 },
+  ])('it may send %j', (fields) => {
+    expect(rulesOfSending(worldAfter(WRITING), fields)).toEqual([]);
+  });
+
+  it.each<Partial<Packet>>([
+    { kind: 'vote-request' },
+    { kind: 'vote-response', granted: true },
+    { ...HEARTBEAT_ANSWER, matchIndex: 1 },
+  ])('it must not send %j', (fields) => {
+    expect(rulesOfSending(worldAfter(WRITING), fields)).toContain('term-not-durable');
+  });
+
+  it('a term that it does not write at all is reported', () => {
+    const world = worldAfter(WRITING);
+    world.node(2).disk.pending = [];
+    expect(rulesOfSending(world, HEARTBEAT_ANSWER)).toEqual(['term-not-durable']);
+  });
+});
+
+it('a message that only leaders send is checked as an election', () => {
+  const world = worldAfter('cluster of 3 with preVote off\nisolate 2\ncampaign 2');
+  const heartbeat = { kind: 'append-request', entries: [], leaderCommit: 0 } as const;
+  expect(rulesOfSending(world, heartbeat)).toEqual(['too-few-votes']);
+});
+
+it('a leader that applies during its write cannot count that write', () => {
+  const text =
+    'cluster of 3\ncampaign 2\nsettle\ncrash 1\ndisk 2 slow 20\nclient 1 sends a to 2\ntick 5';
+  const world = worldAfter(text, { appliesDuringWrite: true });
+  const commit = { kind: 'append-request', entries: [], leaderCommit: 2 } as const;
+  expect(rulesOfSending(world, commit)).toEqual(['own-write-counted-early']);
+});
+
+it('a second change is reported where members count once applied', () => {
+  const world = worldAfter('cluster of 3\ncampaign 0\nsettle', { membersCountOn: 'apply' });
+  const leader = world.leader()!;
+  const { log } = leader.core;
+  const change = {
+    kind: 'configuration',
+    command: '',
+    configuration: null,
+    request: NO_REQUEST,
+  } as const;
+  const rules = [2, 3].map((index) => {
+    callNode(world, leader, leader.core, () =>
+      log.append(makeEntry(log.lastChecksum, index, 1, change)),
+    );
+    return world.violation?.rule;
+  });
+  expect(rules).toEqual([undefined, 'earlier-change-open']);
+});
+
+describe('a leader loses an entry in a crash', () => {
+  const LOSS =
+    'campaign 0\ntick 10\ndisk 0 slow 20\nclient 1 sends a to 0\ntick 3\ncrash 0\nrestart 0';
+
+  it('it may use the position again if the entry never left', () => {
+    const raft = new Adapter(() => connectionTo(() => createDesign('sole-voter')));
+    const leads = (client: number): string =>
+      `tick until 0.state is leader\nclient ${client} sends v${client}\ntick 1\ncheck 0.term is 1 and 0.lastIndex is 2`;
+    const text = `cluster of 1\ndisk 0 full\n${leads(1)}\ncrash 0\nrestart 0\ncampaign 0\n${leads(2)}\ndisk 0 works`;
+    const { verdict, failure } = run(text, { raft });
+    expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+  });
+
+  it.each([
+    [0, 'its own earlier log'],
+    [2, 'the log of n0'],
+  ])('if it was sent, another entry there on n%i is reported with both', (id, other) => {
+    const world = worldAfter(`cluster of 3\nwhen 2.commitIndex is 1: isolate 2\n${LOSS}`);
+    const server = world.node(id);
+    const { log } = server.core!;
+    const content = {
+      kind: 'no-op',
+      command: '',
+      configuration: null,
+      request: NO_REQUEST,
+    } as const;
+    callNode(world, server, server.core!, () =>
+      log.append(makeEntry(log.lastChecksum, 2, 1, content)),
+    );
+    expect(world.violation?.message).toBe(
+      `n${id}’s log up to 2@1 differs from ${other}: it has \`2@1 no-op\` where that had \`2@1 a\``,
+    );
+  });
+});
+
+it('evidence tells a ballot that arrived from one that was only sent, and from silence', () => {
+  const text = 'cluster of 5\ncrash 4\nhold vote-response from 3\ncampaign 0\nsettle';
+  const world = worldAfter(text).copy();
+  const { sent, received } = world.evidence.campaignOf(0)!;
+  const { core } = world.leader()!;
+  expect(
+    [2, 3, 4].map((id) => [sent[id], received[id], world.evidence.acknowledged(core, id)]),
+  ).toEqual([
+    ['granted', 'granted', 1],
+    ['granted', undefined, 1],
+    [undefined, undefined, 0],
+  ]);
+});
