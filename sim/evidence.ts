@@ -20,15 +20,19 @@ export interface Campaign {
   readonly received: (Ballot | undefined)[];
 }
 
-/** By peer: the highest index whose acknowledgement has reached the leader of `term`. */
+/** What has reached the leader of `term`. */
 interface Acknowledgements {
   readonly term: Term;
+  /** By peer: the highest index that it has acknowledged, and the number of its last answer. */
   readonly indexes: (LogIndex | undefined)[];
+  readonly lastAnswers: (number | undefined)[];
 }
 
 type Answer = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
 
 export class Evidence implements Listener {
+  /** How many answers all leaders have got. It orders them within a tick, too. */
+  answers = 0;
   private readonly world: WorldView;
   /** By candidate. */
   private campaigns: (Campaign | undefined)[] = [];
@@ -48,6 +52,11 @@ export class Evidence implements Listener {
   acknowledged({ id, currentTerm }: NodeView, peer: NodeId): LogIndex {
     const known = this.acknowledgements[id];
     return known?.term === currentTerm ? (known.indexes[peer] ?? 0) : 0;
+  }
+
+  /** Whether `peer` has answered a leader since `answers` was at `count`. */
+  hasAnswered({ id }: NodeView, peer: NodeId, count: number): boolean {
+    return (this.acknowledgements[id]?.lastAnswers[peer] ?? 0) > count;
   }
 
   sent(packet: Packet): void {
@@ -83,7 +92,9 @@ export class Evidence implements Listener {
   answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
     if (term !== node.currentTerm) return;
     let known = this.acknowledgements[id];
-    if (known?.term !== term) known = this.acknowledgements[id] = { term, indexes: [] };
+    if (known?.term !== term)
+      known = this.acknowledgements[id] = { term, indexes: [], lastAnswers: [] };
+    known.lastAnswers[by] = ++this.answers;
     if (response.matchIndex > (known.indexes[by] ?? 0)) known.indexes[by] = response.matchIndex;
   }
 
@@ -100,6 +111,7 @@ export class Evidence implements Listener {
 
   copy(world: WorldView): Evidence {
     const copy = new Evidence(world);
+    copy.answers = this.answers;
     copy.campaigns = this.campaigns.map(
       (one) =>
         one && {
@@ -110,7 +122,12 @@ export class Evidence implements Listener {
         },
     );
     copy.acknowledgements = this.acknowledgements.map(
-      (one) => one && { term: one.term, indexes: one.indexes.slice() },
+      (one) =>
+        one && {
+          term: one.term,
+          indexes: one.indexes.slice(),
+          lastAnswers: one.lastAnswers.slice(),
+        },
     );
     return copy;
   }

@@ -27,8 +27,9 @@ interface FirstSending {
   readonly tick: number;
   /** Its place in the order of all sendings and endings of requests. */
   readonly order: number;
-  /** How much was committed then. */
+  /** How much was committed then, and how many answers leaders had got. */
   readonly committedIndex?: LogIndex;
+  readonly answers?: number;
 }
 
 /** A request that has ended. */
@@ -59,8 +60,13 @@ export class ClientHistory implements Listener {
 
   requestSent(client: number): void {
     this.count += 1;
-    const { now: tick, checker } = this.world;
-    this.sendings.set(client, { tick, order: this.count, committedIndex: checker.committedIndex });
+    const { now: tick, checker, evidence } = this.world;
+    this.sendings.set(client, {
+      tick,
+      order: this.count,
+      committedIndex: checker.committedIndex,
+      answers: evidence.answers,
+    });
   }
 
   readAllowed(server: Server, read: PendingRead): void {
@@ -71,7 +77,7 @@ export class ClientHistory implements Listener {
       return;
     this.staleReads.set(
       requestName(request),
-      staleReadFacts(this.world, server, read, sending.tick),
+      staleReadFacts(this.world, server, read, sending.answers ?? 0),
     );
   }
 

@@ -6,12 +6,12 @@ import type { NodeView } from '../common/node-view.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** The facts at the moment when `server` may answer a read that its client first sent in tick `sentAt`. */
+/** The facts at the moment when `server` may answer a read. `since`: `Evidence.answers` as the read began. */
 export function staleReadFacts(
   world: World,
   server: Server,
   read: PendingRead,
-  sentAt: number,
+  since: number,
 ): string[] {
   const named = server.core?.leaderId ?? NOBODY;
   const leader = named === NOBODY ? server : world.nodes[named];
@@ -21,7 +21,7 @@ export function staleReadFacts(
   if (core?.role.kind !== 'leader') return [...facts, 'no-leader'].sort();
   const { checker } = world;
   if ((checker.commitOf(read.readIndex + 1)?.inTerm ?? 0) > core.currentTerm) {
-    facts.push('replaced-leader', confirmation(leader, core, sentAt));
+    facts.push('replaced-leader', confirmation(world, core, since));
   } else if (checker.commitOf(read.readIndex)?.term !== core.currentTerm) {
     facts.push('no-commit-in-term');
   } else {
@@ -36,17 +36,14 @@ export function staleReadFacts(
 }
 
 /** Whose answers have reached a leader since the read began. They may belong to earlier requests. */
-function confirmation(
-  { id, answeredAt }: Server,
-  { configuration }: NodeView,
-  since: number,
-): string {
+function confirmation({ evidence, nodes }: World, leader: NodeView, since: number): string {
+  const { id, configuration } = leader;
   if (!mayVote(configuration, id)) return 'leader-is-no-voter';
   if (isSoleVoter(configuration, id)) return 'sole-voter';
-  const hasAnswered = (peer: NodeId): boolean => (answeredAt[peer] ?? -1) >= since;
+  const hasAnswered = (peer: NodeId): boolean => evidence.hasAnswered(leader, peer, since);
   if (hasMajority(configuration, (voter) => voter === id || hasAnswered(voter)))
     return 'quorum-answered';
-  const peers = [...answeredAt.keys()].filter(hasAnswered);
+  const peers = [...nodes.keys()].filter(hasAnswered);
   if (peers.some((peer) => !mayVote(configuration, peer))) return 'non-voter-answered';
   return peers.length > 0 ? 'minority-answered' : 'no-peer-answered';
 }
