@@ -21,12 +21,19 @@ export interface Connection {
 /** What went wrong with an adapter. `silent`: the only one that depends on the clock. */
 export type FailureKind = 'panicked' | 'exited' | 'silent' | 'unclear';
 
+/** A message can quote a panic of any length. */
+const MESSAGE_MAX = 10_000;
+const CUT = '… (cut off; write long texts to standard error, and keep them with --stderr-out)';
+
 /** The adapter or its implementation failed. The message is a sentence about it. */
 export class AdapterFailure extends ImplementationFailure {
   readonly kind: FailureKind;
 
   constructor(kind: FailureKind, message: string, ownWords = '') {
-    super(message, kind === 'silent');
+    super(
+      message.length > MESSAGE_MAX ? `${message.slice(0, MESSAGE_MAX)}${CUT}` : message,
+      kind === 'silent',
+    );
     this.kind = kind;
     this.ownWords = ownWords;
   }

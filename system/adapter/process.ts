@@ -20,6 +20,10 @@ import { crashWordsIn, excerptOf } from './standard-error.ts';
 
 /** The longest answer, in bytes. */
 const ANSWER_MAX = 16 * 2 ** 20;
+/** Bytes of an answer from which the user is warned. */
+const ANSWER_LARGE = 2 ** 20;
+const LARGE =
+  'an answer of the adapter has more than 1 MB; if it carries a log, lower the log level';
 /** Calls that are sent ahead of their answers must fit into a pipe, or both sides could wait for ever. */
 const AHEAD_MAX = 4096;
 /** Milliseconds between two signs of the guard. */
@@ -197,6 +201,7 @@ export class AdapterProcess implements Connection {
       return undefined;
     }
     this.hasAnswered = true;
+    if (end > ANSWER_LARGE) this.taps.onWarning?.(LARGE);
     const line = this.buffer.toString('utf8', 0, end);
     this.cut(0, end + 1);
     return line;

@@ -90,7 +90,9 @@ export class Scenarios {
     const { tests, diagnostics } = parseFile(path, read.text, portFor({ path }, root));
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     if (mistake !== undefined) return `line ${mistake.span.line}: ${mistake.message}`;
-    const test = tests.find(({ name }) => one.test === undefined || name === one.test);
+    const test = tests.find(
+      ({ name }) => one.test === undefined || name.normalize() === one.test.normalize(),
+    );
     return test ?? `it has no test${one.test === undefined ? '' : ` "${one.test}"`}`;
   }
 }

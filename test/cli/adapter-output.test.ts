@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { AdapterFailure } from '../../protocol/index.ts';
 import { AdapterProcess } from '../../system/adapter/process.ts';
 import { crashWordsIn } from '../../system/adapter/standard-error.ts';
 import { loadModules } from '../../system/engine-loader.ts';
@@ -64,6 +65,18 @@ test('megabytes that nothing keeps get one warning', () => {
   expect(() => adapter.call({ call: 'tick', nodes: [1], count: 1 })).toThrow('status 2');
   adapter.end();
   expect(warnings).toEqual([expect.stringContaining('lower its log level')]);
+});
+
+test('megabytes in one answer get a warning, and in a panic they are cut off', () => {
+  const warnings: string[] = [];
+  const program = `process.stdin.on('data', () => console.log(JSON.stringify({ log: ['x'.repeat(3e6)] })))`;
+  const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000, undefined, {
+    onWarning: (text) => warnings.push(text),
+  });
+  adapter.call({ call: 'stop', node: 1 });
+  adapter.end();
+  expect(warnings).toEqual([expect.stringContaining('lower the log level')]);
+  expect(new AdapterFailure('panicked', LOG).message.slice(10_000)).toMatch(/^… \(cut off.*$/);
 });
 
 test.each([
