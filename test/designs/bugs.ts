@@ -101,23 +101,11 @@ export const BUGS: readonly DesignBug[] = [
     shownBy: 1,
   },
   {
-    design: 'vote-for-winner+no-no-op',
-    mistake: 'grants the winner a second vote',
-    edit: [
-      'election.ts',
-      '(!isDecided && (vote === NOBODY || vote === from))',
-      'vote === NOBODY || vote === from',
-    ],
-    rule: 'two-votes',
-    shownBy: [
-      'cluster of 3 with preVote off, checkQuorum off',
-      'hold vote-request from 0 to 1',
-      'campaign 0',
-      'campaign 1',
-      'tick until 1.leader is 0',
-      'release',
-      'tick 3',
-    ],
+    design: 'vote-for-winner',
+    mistake: 'takes a later candidate for the winner',
+    edit: ['election.ts', '(vote === NOBODY || vote === from)', 'vote !== node.id'],
+    rule: 'vote-changed',
+    shownBy: ['cluster of 3 with preVote off', 'campaign 0', 'campaign 1', 'tick 3'],
   },
   {
     design: 'vote-cleared',

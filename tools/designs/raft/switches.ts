@@ -3,7 +3,10 @@
 
 import type { HelloAnswer } from '../../../protocol/index.ts';
 
-/** Each switch, with those that it builds on. docs/designs.md describes them. */
+/**
+ * Each switch, with those that it builds on. ../designs.ts sorts them by design. The first two are
+ * only there to test `check-adapter` with the other value of a contract.
+ */
 const SWITCHES = {
   'members-on-apply': [],
   'applies-during-write': [],
