@@ -81,7 +81,10 @@ class Comparison {
       const lost = casesOf(was).filter((each) => !this.fits(each, is));
       this.found.set(
         path,
-        `no longer takes ${lost.map((each) => this.kindOf(each) ?? this.text(each)).join(', ')}`,
+        `no longer takes ${lost
+          .map((each) => this.kindOf(each) ?? this.text(each))
+          .sort()
+          .join(', ')}`,
       );
       return;
     }
@@ -92,7 +95,7 @@ class Comparison {
       if (!isOptional(member) && (before === undefined || isOptional(before))) {
         this.found.set(at, 'required');
       } else if (before !== undefined && !this.fits(this.typeOf(before), this.typeOf(member))) {
-        this.found.set(at, `takes only ${this.text(this.typeOf(member))}`);
+        this.found.set(at, 'takes another type');
       }
     }
   }
@@ -108,7 +111,7 @@ class Comparison {
     );
     if (isNewlyAbsent || depth > DEPTH_MAX || !isObject(before) || !isObject(now)) {
       const wide = checker.getBaseTypeOfLiteralType(was);
-      if (!this.fits(is, wide)) this.found.set(path, `gives ${this.text(is)}`);
+      if (!this.fits(is, wide)) this.found.set(path, 'gives another type');
     } else if (element && elementNow) {
       this.read(`${path}[]`, element, elementNow, depth + 1);
     } else if (before.isUnion() || isBuiltIn(before)) {
@@ -125,7 +128,7 @@ class Comparison {
       const kind = this.kindOf(each);
       const same = kind && casesOf(is).find((other) => this.kindOf(other) === kind);
       if (same) this.readMembers(`${path}<${kind}>`, each, same, depth);
-      else this.found.set(kind ? `${path}<${kind}>` : path, `gives ${this.text(is)}`);
+      else this.found.set(kind ? `${path}<${kind}>` : path, 'gives another type');
     }
   }
 
@@ -149,7 +152,7 @@ class Comparison {
       this.noteInput(this.typeOf(parameter));
     const isClass = was.getCallSignatures().length === 0;
     if (now.length === 0 || before[0].typeParameters) {
-      if (!this.fits(is, was)) this.found.set(path, `gives ${this.text(is)}`);
+      if (!this.fits(is, was)) this.found.set(path, 'gives another type');
       return;
     }
     for (const signature of before) {

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import type { Target } from './bugs.ts';
+import { type StoredTrial, trialOf } from './old-fields.ts';
 import { type Row, rowOf } from './rows.ts';
-import type { Trial } from './trial.ts';
 
 const HINT = 'use --known with files that `npm run zoo -- --json` wrote';
 
@@ -13,7 +13,7 @@ const HINT = 'use --known with files that `npm run zoo -- --json` wrote';
 interface KnownRow {
   readonly type: 'bug' | 'summary';
   readonly bug: string;
-  readonly hunts: readonly Trial[];
+  readonly hunts: readonly StoredTrial[];
   /** Why the bug could not be planted. */
   readonly problem?: string;
 }
@@ -34,7 +34,7 @@ export function readKnown(
   }
   return targets.flatMap((target) => {
     const row = known.get(target.bug.id);
-    return row === undefined ? [] : [rowOf(target, row.hunts)];
+    return row === undefined ? [] : [rowOf(target, row.hunts.map(trialOf))];
   });
 }
 

@@ -1,6 +1,8 @@
 // The deprecated fields that `zoo --json` had in 0.1.0.
 
+import type { RunFailure } from '../../fuzz/index.ts';
 import { falseAlarmsIn, type Row, type Totals } from './rows.ts';
+import type { Catch, Trial } from './trial.ts';
 
 export function oldRowFields({ properties, shrunk, original, trials }: Row): object {
   const hunts = trials.map((trial) => ({
@@ -20,4 +22,23 @@ export function oldSummaryFields(rows: readonly Row[], { slowest, worstRatio }: 
     worstRatio: worstRatio && { ...worstRatio, bug: worstRatio.id },
     broken: falseAlarmsIn(rows),
   };
+}
+
+/** A hunt as any version wrote it. In 0.1.0, the fields of its catch stood beside its own. */
+export type StoredTrial = Omit<Trial, 'catch' | 'falseAlarms'> &
+  Partial<Trial> & {
+    readonly found?: boolean;
+    readonly accusations?: readonly (Omit<RunFailure, 'spec'> & { readonly seed: string })[];
+  };
+
+export function trialOf(stored: StoredTrial): Trial {
+  const { seed, reason, runs, ticks, seconds, found, accusations = [], ...rest } = stored;
+  const falseAlarms =
+    stored.falseAlarms ??
+    accusations.map(({ seed, ...failure }): RunFailure => ({
+      ...failure,
+      spec: { seed, profile: 'everything', overrides: {} },
+    }));
+  const caught = stored.catch ?? (found === true ? (rest as Catch) : null);
+  return { seed, reason, runs, ticks, seconds, catch: caught, falseAlarms };
 }

@@ -1,0 +1,62 @@
+// The guard of releases tells a break from an addition.
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { accept, outcomesOf } from '../../tools/released/corpus.ts';
+import { compareSignatures } from '../../tools/released/signatures.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** As released, as it is today, and what breaks. */
+const CHANGES = [
+  ['function a(x: string): void', 'function a(x: string | number, y?: 1): number'],
+  ['interface B { x: 1 }', 'interface B { x: 1; y: 2 }'],
+  ['type C = 1 | 2', 'type C = 1 | 2 | 3'],
+  ['class D { private x; m(d: D): D }', 'class D { private y; m(d: D): D; n(): void }'],
+  ['function e(): void', 'function renamed(): void', 'e'],
+  ['function f(): void', 'function f(x: 1): void', 'f(x)'],
+  ['function g(): string', 'function g(): string | undefined', 'g()'],
+  ['class H { m(x: 1 | 2): void }', 'class H { m(x: 1): void }', 'H.m(x)'],
+  ['class I { m(on?: boolean): void }', 'class I { m(): void }', 'I.m(on)'],
+  ['function j(o: { x?: 1; y?: 1 }): void', 'function j(o: { x?: 1 }): void', 'j(o).y'],
+  ['function k(input: K): void', 'function k(input: K): void'],
+  ['interface K { x: 1 }', 'interface K { x: 1; y: 1; z?: 1 }', 'K.y'],
+  ['type L = 1 | 2', 'type L = 1', 'L'],
+  ['const m: { x: string }[]', 'const m: { x: number }[]', 'm[].x'],
+];
+
+function packageOf(column: number): string {
+  const root = join(folder, String(column));
+  mkdirSync(root);
+  const exports = { '.': { types: 'index.d.ts' } };
+  writeFileSync(join(root, 'package.json'), JSON.stringify({ type: 'module', exports }));
+  writeFileSync(
+    join(root, 'index.d.ts'),
+    CHANGES.map((row) => `export declare ${row[column]}\n`).join(''),
+  );
+  return root;
+}
+
+test('signatures that no longer fit are breaks, and additions are not', () => {
+  const breaks = [...compareSignatures(packageOf(0), packageOf(1))].filter(
+    ([, is]) => is !== 'kept',
+  );
+  expect(breaks.map(([name]) => name.split(' ')[1]).sort()).toEqual(
+    CHANGES.flatMap((row) => row.slice(2)).sort(),
+  );
+});
+
+test('an expected value changes only with a reason', () => {
+  const expected = { names: { flag: ['-a'] }, results: { run: 'passed' } };
+  const observed = { names: { flag: ['-b'] }, results: { run: 'failed' } };
+  const breaks = () => outcomesOf(folder, expected, observed).filter(({ was, is }) => was !== is);
+  const [flag, run] = breaks();
+  expect([flag.what, run.what]).toEqual(['flag: -a', 'run']);
+  accept(folder, run, 'the check missed a lost write');
+  expect(breaks()).toEqual([flag]);
+  accept(folder, flag, ' ');
+  expect(breaks).toThrow('changes.jsonl:2');
+});
