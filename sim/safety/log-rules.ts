@@ -24,18 +24,28 @@ export function checkLogChange(
     // While it wrote, a follower may have taken entries of an earlier term and then won.
     const leads =
       node.role.kind === 'leader' && (node.log.termAt(changedFrom) ?? Infinity) >= node.currentTerm;
-    if (ledBefore || leads) {
-      history.report('leader-append-only', server.id, {
-        rule: 'leader-replaces-entries',
-        about: { index: changedFrom, term: node.currentTerm },
-        message: `${server.name}, leader of term ${node.currentTerm}, replaces its log from index ${changedFrom}`,
-        expected: `nothing at or below index ${before.lastIndex} changes`,
-        observed: `the log changes from index ${changedFrom}`,
-      });
-    }
+    if (ledBefore) reportReplacement(history, server, node, before, changedFrom);
     checkRemoval(history, server, node, before, changedFrom);
+    // A new leader may have lost the entries before it won, so their removal is reported first.
+    if (leads && !ledBefore) reportReplacement(history, server, node, before, changedFrom);
   }
   checkEntries(history, server, node, changedFrom);
+}
+
+function reportReplacement(
+  history: History,
+  server: Server,
+  { currentTerm: term }: NodeView,
+  before: Before,
+  index: LogIndex,
+): void {
+  history.report('leader-append-only', server.id, {
+    rule: 'leader-replaces-entries',
+    about: { index, term },
+    message: `${server.name}, leader of term ${term}, replaces its log from index ${index}`,
+    expected: `nothing at or below index ${before.lastIndex} changes`,
+    observed: `the log changes from index ${index}`,
+  });
 }
 
 /** Updates the hashes and configurations of a log, and compares it with all earlier logs. */

@@ -93,7 +93,7 @@ describe('a leader loses an entry in a crash', () => {
     const raft = new Adapter(() => connectionTo(() => createDesign('sole-voter')));
     const leads = (client: number): string =>
       `tick until 0.state is leader\nclient ${client} sends v${client}\ntick 1\ncheck 0.term is 1 and 0.lastIndex is 2`;
-    const text = `cluster of 1\ndisk 0 full\n${leads(1)}\ncrash 0\nrestart 0\ncampaign 0\n${leads(2)}\ndisk 0 works`;
+    const text = `cluster of 1\ndisk 0 full\n${leads(1)}\ncrash 0\nrestart 0\n${leads(2)}\ndisk 0 works`;
     const { verdict, failure } = run(text, { raft });
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
