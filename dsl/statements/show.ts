@@ -11,16 +11,8 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Operand, Shown } from '../syntax/ast.ts';
-import {
-  clientName,
-  count,
-  either,
-  flag,
-  golden,
-  node,
-  optional,
-  statement,
-} from '../syntax/index.ts';
+import { clientName, count, either, golden, node, optional, statement } from '../syntax/index.ts';
+import { laterFlag } from '../syntax/parts.ts';
 import { entriesOf } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
@@ -55,7 +47,7 @@ export const show = statement({
         ],
       }),
     },
-    { isForCore: flag('for core') },
+    { isForCore: laterFlag('for core') },
     { golden },
   ],
   help: 'Prints something. Lines below it that start with `>` are the expected output.',

@@ -59,7 +59,17 @@ export type Items = readonly (string | { readonly [field: string]: Part<unknown>
 type ValueOf<P> = P extends Part<infer T> ? T : never;
 export type FieldsOf<S extends Items> = [Exclude<S[number], string>] extends [never]
   ? unknown
-  : { readonly [F in Exclude<S[number], string> as keyof F]: ValueOf<F[keyof F]> };
+  : [Extract<S[number], LaterField>] extends [never]
+    ? ValuesOf<Exclude<S[number], string>>
+    : ValuesOf<Exclude<S[number], string | LaterField>> &
+        Partial<ValuesOf<Extract<S[number], LaterField>>>;
+type ValuesOf<Item> = { readonly [F in Item as keyof F]: ValueOf<F[keyof F]> };
+type LaterField = Readonly<Record<string, { readonly isLater: true }>>;
+
+/** A flag that a released statement gains. Its field is optional, because programs make statements too. */
+export function laterFlag(words: string): Part<boolean> & { readonly isLater: true } {
+  return { ...flag(words), isLater: true };
+}
 
 /**
  * Fixed words and signs. A word with a question mark may be left out. A word can have a synonym, as in `entries/entry`;
