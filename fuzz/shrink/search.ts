@@ -1,6 +1,7 @@
 // The state of the search for a smaller test: the draft that is being changed, and the smallest one
 // so far.
 
+import { designOf } from '../../sim/index.ts';
 import type { Language } from '../language.ts';
 import { type Draft, isSmaller, sizeOf, STATEMENT } from './draft.ts';
 import { BUDGET_RUNS, type ShrinkOptions } from './options.ts';
@@ -23,6 +24,8 @@ const SHORT_LINES_MAX = 16;
 const MUTATIONS_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
 const PATIENCE_RUNS = 90;
+/** The same where requests time out. There, a run may wait thousands of ticks for a recovery. */
+const PATIENCE_RUNS_WITH_RPCS = 1;
 
 export class Search {
   readonly reproducer: Reproducer;
@@ -37,6 +40,7 @@ export class Search {
    */
   isFile: boolean;
   private readonly budget: number;
+  private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
   private improvedAt = 0;
   private readonly misses = new Map<Draft, number>();
@@ -45,7 +49,7 @@ export class Search {
     reproducer: Reproducer,
     language: Language,
     draft: Draft,
-    { budgetRuns = BUDGET_RUNS }: ShrinkOptions,
+    { budgetRuns = BUDGET_RUNS, raft }: ShrinkOptions,
   ) {
     this.reproducer = reproducer;
     this.language = language;
@@ -53,6 +57,8 @@ export class Search {
     this.best = draft;
     this.isFile = !reproducer.isPlan;
     this.budget = budgetRuns;
+    const hasRpcs = raft !== undefined && designOf(raft.about).rpcTimeout > 0;
+    this.patienceRuns = hasRpcs ? PATIENCE_RUNS_WITH_RPCS : PATIENCE_RUNS;
   }
 
   /** Whether the rest of the budget is needed to make the result minimal. */
@@ -62,7 +68,7 @@ export class Search {
 
   /** Whether more random mutations may still find something. */
   get isPromising(): boolean {
-    const patience = (sizeOf(this.best).cost - STATEMENT) * PATIENCE_RUNS;
+    const patience = (sizeOf(this.best).cost - STATEMENT) * this.patienceRuns;
     return !this.isLate && this.reproducer.runs - this.improvedAt < patience;
   }
 
