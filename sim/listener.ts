@@ -163,7 +163,7 @@ export interface WorldView {
   /** Stops checking a property, and says why in the report. */
   suspend(property: PropertyId, why: string, reason?: GapReason): void;
   /** Notes something that is not tested. */
-  noteGap(gap: Gap): void;
+  noteGap?(gap: Gap): void;
   /** Adds a remark to the report, unless it has one about the same thing. */
   note(what: string, why: string): void;
 }

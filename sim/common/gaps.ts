@@ -42,7 +42,6 @@ export const EXCUSES = {
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
   'no-intact-majority': 'too few nodes are intact for a majority of all members that may count',
   'no-source': 'a read-only peer has no intact source within reach',
-  'leader-changed': 'the leader changed while they were tried',
   recovery: 'an operator restarted survivors as a new cluster',
   'broken-lease': 'the test broke what leases assume about clocks and timers',
 } as const;
@@ -50,6 +49,7 @@ export const EXCUSES = {
 /** Why a check did not look, although an implementation could have failed it. */
 export const OMISSIONS = {
   'turned-off': 'the test turned it off',
+  'leader-changed': 'the leader changed while they were tried',
   'no-model': 'the check has no model of these requests',
   'too-long': 'the search would take too long',
 } as const;

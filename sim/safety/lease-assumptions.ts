@@ -77,7 +77,7 @@ export class LeaseWatch implements Listener {
     this.doubtUntil = until;
     const why = `the scenario kept ${name} from waiting for its leader (tick ${now})`;
     this.world.note('some lease reads are not checked', why);
-    this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
+    this.world.noteGap?.(checkGap('lease-reads', 'broken-lease', why));
   }
 
   /** A node that knows of leases must wait for them, whatever it is told without force. */

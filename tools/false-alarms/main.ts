@@ -34,7 +34,7 @@ await pool.close();
 const { user, system } = process.cpuUsage();
 console.log(`${totals()}, CPU time: ${Math.round((user + system) / 1e6)} s`);
 for (const [check, count] of [...uncheckedRuns].sort(([a], [b]) => (a < b ? -1 : 1))) {
-  console.log(`  ${check} was not checked in ${grouped(count)}`);
+  console.log(`  ${check} in ${grouped(count)}`);
 }
 process.exitCode = alarms === 0 ? 0 : 1;
 
