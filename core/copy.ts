@@ -30,7 +30,7 @@ export function copyNode(node: Node): Node {
     electionTimeout: node.electionTimeout,
     preVoteRound: node.preVoteRound,
     promisedTicks: node.promisedTicks,
-    withheldTicks: node.withheldTicks,
+    withheldTicks: node.withheldTicks ?? 0,
     unheardTicks: node.unheardTicks,
     role: copyRole(node.role),
   };

@@ -169,7 +169,7 @@ export function handleVoteRequest(node: Node, request: VoteRequest, out: Output)
 
 function checkVote(node: Node, request: VoteRequest): VoteRefusal | null {
   if (request.term < node.currentTerm) return 'stale-term';
-  if (node.withheldTicks > 0 && !request.force) return 'hears-leader';
+  if ((node.withheldTicks ?? 0) > 0 && !request.force) return 'hears-leader';
   if (!mayVoteFor(node, request.from)) return 'voted';
   return isUpToDate(node, request.lastLogTerm, request.lastLogIndex) ? null : 'log-behind';
 }
@@ -213,7 +213,7 @@ export function handleVoteResponse(node: Node, response: VoteResponse, out: Outp
 export function countOwnVote(node: Node, out: Output): void {
   const role = node.role;
   if (role.kind !== 'candidate' || node.stableTerm !== node.currentTerm) return;
-  if (node.withheldTicks > 0) return;
+  if ((node.withheldTicks ?? 0) > 0) return;
   recordBallot(role.ballots, node.id, true);
   countVotes(node, out);
 }

@@ -44,7 +44,7 @@ function followUp(node: Node, leader: Leader, out: Output): void {
  */
 export function tick(node: Node, electionTimeout: number, out: Output): void {
   if (node.promisedTicks > 0) node.promisedTicks -= 1;
-  if (node.withheldTicks > 0) {
+  if (node.withheldTicks !== undefined && node.withheldTicks > 0) {
     node.withheldTicks -= 1;
     countOwnVote(node, out);
   }

@@ -291,7 +291,7 @@ export interface Node {
    * Ticks for which this node gives no vote, not even to itself, because it gave up a leader whose
    * lease may still count on it. In [0, electionTimeoutTicksMin]. Source: thesis section 6.4.1.
    */
-  withheldTicks: number;
+  withheldTicks?: number;
   /**
    * Ticks since a leader last confirmed this node's data, or since the node started. Stale reads
    * report it. Campaigns and votes restart the election timer but not this count. 0 for a leader.
@@ -401,5 +401,5 @@ export function leaseBoundTicks(node: Node): number {
   const { options, role, leaderId, electionElapsed } = node;
   if (!options.leaseReads || role.kind === 'leader') return 0;
   const following = leaderId === NOBODY ? 0 : options.electionTimeoutTicksMin - electionElapsed;
-  return Math.max(following, node.promisedTicks, node.withheldTicks);
+  return Math.max(following, node.promisedTicks, node.withheldTicks ?? 0);
 }

@@ -159,6 +159,8 @@ export class SafetyChecker extends History implements Listener {
       const sender = this.world.nodes[packet.from];
       if (!this.isChecked(sender)) return;
       if (kind === 'vote-response' && packet.granted) this.sentVote(sender, packet);
+      if (kind === 'vote-request' && packet.lastLogIndex < (sender.core?.log.lastIndex ?? 0))
+        this.shortClaims.set(sender.id, packet);
       checkTerm(this, sender, packet);
       if (kind === 'snapshot-request') this.sentAsLeader(sender, packet.term, 0);
       if (kind === 'snapshot-response') checkDurable(this, sender, packet.matchIndex);

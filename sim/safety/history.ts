@@ -9,6 +9,7 @@ import {
   NOBODY,
   type NodeId,
   type Term,
+  type VoteRequest,
 } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
 import { positionName } from '../common/endpoint.ts';
@@ -92,6 +93,8 @@ export class History {
   rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
   /** By term: the last entry that its leader has sent while it was writing. */
   sentEarly = new Map<Term, LogIndex>();
+  /** By candidate: its last request that named a shorter log than its writes show. */
+  shortClaims = new Map<NodeId, VoteRequest>();
   /** By leader that has committed its removal: since when, by its own clock, it could step down. */
   lingering = new Map<NodeId, number>();
   /** By node and term: the candidate that it sent its vote, or itself if that vote has counted. */
@@ -250,6 +253,7 @@ export class History {
     this.leaders = new Map(other.leaders);
     this.rivals = other.rivals;
     this.sentEarly = new Map(other.sentEarly);
+    this.shortClaims = new Map(other.shortClaims);
     this.lingering = new Map(other.lingering);
     this.votes = other.votes.map((votes) => new Map(votes));
     this.durable = other.durable.slice();

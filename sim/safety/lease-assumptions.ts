@@ -146,7 +146,7 @@ function mayBeWaiting(server: Server, now: number): boolean {
   }
   const hasHeard =
     core.leaderId !== NOBODY && core.electionElapsed < options.electionTimeoutTicksMin;
-  return hasHeard || core.promisedTicks > 0 || core.withheldTicks > 0;
+  return hasHeard || core.promisedTicks > 0 || (core.withheldTicks ?? 0) > 0;
 }
 
 /** The longest time, in ticks of the world, until the present leases of a leader have ended. */

@@ -26,8 +26,12 @@ export function checkLogChange(
       node.role.kind === 'leader' && (node.log.termAt(changedFrom) ?? Infinity) >= node.currentTerm;
     if (ledBefore) reportReplacement(history, server, node, before, changedFrom);
     checkRemoval(history, server, node, before, changedFrom);
-    // A new leader may have lost the entries before it won, so their removal is reported first.
-    if (leads && !ledBefore) reportReplacement(history, server, node, before, changedFrom);
+    // A new leader may have lost the entries before it won, so their removal is reported first. If
+    // it asked for votes without them, it did, and not as a leader.
+    const claimed = history.shortClaims.get(server.id);
+    const wereLost = claimed?.term === node.currentTerm && claimed.lastLogIndex < changedFrom;
+    if (leads && !ledBefore && !wereLost)
+      reportReplacement(history, server, node, before, changedFrom);
   }
   checkEntries(history, server, node, changedFrom);
 }
