@@ -3,7 +3,7 @@
 import { implementationOf } from '../hello.ts';
 import type { Capability, HelloAnswer, Members } from '../messages.ts';
 import { asksForVote, type RehearsalHost } from './host.ts';
-import { ensure, same, sameMembers, shown } from './mismatch.ts';
+import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import type { RehearsalNode } from './node.ts';
 
 /** The sections of docs/protocol.md that explain what an adapter must do. */
@@ -110,7 +110,7 @@ export function ticksToCampaign(host: RehearsalHost, id: number): number {
 }
 
 export function ensureTaken(refusal: string | undefined): void {
-  ensure(refusal === undefined, `the leader refused: ${refusal}`);
+  if (refusal !== undefined) throw new Mismatch(`the leader refused: ${refusal}`);
 }
 
 /** Proposes a command, and waits until all nodes have applied it, except some. */

@@ -283,7 +283,7 @@ export class RehearsalHost {
 
   private take(node: RehearsalNode, output: AdapterOutput): void {
     const { panic, write = {}, wantsSnapshot = false } = output;
-    ensure(panic === undefined, `it panicked: ${panic}`);
+    if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);
     if (wantsSnapshot) this.wantingSnapshot.add(node);

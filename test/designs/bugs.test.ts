@@ -17,7 +17,7 @@ test.each(BUGS)('$design, if it $mistake, breaks $rule', async (bug) => {
   const shows = attemptsAt(bug).find((run) => run(faulty).failure?.finding?.rule === bug.rule);
   expect(shows, 'a run that breaks the rule').toBeDefined();
   const { verdict, failure } = shows!(() => createDesign(bug.design));
-  expect(verdict, `without the bug: ${failure?.message}`).toBe('passed');
+  expect(verdict, `without the bug: ${failure?.message ?? verdict}`).toBe('passed');
 });
 
 test('each design has a bug', () => {

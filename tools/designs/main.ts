@@ -40,7 +40,7 @@ function passes(design: string, count: number): boolean {
     const { verdict, failure, skipped, seed } = trial.result;
     if (verdict === 'passed') passed += 1;
     else {
-      const why = failure?.message ?? skipped?.reason;
+      const why = failure?.message ?? skipped?.reason ?? '';
       report(`${seed} ${verdict}: ${why}`, `run ${save(trial)} --adapter ${adapter}`);
     }
   }

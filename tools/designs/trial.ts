@@ -10,7 +10,7 @@ import type { Answerer } from './raft/index.ts';
 export function failedConversations(create: () => Answerer): string[] {
   const open = () => connectionTo(create);
   return [...rehearse(open()), checkPlantedFault(open)].flatMap(({ outcome, name, answered }) =>
-    outcome === 'failed' ? [`${name}: ${answered}`] : [],
+    outcome === 'failed' ? [`${name}: ${answered ?? ''}`] : [],
   );
 }
 
