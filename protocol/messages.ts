@@ -140,11 +140,12 @@ export const MessageSchema = object(
 
 const output = {
   status: Type.Optional(StatusSchema),
-  statusAfterWrite: Type.Optional({
-    ...StatusSchema,
-    description:
+  statusAfterWrite: Type.Optional(
+    object(
+      StatusSchema.properties,
       'Instead of `status`, if its commit index and `committed` count only once all writes so far are durable.',
-  }),
+    ),
+  ),
   write: Type.Optional(
     object(
       {
@@ -155,10 +156,12 @@ const output = {
         ),
         snapshot: Type.Optional(SnapshotSchema),
         keepsLog: flag('The log stays as it is, although a `snapshot` was received.'),
-        taken: Type.Optional({
-          ...SnapshotSchema,
-          description: 'A snapshot that the library was offered and now stores.',
-        }),
+        taken: Type.Optional(
+          object(
+            SnapshotSchema.properties,
+            'A snapshot that the library was offered and now stores.',
+          ),
+        ),
         truncate: Type.Optional(
           Type.Integer({ minimum: 1, description: 'Removes the entries from this index on.' }),
         ),
