@@ -43,7 +43,7 @@ declare module '../../dsl/session/session.ts' {
 }
 
 addMembers(Session, {
-  get name() {
+  get name(): Session['name'] {
     return this.settings.name;
   },
   judge(text) {

@@ -44,10 +44,10 @@ declare module '../../fuzz/run/hunt.ts' {
 }
 
 addMembers(Hunt, {
-  get caught() {
+  get caught(): Hunt['caught'] {
     return this.find;
   },
-  get accusations() {
+  get accusations(): Hunt['accusations'] {
     return this.falseAlarms;
   },
   breakdowns: 0,
@@ -62,7 +62,7 @@ declare module '../../fuzz/run/random-run.ts' {
 }
 
 addMembers(RandomRun, {
-  get kinds() {
+  get kinds(): RandomRun['kinds'] {
     return this.faults;
   },
 });

@@ -3,11 +3,11 @@
 /** Adds methods and getters to a class, or replaces them. */
 export function addMembers<Instance>(
   to: { readonly prototype: Instance },
-  members: NoInfer<Partial<Omit<Instance, 'valueOf'>> & ThisType<Instance>>,
+  members: NoInfer<Partial<Omit<Instance, 'valueOf'>>> & ThisType<Instance>,
 ): void {
   for (const [name, member] of Object.entries(Object.getOwnPropertyDescriptors(members))) {
     Object.defineProperty(to.prototype, name, {
-      ...(member as PropertyDescriptor),
+      ...member,
       enumerable: false,
     });
   }

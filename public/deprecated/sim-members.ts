@@ -41,25 +41,25 @@ declare module '../../sim/world.ts' {
 }
 
 addMembers(World, {
-  get lenient() {
+  get lenient(): World['lenient'] {
     return this.isLenient;
   },
-  get machine() {
+  get machine(): World['machine'] {
     return this.setup.machine ?? null;
   },
-  get sessionsMax() {
+  get sessionsMax(): World['sessionsMax'] {
     return this.setup.sessionsMax ?? SESSIONS_DEFAULT;
   },
-  get unsafeRejoin() {
+  get unsafeRejoin(): World['unsafeRejoin'] {
     return this.setup.unsafeRejoin === true;
   },
-  get sendings() {
+  get sendings(): World['sendings'] {
     return this.history.sendings;
   },
-  get accuse() {
+  get accuse(): World['accuse'] {
     return this.reportViolation;
   },
-  get accuser() {
+  get accuser(): World['accuser'] {
     return this.reportViolation;
   },
   record(node, kind, text, change) {
@@ -75,7 +75,7 @@ declare module '../../sim/liveness/convergence.ts' {
 }
 
 addMembers(Convergence, {
-  get excuse() {
+  get excuse(): Convergence['excuse'] {
     return this.reason;
   },
 });
@@ -109,7 +109,7 @@ declare module '../../sim/server/disk.ts' {
 }
 
 addMembers(Disk, {
-  get isDamaged() {
+  get isDamaged(): Disk['isDamaged'] {
     return this.damage.snapshot !== null;
   },
   damageSnapshot() {
@@ -125,8 +125,8 @@ declare module '../../sim/server/state-machine.ts' {
 }
 
 addMembers(StateMachine, {
-  get keyNames() {
-    return [...this['keys'].keys()];
+  get keyNames(): StateMachine['keyNames'] {
+    return [...(Reflect.get(this, 'keys') as Map<string, string>).keys()];
   },
 });
 
@@ -138,7 +138,7 @@ declare module '../../sim/network/network.ts' {
 }
 
 addMembers(Network, {
-  get isUndisturbed() {
+  get isUndisturbed(): Network['isUndisturbed'] {
     return this.isReliable && !this.hasObstacles && this.held.length === 0;
   },
 });
