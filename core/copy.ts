@@ -4,6 +4,7 @@
 
 import { unreachable } from './assert.ts';
 import type { Leader, Node, PeerProgress, Role } from './node.ts';
+import { NOBODY } from './types.ts';
 import { completeOptions } from './options.ts';
 
 /** A separate node in the same state. Both share only what never changes, such as entries. */
@@ -31,6 +32,7 @@ export function copyNode(node: Node): Node {
     preVoteRound: node.preVoteRound,
     promisedTicks: node.promisedTicks,
     withheldTicks: node.withheldTicks ?? 0,
+    withheldFor: node.withheldFor ?? NOBODY,
     unheardTicks: node.unheardTicks,
     role: copyRole(node.role),
   };

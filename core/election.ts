@@ -44,6 +44,7 @@ export function tickElectionTimer(node: Node, out: Output): void {
 export function campaign(node: Node, manner: CampaignManner, out: Output): void {
   if (!mayCampaign(node)) return;
   node.withheldTicks = manner.force || manner.breaksLease === true ? 0 : leaseBoundTicks(node);
+  node.withheldFor = NOBODY;
   if (manner.preVote) startPreVote(node, out);
   else startElection(node, manner, out);
   checkNode(node);

@@ -292,6 +292,8 @@ export interface Node {
    * lease may still count on it. In [0, electionTimeoutTicksMin]. Source: thesis section 6.4.1.
    */
   withheldTicks?: number;
+  /** That leader, if a response took this node out of its term. Otherwise `NOBODY`. */
+  withheldFor?: NodeId;
   /**
    * Ticks since a leader last confirmed this node's data, or since the node started. Stale reads
    * report it. Campaigns and votes restart the election timer but not this count. 0 for a leader.
@@ -371,6 +373,7 @@ export function restoreNode(
     preVoteRound: 0,
     promisedTicks: options.leaseReads && durable.term > 0 ? options.electionTimeoutTicksMin : 0,
     withheldTicks: 0,
+    withheldFor: NOBODY,
     unheardTicks: 0,
     role: { kind: 'follower' },
   };

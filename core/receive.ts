@@ -12,7 +12,7 @@ import {
   reportRefusal,
 } from './election.ts';
 import type { AppendRequest, AppendResponse, Message, TermMessage } from './messages.ts';
-import type { Node } from './node.ts';
+import { leaseBoundTicks, type Node } from './node.ts';
 import type { Output } from './output.ts';
 import { handleFetchRequest, handleFetchResponse } from './read-only.ts';
 import { handleReadRequest, handleReadResponse } from './reads.ts';
@@ -20,7 +20,7 @@ import { handleAppendResponse, handleSnapshotResponse } from './replication.ts';
 import { handleSnapshotRequest, refuseStaleSnapshot } from './snapshot-receiving.ts';
 import { handleTimeoutNow } from './transfer.ts';
 import { becomeFollower } from './transitions.ts';
-import { NOBODY } from './types.ts';
+import { NOBODY, type NodeId } from './types.ts';
 
 /** Passes a message to its handler, unless its term shows that it is outdated. */
 export function receive(node: Node, message: Message, out: Output): void {
@@ -52,6 +52,7 @@ export function receive(node: Node, message: Message, out: Output): void {
  * requests.
  */
 function passesTermGate(node: Node, message: TermMessage, out: Output): boolean {
+  if (node.options.leaseReads && message.from === node.withheldFor) endLease(node, message);
   const { term } = message;
   if (term === node.currentTerm) return true;
   if (term > node.currentTerm) return joinHigherTerm(node, message, out);
@@ -83,6 +84,7 @@ function passesWithLowerTerm(node: Node, message: TermMessage, out: Output): boo
 }
 
 function joinHigherTerm(node: Node, message: TermMessage, out: Output): boolean {
+  if (hasSendersTerm(message)) keepLease(node, message.from);
   switch (message.kind) {
     case 'pre-vote-request':
       return true;
@@ -108,6 +110,31 @@ function joinHigherTerm(node: Node, message: TermMessage, out: Output): boolean 
     default:
       return unreachable(message);
   }
+}
+
+/**
+ * A late response takes this node into a term that may have no leader yet, while a lease still runs.
+ * One from its own leader shows that the lease has ended. Source: thesis section 6.4.1.
+ */
+function keepLease(node: Node, from: NodeId): void {
+  if (!node.options.leaseReads || from === node.leaderId) return;
+  // That leader was elected after all earlier leases had ended.
+  if (node.leaderId !== NOBODY) node.withheldFor = node.leaderId;
+  node.withheldTicks = leaseBoundTicks(node);
+}
+
+/** So does a later response of that leader, in a newer term. */
+function endLease(node: Node, message: TermMessage): void {
+  if (message.term < node.currentTerm || !hasSendersTerm(message)) return;
+  node.withheldFor = NOBODY;
+  node.withheldTicks = 0;
+}
+
+/** Whether this is a response with the term that its sender is in. A granted pre-vote has the next. */
+function hasSendersTerm(message: TermMessage): boolean {
+  return message.kind === 'pre-vote-response'
+    ? !message.granted
+    : message.kind.endsWith('-response');
 }
 
 function dispatch(

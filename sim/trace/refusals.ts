@@ -31,7 +31,7 @@ function reasonText(refused: VoteRefused): string | undefined {
 
 function hearingText({ leader, leads, unheardTicks, patienceTicks }: VoteRefused): string {
   if (leads) return 'it leads itself';
-  if (leader === NOBODY) return 'it has just started, and may have promised a leader to wait';
+  if (leader === NOBODY) return 'it may have promised a leader with a lease to wait';
   const name = endpointName(leader);
   const ago = unheardTicks === 1 ? '1 tick' : `${unheardTicks} ticks`;
   const heard =

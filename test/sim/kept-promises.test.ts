@@ -42,6 +42,27 @@ set 2.leaderTimeout to 500
 tick 10
 check 2.state is leader`);
   });
+
+  it('a late refusal of a higher term does not free a vote', () => {
+    expectPass(`cluster of 3 with leaseReads on, preVote off
+hold vote-request from 1
+campaign 1
+campaign 0
+settle
+set 2.leaderTimeout to 500
+tick 5
+cut 0 <-> 2
+tick 15
+isolate 0
+campaign 2
+hold vote-request from 2
+deliver vote-request from 1 to 2
+settle
+check 1.term is 2
+deliver vote-request from 2 to 1
+settle
+check 2.state is not leader`);
+  });
 });
 
 it.each(['on', 'off'])('a candidate with a full disk waits for it, with preVote %s', (preVote) => {
