@@ -94,10 +94,12 @@ export function whyNotElected(world: World, server: Seen): Reason {
     .flatMap((to) =>
       whyNoVote(world, { from: id, to, term, topics: [pre ? 'pre-vote' : 'vote'] }, campaign),
     );
+  // A node does not count its own vote while a lease may still rely on it.
+  const withholds = !isGranted(id) && server.disk.term === term && server.disk.votedFor === id;
   const head = clause(
     'campaigning',
     [id],
-    { term: core.currentTerm, pre, tallies },
+    { term: core.currentTerm, pre, withholds, tallies },
     roleEvent(server),
   );
   return [head, nodeObstacle(server) ?? [], details].flat();

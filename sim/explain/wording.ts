@@ -91,12 +91,17 @@ const ELECTIONS = {
     `every node campaigns after exactly ${ticks} ticks, so all elections may tie`,
   campaigning: (
     [node]: Names,
-    { term, pre, tallies }: { term: number; pre: boolean; tallies: readonly Tally[] },
+    {
+      term,
+      pre,
+      withholds,
+      tallies,
+    }: { term: number; pre: boolean; withholds: boolean; tallies: readonly Tally[] },
   ) => {
     const counts = tallies.map(
       (each) => `${each.count} of ${each.needed} ${voteWord(pre)}s${halfText(each)}`,
     );
-    return `${node} is a ${pre ? 'pre-' : ''}candidate in term ${term} with ${counts.join(' and ')}`;
+    return `${node} is a ${pre ? 'pre-' : ''}candidate in term ${term} with ${counts.join(' and ')}${withholds ? ', not counting its own' : ''}`;
   },
   unasked: ([node, candidate]: Names) => `${node} has not been asked by ${candidate} yet`,
   silent: ([node, candidate]: Names) => `${node} has not answered ${candidate} yet`,

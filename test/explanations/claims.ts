@@ -78,7 +78,7 @@ function canvass(w: Witness, candidate: number, voter: number, fate: 'send' | 'd
   return { request, responses, isGranted };
 }
 
-function hasVotes(w: Witness, id: number, text: string): boolean {
+function hasVotes(w: Witness, id: number, text: string, withholds: boolean): boolean {
   const [count, needed, ...named] = idsIn(text);
   const { role, term } = w.node(id);
   const hasOwn =
@@ -86,7 +86,9 @@ function hasVotes(w: Witness, id: number, text: string): boolean {
     role !== 'candidate' ||
     w.changes('sync', id).some((each) => each.term === term && each.i > w.node(id).roleAt);
   const votes = (voter: number): boolean =>
-    voter === id ? hasOwn : canvass(w, id, voter, 'deliver').isGranted;
+    voter === id
+      ? hasOwn && !(withholds && w.showsInside)
+      : canvass(w, id, voter, 'deliver').isGranted;
   const groups = named.length > 0 ? [named] : w.membersOf(id).map(({ voters }) => voters);
   return groups.some(
     (voters) => majority(voters) === needed && voters.filter(votes).length === count,
@@ -238,7 +240,10 @@ const ELECTIONS: readonly Claim[] = [
   [
     'n# is a (\\S*candidate) in term # with (.*)',
     (w, [id, , term], words) =>
-      is(w, id, words[1], term) && words[3].split(' and ').every((half) => hasVotes(w, id, half)),
+      is(w, id, words[1], term) &&
+      words[3]
+        .split(' and ')
+        .every((half) => hasVotes(w, id, half, words[3].endsWith('not counting its own'))),
   ],
   [
     'n# has not been asked by n# yet',
