@@ -71,13 +71,15 @@ export function gapsWithoutLacks(test: TestCase, about: Implementation): readonl
 
 /** By option of the `cluster of` line. */
 function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
-  const { scalesTimeouts } = EDITIONS[edition ?? DEFAULT_EDITION];
+  const { fitsClusters } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
-    lackOfSetup(
-      clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
-      about,
-      scalesTimeouts,
-    ),
+    option.kind === 'learners' && !fitsClusters
+      ? undefined
+      : lackOfSetup(
+          clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
+          about,
+          fitsClusters,
+        ),
   );
 }
 

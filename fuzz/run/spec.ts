@@ -92,7 +92,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const size = overrides.nodes ?? dice('nodes').weighted(SIZES);
   const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
-  const timing = drawTiming(dice, isFixed && EDITIONS[edition ?? DEFAULT_EDITION].scalesTimeouts);
+  const timing = drawTiming(dice, isFixed && EDITIONS[edition ?? DEFAULT_EDITION].fitsClusters);
   const options = [
     ...learnersOption(dice, overrides.learners),
     ...paperOptions(dice),

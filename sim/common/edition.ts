@@ -13,8 +13,11 @@ export interface Edition {
   readonly fencesOnContact: boolean;
   /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
   readonly prefersSettledQuorums: boolean;
-  /** Random runs keep their shortest election timeout if only the longest cannot be chosen. */
-  readonly scalesTimeouts: boolean;
+  /**
+   * A random run starts without learners if there can be none, instead of being skipped. It keeps its
+   * shortest election timeout if only the longest cannot be chosen.
+   */
+  readonly fitsClusters: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
 }
@@ -24,7 +27,7 @@ const EDITION_0_5: Edition = {
   failsOnRefusal: true,
   fencesOnContact: false,
   prefersSettledQuorums: true,
-  scalesTimeouts: false,
+  fitsClusters: false,
   campaignsBreakLeases: true,
 };
 
@@ -35,7 +38,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     ...EDITION_0_5,
     name: '0.6',
     prefersSettledQuorums: false,
-    scalesTimeouts: true,
+    fitsClusters: true,
     campaignsBreakLeases: false,
   },
 };
