@@ -24,8 +24,8 @@ export interface Campaign {
 interface Acknowledgements {
   readonly term: Term;
   /** By peer: the highest index that it has acknowledged, and the number of its last answer. */
-  readonly indexes: (LogIndex | undefined)[];
-  readonly lastAnswers: (number | undefined)[];
+  readonly indexes: LogIndex[];
+  readonly lastAnswers: number[];
 }
 
 type Answer = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
@@ -51,7 +51,7 @@ export class Evidence implements Listener {
   /** The highest index that `peer` has acknowledged to a node in that node's term; 0 for none. */
   acknowledged({ id, currentTerm }: NodeView, peer: NodeId): LogIndex {
     const known = this.acknowledgements[id];
-    return known?.term === currentTerm ? (known.indexes[peer] ?? 0) : 0;
+    return known?.term === currentTerm ? (known.indexes.at(peer) ?? 0) : 0;
   }
 
   /** Whether `peer` has answered a leader since `answers` was at `count`. */
@@ -92,10 +92,21 @@ export class Evidence implements Listener {
   answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
     if (term !== node.currentTerm) return;
     let known = this.acknowledgements[id];
-    if (known?.term !== term)
-      known = this.acknowledgements[id] = { term, indexes: [], lastAnswers: [] };
+    if (known?.term !== term || by >= known.indexes.length) known = this.makeRoom(id, term);
     known.lastAnswers[by] = ++this.answers;
-    if (response.matchIndex > (known.indexes[by] ?? 0)) known.indexes[by] = response.matchIndex;
+    if (response.matchIndex > known.indexes[by]) known.indexes[by] = response.matchIndex;
+  }
+
+  /** Gives a leader a number for each node, because lists with holes make every answer slower. */
+  private makeRoom(id: NodeId, term: Term): Acknowledgements {
+    const earlier = this.acknowledgements[id];
+    const known: Acknowledgements =
+      earlier?.term === term ? earlier : { term, indexes: [], lastAnswers: [] };
+    while (known.indexes.length < this.world.nodes.length) {
+      known.indexes.push(0);
+      known.lastAnswers.push(0);
+    }
+    return (this.acknowledgements[id] = known);
   }
 
   crashing({ id }: Server): void {
@@ -106,7 +117,7 @@ export class Evidence implements Listener {
   /** A node that comes back as a new member has acknowledged nothing. */
   faulted(endpoint: Endpoint, code: string): void {
     if (code !== 'renew') return;
-    for (const known of this.acknowledgements) if (known !== undefined) known.indexes[endpoint] = 0;
+    for (const known of this.acknowledgements) known?.indexes.fill(0, endpoint, endpoint + 1);
   }
 
   copy(world: WorldView): Evidence {

@@ -170,11 +170,20 @@ export class SafetyChecker extends History implements Listener {
   /** `sent`, for the two most frequent kinds. */
   sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
     if (!this.isChecked(sender)) return;
-    checkTerm(this, sender, message);
-    if (message.kind === 'append-request') {
-      this.sentAsLeader(sender, message.term, message.leaderCommit);
-      if (sender.disk.pending.length > 0) this.sentWhileWriting(message);
-    } else if (message.success) checkAcknowledged(this, sender, message);
+    const { id, core, disk } = sender;
+    const { term } = message;
+    if (term > disk.term) checkTerm(this, sender, message);
+    if (message.kind === 'append-response') {
+      if (message.success) checkAcknowledged(this, sender, message);
+      return;
+    }
+    // Nearly all requests show nothing that the status and the disk of their leader do not.
+    const isShown =
+      core?.currentTerm === term &&
+      core.leaderId === id &&
+      message.leaderCommit <= core.commitIndex;
+    if (!isShown || disk.votedFor !== id) this.sentAsLeader(sender, term, message.leaderCommit);
+    if (disk.pending.length > 0) this.sentWhileWriting(message);
   }
 
   private sentVote(sender: Server, { from, to, term }: VoteResponse): void {

@@ -86,6 +86,8 @@ export const NO_VOTE = { term: 0, votedFor: NOBODY };
 /** The state that all safety rules share. Plain data; copied with the world. */
 export class History {
   readonly world: WorldView;
+  /** The end of the log that all first members begin with. It needs no leader to be committed. */
+  readonly givenIndex: LogIndex;
   /** Only nodes of this generation are checked, because a recovery leaves out the others. */
   generation = 0;
   leaders = new Map<Term, NodeId>();
@@ -115,6 +117,7 @@ export class History {
 
   constructor(world: WorldView) {
     this.world = world;
+    this.givenIndex = designOf(world.raft.about).firstEntry === 'none' ? 0 : 1;
     const configuration = world.nodes.at(0)?.initialConfiguration;
     if (configuration !== undefined) this.configurations.push({ index: 0, configuration });
     for (const { id } of world.nodes) this.forgetVotes(id);
@@ -140,11 +143,6 @@ export class History {
       this.leaders.get(term) === id ||
       this.rivals.some((rival) => rival.id === id && rival.term === term)
     );
-  }
-
-  /** The end of the log that all first members begin with. It needs no leader to be committed. */
-  get givenIndex(): LogIndex {
-    return designOf(this.world.raft.about).firstEntry === 'none' ? 0 : 1;
   }
 
   /** Whether a node was elected in a term in (after, upTo]. */

@@ -54,12 +54,32 @@ export function checkDurability(
   entry: Entry,
   lastIndex: LogIndex,
 ): void {
+  const newest = server.configurations.at(-1);
+  const isPlain =
+    newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
+  if (isPlain && isOnMostDisks(history.world.nodes, newest.configuration.voters, entry)) return;
+  checkOtherQuorums(history, server, node, entry, lastIndex);
+}
+
+/** The usual case, in a plain loop, because it runs for every commit. */
+function isOnMostDisks(nodes: readonly Server[], voters: readonly NodeId[], entry: Entry): boolean {
+  let count = 0;
+  for (const id of voters) if (stores(nodes[id], entry) && 2 * ++count > voters.length) return true;
+  return false;
+}
+
+function checkOtherQuorums(
+  history: History,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  lastIndex: LogIndex,
+): void {
   const { nodes, raft } = history.world;
   const isStored: Counts = (id) => stores(nodes[id], entry);
   // The commit may have created the next configuration, so the one from before the call counts.
   const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
   const configuration = server.configurations[offset]?.configuration ?? node.configuration;
-  if (hasMajority(configuration, isStored)) return;
   const allowed = [configuration, ...neighbours(history, server, node, offset, entry.index)];
   if (allowed.some((one) => hasMajority(one, isStored))) return;
   if (

@@ -92,8 +92,8 @@ describe('a leader loses an entry in a crash', () => {
   it('it may use the position again if the entry never left', () => {
     const raft = new Adapter(() => connectionTo(() => createDesign('sole-voter')));
     const leads = (client: number): string =>
-      `tick until 0.state is leader\nclient ${client} sends v${client}\ntick 1\ncheck 0.term is 1 and 0.lastIndex is 2`;
-    const text = `cluster of 1\ndisk 0 full\n${leads(1)}\ncrash 0\nrestart 0\n${leads(2)}\ndisk 0 works`;
+      `crash 0\nrestart 0\nclient ${client} sends v${client}\ntick 1\ncheck 0.term is 2 and 0.lastIndex is 3`;
+    const text = `cluster of 1\ntick 5\ndisk 0 full\n${leads(1)}\n${leads(2)}\ndisk 0 works`;
     const { verdict, failure } = run(text, { raft });
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
