@@ -23,6 +23,11 @@ export const PROGRAMS: readonly Program[] = [
     library: 'go.etcd.io/raft/v3 3.7.0 with asynchronous writes',
     adapter: 'adapters/bin/etcd-3.7.0 --async',
   },
+  {
+    id: 'hashicorp-1.8.0',
+    library: 'github.com/hashicorp/raft 1.8.0',
+    adapter: 'adapters/bin/hashicorp-1.8.0',
+  },
   { id: 'raft-rs-0.7.0', library: 'raft 0.7.0 (TiKV)', adapter: 'adapters/bin/raft-rs-0.7.0' },
   {
     id: 'coaty-1.0.0',
