@@ -10,7 +10,7 @@ const DEPTH_MAX = 4;
 /** For each export `kept`, and for each part of one that no longer fits, what is wrong. */
 export function compareSignatures(release: string, project: string): Map<string, string> {
   const { checker, pairs } = pairsOf(release, project);
-  const comparison = new Comparison(checker);
+  const comparison = new Comparison(checker, release);
   for (const pair of pairs) comparison.compare(pair);
   for (const pair of pairs) comparison.compareAsInput(pair);
   return comparison.found;
@@ -19,10 +19,12 @@ export function compareSignatures(release: string, project: string): Map<string,
 class Comparison {
   readonly found = new Map<string, string>();
   private readonly checker: ts.TypeChecker;
+  private readonly release: string;
   /** The types of parameters, and all types in them. */
   private readonly inputs = new Set<ts.Type>();
 
-  constructor(checker: ts.TypeChecker) {
+  constructor(checker: ts.TypeChecker, release: string) {
+    this.release = release;
     this.checker = checker;
   }
 
@@ -64,8 +66,11 @@ class Comparison {
   private write(path: string, was: ts.Type, is: ts.Type): void {
     // An option that was removed is still assignable, but has no effect.
     const [options, optionsNow] = [was, is].map((type) => this.checker.getNonNullableType(type));
-    for (const { name } of optionsNow.isUnion() ? [] : options.getProperties().filter(isOptional)) {
-      if (isObject(optionsNow) && !optionsNow.getProperty(name))
+    for (const { name, declarations } of optionsNow.isUnion()
+      ? []
+      : options.getProperties().filter(isOptional)) {
+      const wasReleased = declarations?.[0].getSourceFile().fileName.startsWith(this.release);
+      if (wasReleased && isObject(optionsNow) && !optionsNow.getProperty(name))
         this.found.set(`${path}.${name}`, 'gone');
     }
     if (this.fits(was, is)) return;
@@ -157,7 +162,7 @@ class Comparison {
     }
     for (const signature of before) {
       const attempts = now.map((overload) => {
-        const attempt = new Comparison(this.checker);
+        const attempt = new Comparison(this.checker, this.release);
         attempt.pass(path, signature, overload);
         if (!isClass)
           attempt.read(`${path}()`, signature.getReturnType(), overload.getReturnType(), depth + 1);
