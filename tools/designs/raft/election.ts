@@ -43,11 +43,14 @@ function askVoters(node: Node, kind: VoteRequest['kind'], term: number, forced: 
 }
 
 /** A node that hears a leader ignores removed nodes, and with check-quorum all others (thesis 4.2.3). */
-export function ignores(node: Node, { kind, from, forced }: VoteRequest): boolean {
+export function ignores(node: Node, { kind, from, forced, last }: VoteRequest): boolean {
   const { leader, options } = node;
   const isRecent = node.now - node.heardAt < options.electionTimeoutTicksMin;
   if (forced || leader === NOBODY || (leader !== node.id && !isRecent)) return false;
-  return options.checkQuorum || kind === 'pre-vote-request' || !isVoter(node.members, from);
+  if (options.checkQuorum) return true;
+  // Nothing else may tell this leader that it was replaced.
+  if (last.term > node.term) return false;
+  return kind === 'pre-vote-request' || !isVoter(node.members, from);
 }
 
 export function takeVoteRequest(node: Node, request: VoteRequest): void {
