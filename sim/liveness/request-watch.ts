@@ -3,8 +3,8 @@
 // wait for other nodes for as long as faults last, so its time starts when it needs nothing more
 // from them. Source: thesis sections 6.2 and 6.4.
 
-import { type Ask, isDone, type MemberChange } from '../../client/index.ts';
-import type { Configuration, LogIndex, RequestId, Term } from '../../core/index.ts';
+import { type Ask, isDone } from '../../client/index.ts';
+import type { RequestId, Term } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import {
   clientEndpoint,
@@ -20,55 +20,12 @@ import { UNPLACED } from '../common/raft.ts';
 import type { Listener, PeerResponse, Request } from '../listener.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { clearTicks, INTERVAL, isClear } from './clear-link.ts';
+import { INTERVAL } from './clear-link.ts';
 import { waitsForDisk } from './pace.ts';
+import { endOfClearLinks, leads, locate, type Open, UNKNOWN, type Wait } from './request-waits.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
-/** What a node may wait for before it answers. */
-type Wait =
-  /** An entry is committed, or one of a later term, after which it cannot be. */
-  | { readonly for: 'commit'; readonly index: LogIndex; readonly term: Term }
-  /** A quorum answers messages with ids above `after`, or the node stops leading. */
-  | {
-      readonly for: 'quorum';
-      readonly term: Term;
-      readonly configuration: Configuration;
-      readonly after: number;
-    }
-  /** The same, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
-  | {
-      readonly for: 'clear-links';
-      readonly term: Term;
-      readonly configuration: Configuration;
-      readonly since: number;
-      readonly sent: number;
-    }
-  /** Something that cannot be seen. A library may drop such a request, and its client repeats it. */
-  | { readonly for: 'unknown' }
-  /** The leader responds to a forwarded read. */
-  | { readonly for: 'leader' }
-  /** The requested members are committed, at `index` or later. */
-  | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
-  /** `since`: the node's own clock when the wait ended. `after`: what it had waited for. */
-  | {
-      readonly for: 'nothing';
-      readonly since: number;
-      readonly after: string;
-      readonly because: string;
-    };
-
-/** A request without an answer. */
-interface Open {
-  readonly packet: Request;
-  readonly arrivedAt: number;
-  /** The term that the node led then, or 0, and the end of its log. */
-  readonly ledTerm: Term;
-  readonly lastIndex: LogIndex;
-  wait: Wait;
-}
-
-const UNKNOWN: Wait = { for: 'unknown' };
 const FOR_LEADER: Wait = { for: 'leader' };
 
 /** Remembers the requests that each node has not answered. */
@@ -250,42 +207,10 @@ export class RequestWatch implements Listener {
         return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
       }
       case 'clear-links':
-        return this.endOfClearLinks(server, core, open, wait);
+        return endOfClearLinks(this.world, server, core, open, wait);
       default:
         return undefined;
     }
-  }
-
-  private endOfClearLinks(
-    server: Server,
-    node: NodeView,
-    open: Open,
-    wait: Extract<Wait, { for: 'clear-links' }>,
-  ): string | undefined {
-    const { world } = this;
-    const { term, since, sent } = wait;
-    const { configuration } = node;
-    if (!leads(node, term)) {
-      open.wait = UNKNOWN;
-      return undefined;
-    }
-    const isEstablished = node.log.termAt(node.commitIndex) === term;
-    if (isEstablished && hasMajority(configuration, (id) => id === server.id)) {
-      return 'it is a quorum by itself';
-    }
-    const couldConfirm =
-      configuration === wait.configuration &&
-      isEstablished &&
-      hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
-    open.wait = {
-      ...wait,
-      configuration,
-      since: couldConfirm ? since : world.now,
-      sent: world.lastMessageId,
-    };
-    return couldConfirm && world.now - since > clearTicks(world, server)
-      ? 'no message between it and a quorum was lost or late'
-      : undefined;
   }
 
   copy(world: World): RequestWatch {
@@ -302,32 +227,6 @@ export class RequestWatch implements Listener {
   }
 }
 
-/**
- * A library may append a command later than it takes it, or after other entries. Until its host knows
- * the index, all that it owes is to append the command while it leads.
- */
-function locate(server: Server, node: NodeView, open: Open): void {
-  const { packet, wait, ledTerm, lastIndex } = open;
-  if (wait === UNKNOWN || (wait.for === 'nothing' && wait.after === 'commit')) return;
-  const proposal = server.proposals.findLast((each) => each.packet === packet);
-  if (proposal !== undefined) {
-    open.wait = { for: 'commit', index: proposal.index, term: proposal.term };
-    return;
-  }
-  const { log } = node;
-  const isOwed =
-    server.unplaced.some((each) => each.packet === packet) &&
-    leads(node, ledTerm) &&
-    log.baseIndex <= lastIndex &&
-    !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
-  if (!isOwed) open.wait = UNKNOWN;
-  // It may hold commands back until earlier ones are committed.
-  else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex) {
-    const because = 'it leads, and did not append the command';
-    open.wait = { for: 'nothing', since: server.ownTicks, after: 'arrival', because };
-  }
-}
-
 function kindOf(packet: Request): Ask['kind'] {
   return packet.kind === 'read-request' ? 'read' : packet.ask.kind;
 }
@@ -339,10 +238,6 @@ function kindOf(packet: Request): Ask['kind'] {
 function answers(response: Response, packet: Request): boolean {
   if (response.id === packet.id) return true;
   return kindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
-}
-
-function leads({ role, currentTerm }: NodeView, term: Term): boolean {
-  return role.kind === 'leader' && currentTerm === term;
 }
 
 function hasCommitted(

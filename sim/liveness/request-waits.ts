@@ -1,0 +1,120 @@
+// What a node may wait for before it answers a request, and how that is known of a node that does not
+// show its inner state.
+
+import type { MemberChange } from '../../client/index.ts';
+import type { Configuration, LogIndex, Term } from '../../core/index.ts';
+import { hasMajority } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
+import { isSameRequest } from '../common/packet.ts';
+import type { Request } from '../listener.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { clearTicks, isClear } from './clear-link.ts';
+
+/** What a node may wait for before it answers. */
+export type Wait =
+  /** An entry is committed, or one of a later term, after which it cannot be. */
+  | { readonly for: 'commit'; readonly index: LogIndex; readonly term: Term }
+  /** A quorum answers messages with ids above `after`, or the node stops leading. */
+  | {
+      readonly for: 'quorum';
+      readonly term: Term;
+      readonly configuration: Configuration;
+      readonly after: number;
+    }
+  /** The same, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
+  | {
+      readonly for: 'clear-links';
+      readonly term: Term;
+      readonly configuration: Configuration;
+      readonly since: number;
+      readonly sent: number;
+    }
+  /** Something that cannot be seen. A library may drop such a request, and its client repeats it. */
+  | { readonly for: 'unknown' }
+  /** The leader responds to a forwarded read. */
+  | { readonly for: 'leader' }
+  /** The requested members are committed, at `index` or later. */
+  | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
+  /** `since`: the node's own clock when the wait ended. `after`: what it had waited for. */
+  | {
+      readonly for: 'nothing';
+      readonly since: number;
+      readonly after: string;
+      readonly because: string;
+    };
+
+/** A request without an answer. */
+export interface Open {
+  readonly packet: Request;
+  readonly arrivedAt: number;
+  /** The term that the node led then, or 0, and the end of its log. */
+  readonly ledTerm: Term;
+  readonly lastIndex: LogIndex;
+  wait: Wait;
+}
+
+export const UNKNOWN: Wait = { for: 'unknown' };
+
+/** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
+export function endOfClearLinks(
+  world: World,
+  server: Server,
+  node: NodeView,
+  open: Open,
+  wait: Extract<Wait, { for: 'clear-links' }>,
+): string | undefined {
+  const { term, since, sent } = wait;
+  const { configuration } = node;
+  if (!leads(node, term)) {
+    open.wait = UNKNOWN;
+    return undefined;
+  }
+  const isEstablished = node.log.termAt(node.commitIndex) === term;
+  if (isEstablished && hasMajority(configuration, (id) => id === server.id)) {
+    return 'it is a quorum by itself';
+  }
+  const couldConfirm =
+    configuration === wait.configuration &&
+    isEstablished &&
+    hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
+  open.wait = {
+    ...wait,
+    configuration,
+    since: couldConfirm ? since : world.now,
+    sent: world.lastMessageId,
+  };
+  return couldConfirm && world.now - since > clearTicks(world, server)
+    ? 'no message between it and a quorum was lost or late'
+    : undefined;
+}
+
+/**
+ * A library may append a command later than it takes it, or after other entries. Until its host knows
+ * the index, all that it owes is to append the command while it leads.
+ */
+export function locate(server: Server, node: NodeView, open: Open): void {
+  const { packet, wait, ledTerm, lastIndex } = open;
+  if (wait === UNKNOWN || (wait.for === 'nothing' && wait.after === 'commit')) return;
+  const proposal = server.proposals.findLast((each) => each.packet === packet);
+  if (proposal !== undefined) {
+    open.wait = { for: 'commit', index: proposal.index, term: proposal.term };
+    return;
+  }
+  const { log } = node;
+  const isOwed =
+    server.unplaced.some((each) => each.packet === packet) &&
+    leads(node, ledTerm) &&
+    log.baseIndex <= lastIndex &&
+    !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
+  if (!isOwed) open.wait = UNKNOWN;
+  // It may hold commands back until earlier ones are committed.
+  else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex) {
+    const because = 'it leads, and did not append the command';
+    open.wait = { for: 'nothing', since: server.ownTicks, after: 'arrival', because };
+  }
+}
+
+export function leads({ role, currentTerm }: NodeView, term: Term): boolean {
+  return role.kind === 'leader' && currentTerm === term;
+}
