@@ -351,6 +351,7 @@ enum Call {
 
 #[derive(Serialize)]
 #[serde(untagged)]
+#[expect(clippy::large_enum_variant, reason = "there is only one answer at a time")]
 enum Answer<'a> {
     Hello(&'a Hello),
     Tick {
