@@ -78,8 +78,8 @@ export class LeadershipWatch implements Listener {
   coreEvent(server: Server, event: CoreEvent): void {
     if (event.kind === 'transfer-aborted') this.abortedAt = this.world.now;
     if (event.kind !== 'transfer-started' || !isRunning(server)) return;
-    // The quorum check may share its timer with the transfer.
-    this.leaderships[server.id] = undefined;
+    // Where timers cannot be seen, the quorum check may share one with the transfer.
+    if (insideOf(server.core) === undefined) this.leaderships[server.id] = undefined;
     const { target } = event;
     const transfer = { target, term: server.core.currentTerm, startedAt: this.world.now };
     // The order may have left in the same call.
