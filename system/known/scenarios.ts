@@ -90,6 +90,8 @@ export class Scenarios {
     const { tests, diagnostics } = parseFile(path, read.text, portFor({ path }, root));
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     if (mistake !== undefined) return `line ${mistake.span.line}: ${mistake.message}`;
+    // A test without a name is called after its line, which a new comment moves.
+    if (tests.length === 1 && /^test at line \d+$/.test(one.test ?? '')) return tests[0];
     const test = tests.find(
       ({ name }) => one.test === undefined || name.normalize() === one.test.normalize(),
     );

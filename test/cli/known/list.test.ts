@@ -158,3 +158,11 @@ test('--update-known needs --known', async () => {
   const { err } = await whitewater(project().folder, ['run', '--update-known']);
   expect(err).toContain('add --known known.json');
 });
+
+test('a test without a name stays known below a new comment', async () => {
+  const text = 'cluster of 3\ncheck one leader\n';
+  const { folder, run } = project({ 'a.raft': text });
+  await run('--update-known');
+  writeFileSync(join(folder, 'a.raft'), `# Too early.\n${text}`);
+  expect((await run()).out).toContain('0 passed, 1 known to fail');
+});
