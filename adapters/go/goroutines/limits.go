@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"runtime"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -33,7 +34,7 @@ func maybeCollect() {
 	}
 }
 
-// watch ends the program if a call does not end.
+// watch ends all nodes if a call does not end.
 func watch() {
 	for !sim.isStuck() {
 		time.Sleep(50 * time.Millisecond)
@@ -46,9 +47,12 @@ func watch() {
 			break
 		}
 	}
-	exit(fmt.Sprintf("The goroutines of a node did not all block within %v and %d MB. "+
-		"Make each loop sleep or wait for a channel, and use no real files, sockets or global channels.",
-		CallTimeMax, callBytesMax>>20))
+	fmt.Fprintf(os.Stderr, "The goroutines of a node did not all block within %v and %d MB. "+
+		"Make each loop sleep or wait for a channel, and use no real files, sockets or global channels.\n",
+		CallTimeMax, callBytesMax>>20)
+	// Whitewater would shrink an exit, and wait as long for each candidate. It gives up on silence.
+	// So this frees the memory and the processor, but stays until the input ends.
+	exit(syscall.Exec("/bin/sh", []string{"sh", "-c", "while read -r _; do :; done; exit 1"}, nil).Error())
 }
 
 // leakSentence names the function that has started most goroutines.
