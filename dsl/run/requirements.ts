@@ -22,7 +22,7 @@ import { type ClusterSetup, clusterSetup } from './setup.ts';
 
 /**
  * The first thing that an implementation lacks for a test. A plan goes on without what cannot be
- * carried out, so only its `needs` lines count.
+ * carried out, so only its `needs` lines count, and the logs that its nodes start with.
  */
 export function lackFor(
   test: TestCase,
@@ -33,7 +33,11 @@ export function lackFor(
     const lack = lackOf([text.toLowerCase() as Capability], about);
     if (lack !== undefined) return { ...lack, line: span.line };
   }
-  if (isPlan) return undefined;
+  if (isPlan) {
+    const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
+    const lack = lackOf(hasLogs ? ['given-logs'] : [], about);
+    return lack && { ...lack, line: test.clusterSpan.line };
+  }
   const ofSetup = lackOfSetup(clusterSetup(test), about);
   if (ofSetup !== undefined) return { ...ofSetup, line: test.clusterSpan.line };
   const statements = reachable(test.statements, test.define);

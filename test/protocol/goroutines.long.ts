@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { parseFile, TestRun } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import { openAdapter } from '../../system/adapter/command.ts';
 
@@ -12,6 +13,15 @@ describe.skipIf(!existsSync(PROGRAM))('hashicorp/raft', () => {
   test('a seed has the same hash in every process, with or without the log', () => {
     const hashes = Array.from({ length: PROCESSES }, (_, number) => hashOf(number === 0));
     expect(new Set(hashes).size).toBe(1);
+  });
+
+  test('a plan with made-up logs is skipped, so that no stall shrinks into one', () => {
+    const raft = openAdapter({ adapter: PROGRAM });
+    const [plan] = parseFile('plan.raft', 'plan\ncluster of 1 with logs [1]\ntick 1\n').tests;
+    const run = new TestRun(plan, { raft });
+    while (!run.advance(1000)) continue;
+    raft.end();
+    expect(run.result().verdict).toBe('skipped');
   });
 });
 
