@@ -34,6 +34,21 @@ func TestVerifyLeaderCountsAnEarlierResponse(t *testing.T) {
 	})
 }
 
+// verifyLeader fixes the size of the quorum and the peers that it asks as it begins.
+func TestVerifyLeaderWaitsForARemovedMember(t *testing.T) {
+	run(t, "VV", defaults, func(c *cluster) {
+		c.partition()
+		time.Sleep(10 * time.Millisecond)
+		answer := make(chan error, 1)
+		go func() { answer <- c.nodes[0].VerifyLeader().Error() }()
+		time.Sleep(10 * time.Millisecond)
+		c.must(c.nodes[0].RemoveServer(id(1), 0, 0).Error())
+		time.Sleep(time.Minute)
+		c.write(0, "a")
+		c.harm(len(answer) == 0, "n0 commits, but after a minute VerifyLeader has given %d answers", len(answer))
+	})
+}
+
 // replaceLeaderUnnoticed transfers the leadership to n1. The network splits as TimeoutNow arrives.
 func (c *cluster) replaceLeaderUnnoticed(oldSide []int) {
 	c.intercept(func(_, _ int, request any, deliver func() error) error {
