@@ -5,7 +5,7 @@ import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { WORLD } from './common/endpoint.ts';
 import { crashFacts, findingOf, matchesFinding } from './common/finding.ts';
 import { grouped } from './common/grouped.ts';
-import { propertyOf } from './common/properties.ts';
+import { levelOf, propertyOf } from './common/properties.ts';
 import type { Violation } from './common/violation.ts';
 import type { World } from './world.ts';
 
@@ -80,7 +80,8 @@ export function passOver(world: World, sentence: string, observed: unknown): voi
 /** Whether the world goes on past a violation, because it is known. Notes the first of each kind. */
 export function tolerates(world: World, violation: Violation): boolean {
   const { setup, tolerated } = world;
-  const { name, level } = propertyOf(violation.property);
+  const { name } = propertyOf(violation.property);
+  const level = levelOf(violation.property, violation.rule);
   if (setup.known === undefined || level === 'harm' || world.halted) return false;
   const finding = findingOf(violation, tolerated);
   if (tolerated.some((earlier) => matchesFinding(earlier, finding))) return true;

@@ -143,6 +143,7 @@ export {
 export {
   answersTo,
   findProperty,
+  levelOf,
   PROPERTIES,
   type Property,
   type PropertyId,

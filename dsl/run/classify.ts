@@ -1,6 +1,6 @@
 // The level of a failure, and what known findings match it by.
 
-import { findingOf, type PropertyId, propertyOf, type Tolerated } from '../../sim/index.ts';
+import { findingOf, levelOf, type PropertyId, type Tolerated } from '../../sim/index.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
 
@@ -20,7 +20,7 @@ export function classify(
   const earlier = after.length === 0 ? {} : { after };
   if (id !== undefined) {
     const finding = findingOf({ ...problem, property: id }, after);
-    return { level: propertyOf(id).level, finding, ...earlier };
+    return { level: levelOf(id, finding.rule), finding, ...earlier };
   }
   if (verdict === 'broken') return earlier;
   // A custom invariant, or an implementation that does not answer.

@@ -277,3 +277,11 @@ const ALIASES: Readonly<Record<string, PropertyId>> = {
 function normalise(name: string): string {
   return name.trim().toLowerCase().replaceAll('-', ' ').replace(/\s+/g, ' ');
 }
+
+/** Rules of convergence that are about one feature, while the cluster may work. */
+const EXPECTED_OF_FEATURES = ['transfer-fails', 'leads-without-quorum', 'no-promotion'];
+
+/** How much it matters that a rule of a property is broken. */
+export function levelOf(id: PropertyId, rule = ''): Level {
+  return EXPECTED_OF_FEATURES.includes(rule) ? 'expectation' : propertyOf(id).level;
+}

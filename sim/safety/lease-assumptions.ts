@@ -1,12 +1,12 @@
 // Lease reads are correct only if clocks drift apart by no more than `leaseDriftPercent`, and
 // voters in contact with a leader elect no other (thesis 6.4.1). When a run breaks the first
-// assumption, linearizability is no longer checked. When it breaks the second, for instance by a
-// forced campaign, lease reads are not checked until all present leases have ended. The report
-// says so.
+// assumption, lease reads are no longer checked. When it breaks the second, for instance by a forced
+// campaign, they are not checked until all present leases have ended. The report says so.
 
 import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import { checkGap } from '../common/gaps.ts';
+import { NEVER } from '../common/latency.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Listener } from '../listener.ts';
 import type { Before } from '../server/before.ts';
@@ -15,7 +15,7 @@ import type { World } from '../world.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class LeaseWatch implements Listener {
-  /** The last tick in which a lease read may be stale because a voter did not wait; -1 at first. */
+  /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
   private readonly world: World;
 
@@ -73,9 +73,13 @@ export class LeaseWatch implements Listener {
     const { now } = this.world;
     if (!mayBeWaiting(server, now)) return;
     const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
+    this.doubt(until, `the scenario kept ${name} from waiting for its leader`);
+  }
+
+  private doubt(until: number, reason: string): void {
     if (until <= this.doubtUntil) return;
     this.doubtUntil = until;
-    const why = `the scenario kept ${name} from waiting for its leader (tick ${now})`;
+    const why = `${reason} (tick ${this.world.now})`;
     this.world.note('some lease reads are not checked', why);
     this.world.noteGap?.(checkGap('lease-reads', 'broken-lease', why));
   }
@@ -126,7 +130,7 @@ export class LeaseWatch implements Listener {
   }
 
   private voidLeases(why: string): void {
-    this.world.suspend('linearizability', `${why} (tick ${this.world.now})`, 'broken-lease');
+    this.doubt(NEVER, why);
   }
 
   copy(world: World): LeaseWatch {

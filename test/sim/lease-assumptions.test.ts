@@ -111,7 +111,7 @@ describe('an answer', () => {
     const [, read] = world.history.records;
     expect(read.ended.outcome).toMatchObject({ status: 'ok', value: '' });
     expect(world.notes.join()).toContain('the clock of n0 was stopped while it led (tick 0)');
-    expect(world.checker.checks('linearizability')).toBe(false);
+    expect([read.isDoubtful, world.checker.checks('linearizability')]).toEqual([true, true]);
   });
 
   it('by lease is checked again after one lease, and by index always', () => {
