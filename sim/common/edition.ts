@@ -18,6 +18,8 @@ export interface Edition {
    * shortest election timeout if only the longest cannot be chosen.
    */
   readonly fitsClusters: boolean;
+  /** A host that must stop a removed leader does so before it confirms another write. */
+  readonly stopsRemovedLeadersAtOnce: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
 }
@@ -28,6 +30,7 @@ const EDITION_0_5: Edition = {
   fencesOnContact: false,
   prefersSettledQuorums: true,
   fitsClusters: false,
+  stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
 };
 
@@ -39,6 +42,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     name: '0.6',
     prefersSettledQuorums: false,
     fitsClusters: true,
+    stopsRemovedLeadersAtOnce: true,
     campaignsBreakLeases: false,
   },
 };

@@ -9,6 +9,12 @@ import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
 
+/** The duties before a node learns that a write is durable. A removed leader may not survive that. */
+export function beforeConfirming(world: World, server: Server, core: Node): void {
+  const isDue = !world.raft.about.removedLeaderStepsDown && world.edition.stopsRemovedLeadersAtOnce;
+  if (isDue && !world.halted) restartRemovedLeader(world, server, core);
+}
+
 /** The duties after the output of a call was carried out. */
 export function afterOutput(world: World, server: Server, core: Node): void {
   const { about, library } = world.raft;

@@ -18,7 +18,7 @@ import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
-import { afterOutput } from './host-duties.ts';
+import { afterOutput, beforeConfirming } from './host-duties.ts';
 import { takeNotices } from './notices.ts';
 import { answerApplied, answerInstalled, answerReads, takeReadOutcome } from './request-handler.ts';
 import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
@@ -153,6 +153,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
     for (const listener of world.on.coreEvent) listener.coreEvent(server, event);
   }
   out.clear();
+  beforeConfirming(world, server, core);
   if (world.halted || server.core !== core) return;
   if (syncedAtOnce) confirmWrite(world, server, core, positionOf(core));
   else if (last !== undefined) completeDueWrites(world, server, world.now);

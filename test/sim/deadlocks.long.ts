@@ -26,3 +26,14 @@ describe.each(['dead-after-remove', 'majority-cannot-recover'])('%s', (name) => 
     expect(gaps.filter(({ kind }) => kind === 'excused')).toEqual([]);
   });
 });
+
+test('a removed leader is stopped before its next write is confirmed', ({
+  skip,
+  onTestFinished,
+}) => {
+  skip(!existsSync('adapters/bin/raft-rs-0.7.0'));
+  const raft = startAdapter('adapters/bin/raft-rs-0.7.0');
+  onTestFinished(() => void raft.end());
+  const text = 'edition 0.6\ncluster of 2\nset disk.latency to 1..2\ntick 23\nremove 0';
+  expect(run(text, { raft }).verdict).toBe('passed');
+});
