@@ -1,6 +1,6 @@
 // `docs/implementations.md` as text.
 
-import { findProperty } from '../../sim/index.ts';
+import { findProperty, levelOf } from '../../sim/index.ts';
 import { counted, grouped, quoted } from '../../view/index.ts';
 import { commandOf, type Listed, optionsOf } from './known.ts';
 import { type Campaign, isFailed, type Tested } from './measure.ts';
@@ -167,7 +167,10 @@ export function findingsText(known: readonly Listed[]): string {
       const said = (field: 'reason' | 'upstream' | 'certainty'): string =>
         distinct(same.map((entry) => entry[field])).join(' ');
       const broken = same.flatMap(({ cases }) =>
-        cases.flatMap(({ property }) => findProperty(property) ?? []),
+        cases.flatMap(({ property, rule }) => {
+          const found = findProperty(property);
+          return found === undefined ? [] : { name: found.name, level: levelOf(found.id, rule) };
+        }),
       );
       return [
         `### ${title}`,
