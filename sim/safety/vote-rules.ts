@@ -3,7 +3,7 @@
 
 import { NOBODY, type NodeId, type Term } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
-import { mayVote } from '../common/majority.ts';
+import { isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
@@ -70,9 +70,21 @@ export function checkTermAndVote(history: History, server: Server, before: Vote,
 }
 
 /** Whether a node that voted for `given` may have this instead. One that was removed may have none. */
-function keepsVote(history: History, { id, core }: Server, given: NodeId, vote: Vote): boolean {
+function keepsVote(
+  history: History,
+  { id, core, disk }: Server,
+  given: NodeId,
+  vote: Vote,
+): boolean {
   if (vote.votedFor !== NOBODY) return standsFor(history, given, vote);
-  return core !== null && core.configurationIndex > 0 && !mayVote(core.configuration, id);
+  if (core === null) return false;
+  // The disk only follows a status, which was judged when it changed.
+  if (vote === disk && core.currentTerm === vote.term && core.votedFor === NOBODY) return true;
+  if (core.configurationIndex > 0 && !mayVote(core.configuration, id)) return true;
+  // It may commit its removal when its log already has an entry that adds it again.
+  const known = core.configurations.filter(({ index }) => index <= core.commitIndex);
+  const belongs = known.map(({ configuration }) => isMember(configuration, id));
+  return belongs.includes(true) && belongs.at(-1) === false;
 }
 
 /** Whether this is the vote for `given`, or the winner's name, which keeps out all others as well. */

@@ -141,7 +141,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
 export function refuseLate(
   world: World,
   server: Server,
-  { role, leaderId: leader }: Node,
+  { role, leaderId: leader, currentTerm }: Node,
   { request, why }: { readonly request: RequestId; readonly why: string },
 ): void {
   const isIt = ({ packet }: { readonly packet: ClientRequest }): boolean =>
@@ -149,7 +149,9 @@ export function refuseLate(
   const lists = [server.reads, server.unplaced, server.proposals];
   const list = lists.find((waiting) => waiting.some(isIt));
   if (list === undefined) return;
-  const [{ packet }] = list.splice(list.findIndex(isIt), 1);
+  // An attempt of an earlier term may be left over from an entry that was replaced.
+  const current = list.findIndex((one) => isIt(one) && 'term' in one && one.term === currentTerm);
+  const [{ packet }] = list.splice(current >= 0 ? current : list.findIndex(isIt), 1);
   // Another attempt at the same write may still take effect. Those at a read are one to the library.
   if (server.unplaced.some(isIt) || server.proposals.some(isIt)) return;
   server.reads = server.reads.filter((read) => !isIt(read));

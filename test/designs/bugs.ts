@@ -110,7 +110,7 @@ export const BUGS: readonly DesignBug[] = [
   {
     design: 'vote-cleared',
     mistake: 'clears the vote of a member',
-    edit: ['apply.ts', ' && !belongsAt(upTo)', ''],
+    edit: ['apply.ts', ' && !belongsAt(upTo) && !belongsAt(commit)', ''],
     rule: 'vote-cleared',
     shownBy: 1,
   },

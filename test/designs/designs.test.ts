@@ -3,11 +3,50 @@
 import { expect, test } from 'vitest';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import { failedConversations, randomRun } from '../../tools/designs/trial.ts';
+import { runText } from './run-text.ts';
 
 test.each(DESIGNS)('%s passes check-adapter and a random run', (design) => {
   const create = () => createDesign(design);
   expect(failedConversations(create)).toEqual([]);
   const { verdict, failure } = randomRun(create, `${design}-0`, { ticks: 150 }).result;
+  expect(verdict, failure?.message).toBe('passed');
+});
+
+test.each([
+  [
+    'vote-cleared',
+    'a node commits its removal while it is added again',
+    `isolate 2
+    remove 2
+    tick until 0.committedConfig is {0 1}
+    isolate 1
+    reconfigure to {0 1 2}
+    tick until 0.config is {0 1 2}
+    partition 0 2 | 1
+    tick until 2.votedFor is nobody`,
+  ],
+  [
+    'late-refusals',
+    'a command is refused whose first attempt was replaced',
+    `isolate 0
+    client 1 sends a to 0
+    tick until 0 has a
+    hold all client-request from c1
+    elect 1
+    heal
+    tick until not 0 has a
+    tick 60
+    elect 0
+    tick 5
+    isolate 2
+    transfer leadership to 2
+    tick 2
+    deliver next client-request from c1 to 0
+    tick 40`,
+  ],
+])('%s is not accused if %s', (design, _, lines) => {
+  const text = `cluster of 3\nelect 0\ntick 5\n${lines}`;
+  const { verdict, failure } = runText(() => createDesign(design), text);
   expect(verdict, failure?.message).toBe('passed');
 });
 

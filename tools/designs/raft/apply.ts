@@ -20,7 +20,7 @@ export function apply(node: Node): void {
   }
   const belongsAt = (index: number): boolean => isMember(log.configurationAt(index).members, id);
   const mayClear = on.has('vote-cleared') && node.role.kind === 'follower';
-  if (mayClear && belongsAt(applied) && !belongsAt(upTo)) {
+  if (mayClear && belongsAt(applied) && !belongsAt(upTo) && !belongsAt(commit)) {
     node.save({ vote: NOBODY, isDecided: true });
   }
 }
