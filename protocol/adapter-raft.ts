@@ -87,6 +87,7 @@ export class AdapterRaft implements Raft {
     if (wouldElectItself(node)) return;
     const { remote, mirror } = mirrored(node);
     mirror.writesInRow = 0;
+    mirror.unheardTicks += 1;
     if (remote.reach('tick') === undefined) {
       this.workAhead([], [node]);
       remote.reach('tick');
@@ -98,6 +99,8 @@ export class AdapterRaft implements Raft {
   }
 
   step(node: Node, message: Message, out: Output): void {
+    const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
+    if (isOfLeader && message.term >= node.currentTerm) mirrored(node).mirror.unheardTicks = 0;
     ask(node, callFor(mirrored(node), message), message);
     handOut(mirrored(node), out, message);
   }
@@ -253,6 +256,7 @@ function libraryOf({ hello }: Adapter): Library {
     afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
     order: (node, order, out) => act(node, order as NodeCall, out),
     stored: (node) => mirrored(node).mirror.stored,
+    unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
     takeNotices(node) {
       const { mirror } = mirrored(node);
       const { notices } = mirror;

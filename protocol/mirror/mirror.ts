@@ -38,6 +38,7 @@ export class Mirror {
   /** The last requests that it has not responded to, oldest first. */
   unanswered: readonly Message[] = [];
   notices: readonly Notice[] = [];
+  unheardTicks = 0;
   wantsSnapshot = false;
   /** Where the last offers of a snapshot and of a compaction ended. Neither is repeated. */
   offeredSnapshot: LogIndex = 0;

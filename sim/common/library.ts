@@ -36,6 +36,8 @@ export interface Library {
   order(node: Node, order: Order, out: Output): string | undefined;
   /** What the node's last write stores. */
   stored(node: Node): Stored;
+  /** The node's ticks since it started, or since a request of its term's leader reached it. */
+  unheardTicks(node: Node): number;
   /** The notices since this was asked last. */
   takeNotices(node: Node): readonly Notice[];
   /** Whether the node has asked for a snapshot, and one can be taken now. */

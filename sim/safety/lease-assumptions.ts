@@ -71,7 +71,7 @@ export class LeaseWatch implements Listener {
   hurried(server: Server, inTicks = 0): void {
     const { id, name } = server;
     const { now } = this.world;
-    if (!mayBeWaiting(server, now)) return;
+    if (!mayBeWaiting(server, this.world)) return;
     const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
     this.doubt(until, `the scenario kept ${name} from waiting for its leader`);
   }
@@ -141,12 +141,12 @@ export class LeaseWatch implements Listener {
 }
 
 /** Whether a node may still be bound to wait for its leader, also one from before a restart. */
-function mayBeWaiting(server: Server, now: number): boolean {
-  const { core: node, options, incarnation, since } = server;
+function mayBeWaiting(server: Server, { raft }: World): boolean {
+  const { core: node, options } = server;
   if (node === null || node.role.kind === 'leader') return false;
   const core = insideOf(node);
   if (core === undefined) {
-    return node.leaderId !== NOBODY || (incarnation > 1 && now - since <= leaseTicks(server));
+    return (raft.library?.unheardTicks(node) ?? 0) < options.electionTimeoutTicksMin;
   }
   const hasHeard =
     core.leaderId !== NOBODY && core.electionElapsed < options.electionTimeoutTicksMin;

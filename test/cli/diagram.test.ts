@@ -164,7 +164,7 @@ describe('whitewater diagram', () => {
     expect(status).toBe(0);
     expect(out).toMatch(/becomes leader/);
     expect((await draw({}, [`${ticket}0`])).err).toMatch(/ticket/);
-    expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatch(/made by version 0\.0\.9/);
+    expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatch(/is from version 0\.0\.9/);
   });
 
   test('a terminal of 20 columns gets lines of at most 20 characters', async () => {

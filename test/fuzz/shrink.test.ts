@@ -58,7 +58,7 @@ function brokenBy(engine: ShrinkEngine, text: string): PropertyId | undefined {
 }
 
 function statementsOf(text: string): readonly string[] {
-  return text.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#'));
+  return text.split('\n').filter((line) => line.trim() !== '' && !/^(#|edition )/.test(line));
 }
 
 async function planted(id: string): Promise<{ engine: ShrinkEngine; property: PropertyId }> {
@@ -102,7 +102,9 @@ describe('a random run', async () => {
   });
 
   it('needs every line', () => {
-    const lines = best.text.split('\n').filter((line) => !/^(expect|cluster|#|$)/.test(line));
+    const lines = best.text
+      .split('\n')
+      .filter((line) => !/^(edition|expect|cluster|#|$)/.test(line));
     expect(lines.length).toBeGreaterThan(0);
     for (const line of lines) {
       const shorter = best.text.replace(`\n${line}\n`, '\n');
@@ -231,6 +233,7 @@ check one leader
 `;
     const { best } = shrunk(language, text, { budgetRuns: 300 });
     expect(best.text).toBe(`# one leader is false: there is no leader
+edition 0.5
 cluster of 3
 tick until one leader
 crash leader

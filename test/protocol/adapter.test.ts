@@ -66,20 +66,23 @@ function installing(change: (data: string) => string, ...indexes: readonly numbe
   const entries = [1, 2].map((index) => ({ index, term: 1, kind: 'no-op' }));
   const committed = entries.filter(({ index }) => indexes.includes(index));
   const status = { role: 'follower', term: 1, vote: -1, leader: -1, commit: 2 };
-  const members = { voters: [0, 1, 2] };
-  const written = { status: { ...status, commit: 0 }, write: { entries } };
+  const members = { voters: [0], learners: [1] };
+  const leads = { ...status, role: 'leader', vote: 0, leader: 0 };
   let [data, campaigns] = ['', 0];
   const adapter = adapterOf((call) => {
     if (call.call === 'start') campaigns = 0;
     if (call.call === 'snapshot') ({ data } = call.snapshot);
+    if (call.call === 'propose') return { status: leads, committed: entries };
     if (call.call !== 'campaign') return undefined;
     campaigns += 1;
-    if (campaigns < 3) return written;
-    if (campaigns === 3) return { status, committed: entries };
+    if (campaigns === 1) return { status: { ...leads, commit: 0 }, write: { entries } };
     const snapshot = { index: 2, term: 1, members, data: change(data) };
     return { status, write: { snapshot }, committed };
   });
-  return run(adapter, 'plan\ncluster of 3\ncampaign 2 0\ncampaign 0\nsnapshot 0\ncampaign 1');
+  return run(
+    adapter,
+    'plan\ncluster of 1 with 1 learners\ncampaign 0\nclient 1 sends a to 0\nsettle\nsnapshot 0\ncampaign 1',
+  );
 }
 
 test('entries that a snapshot of the same answer covers come before it', () => {

@@ -71,7 +71,8 @@ test('a copy of the world has a copy of its listener', () => {
 });
 
 test('events without a listener cost nothing', () => {
-  const { on } = new World({ nodes: 3, seed: '1' });
-  const heard = [on.delivered, on.diverted, on.called, on.writing, on.timedOut];
+  const { on, isFast } = new World({ nodes: 3, seed: '1' });
+  expect(isFast).toBe(true);
+  const heard = [on.diverted, on.called, on.writing, on.timedOut];
   expect(heard.flat()).toEqual([]);
 });
