@@ -27,8 +27,8 @@ interface Contact {
   heardAt: number;
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: number;
-  /** The leader's last request to the node, and its own clock then. Only where requests time out. */
-  request: { readonly id: number; readonly at: number } | null;
+  /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
+  requests: readonly { readonly id: number; readonly at: number }[];
   asked: Asked | null;
   /** An earlier request whose pre-votes may still count, such as one from before a restart. */
   askedEarlier: Asked | null;
@@ -42,7 +42,7 @@ function contactLike(other?: Contact): Contact {
     since: other?.since ?? NEVER,
     heardAt: other?.heardAt ?? -1,
     answeredAt: other?.answeredAt ?? -1,
-    request: other?.request ?? null,
+    requests: other?.requests ?? [],
     asked: other?.asked ?? null,
     askedEarlier: other?.askedEarlier ?? null,
     hasShortTimer: other?.hasShortTimer ?? false,
@@ -116,11 +116,15 @@ export class DisruptionWatch implements Listener {
   answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
     // A leader that learns of a later term may step down without entering it.
     if (term > this.term && server.id === this.leader) this.isOutdated = true;
-    if (term !== this.term || server.id !== this.leader || this.isBusy(server)) return;
+    if (term !== this.term || server.id !== this.leader) return;
     const contact = this.contacts[by];
+    const { requests } = contact;
+    if (this.hasRpcs) contact.requests = requests.filter(({ id }) => id !== response?.id);
+    if (this.isBusy(server)) return;
     if (!this.hasRpcs) contact.answeredAt = server.ownTicks;
-    else if (contact.request !== null && contact.request.id === response?.id)
-      contact.answeredAt = contact.request.at;
+    // A later request may have replaced this one, and a response may wait behind an earlier one.
+    else if (requests.length === 1 && contact.requests.length === 0)
+      contact.answeredAt = requests[0].at;
   }
 
   sent(packet: Packet): void {
@@ -130,8 +134,11 @@ export class DisruptionWatch implements Listener {
       if (this.contacts[from].asked?.term !== term) this.noteAsking(from, term);
     } else if (this.hasRpcs && packet.kind === 'append-request' && packet.from === this.leader) {
       const contact = this.contacts.at(packet.to);
-      if (contact !== undefined)
-        contact.request = { id: packet.id, at: this.world.nodes[packet.from].ownTicks };
+      if (contact === undefined) return;
+      const { ownTicks, options } = this.world.nodes[packet.from];
+      const wait = designOf(this.world.raft.about).rpcTimeout * options.electionTimeoutTicksMin;
+      const open = contact.requests.filter(({ at }) => ownTicks - at <= wait);
+      contact.requests = [...open, { id: packet.id, at: ownTicks }];
     }
   }
 
@@ -210,6 +217,7 @@ export class DisruptionWatch implements Listener {
       this.leader = id;
       this.term = currentTerm;
       this.configurationIndex = -1;
+      if (this.hasRpcs) for (const contact of this.contacts) contact.requests = [];
       this.isOutdated = false;
       this.forget();
     }
