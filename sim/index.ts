@@ -39,7 +39,6 @@ export {
 export { answerText, askText, refusedText, configurationText } from './common/describe-requests.ts';
 export {
   entriesText,
-  entryText,
   isForeign,
   isHeartbeat,
   packetBody,
@@ -195,3 +194,4 @@ export {
   isNewer,
   NEWEST_EDITION,
 } from './common/edition.ts';
+export { entryText } from './common/describe-entry.ts';

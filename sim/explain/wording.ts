@@ -14,7 +14,7 @@ import {
 import type { PacketKind } from '../common/packet.ts';
 import { filterText, type Loss, type Rule } from '../network/network.ts';
 import type { VoteRefused } from '../server/server.ts';
-import { entryText } from '../trace/describe.ts';
+import { entryText } from '../common/describe-entry.ts';
 import { voteRefusalText } from '../trace/refusals.ts';
 
 type Names = readonly string[];

@@ -53,8 +53,7 @@ export class LeaseWatch implements Listener {
   optionsChanged(server: Server, before: Options): void {
     const { id, name, core, options } = server;
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
-    const mayWait =
-      core !== null && (core.leaderId !== NOBODY || mayBeWaiting(server, this.world.now));
+    const mayWait = core !== null && (core.leaderId !== NOBODY || mayBeWaiting(server, this.world));
     if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
       this.voidLeases(
         `${name} got a shorter election timeout while it was in contact with a leader`,

@@ -6,7 +6,7 @@ import { endpointName, positionName } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
-import { entryText } from '../trace/describe.ts';
+import { entryText } from '../common/describe-entry.ts';
 import { checkRemoval } from './commit-rules.ts';
 import type { History } from './history.ts';
 import { checkConfiguration } from './member-rules.ts';

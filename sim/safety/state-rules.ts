@@ -7,7 +7,7 @@ import { endpointName, positionName, requestName } from '../common/endpoint.ts';
 import { haveSameMembers } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
-import { entryText } from '../trace/describe.ts';
+import { entryText } from '../common/describe-entry.ts';
 import type { History } from './history.ts';
 
 /** A snapshot covers only committed entries, and its state and members are those at its end. */

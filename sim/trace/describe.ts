@@ -1,28 +1,11 @@
-// Messages, entries and core events in words. Used by traces, `show` and diagnosis; decides
+// Messages and core events in words. Used by traces, `show` and diagnosis; decides
 // nothing.
 
 import type { CoreEvent, Entry, SnapshotPiece, StepDownReason } from '../../core/index.ts';
-import { commandText } from '../common/command.ts';
+import { entryText } from '../common/describe-entry.ts';
 import { endpointName, positionName, requestName } from '../common/endpoint.ts';
 import { answerText, askText, configurationText } from '../common/describe-requests.ts';
 import type { Packet } from '../common/packet.ts';
-
-/** An entry: `4@2 foo`, `3@2 no-op`. */
-export function entryText(entry: Entry): string {
-  return `${positionName(entry.index, entry.term)} ${contentText(entry)}`;
-}
-
-/** The same without its position. */
-export function contentText(entry: Entry): string {
-  switch (entry.kind) {
-    case 'no-op':
-      return 'no-op';
-    case 'command':
-      return commandText(entry.command);
-    case 'configuration':
-      return `configuration ${entry.configuration === null ? '' : configurationText(entry.configuration)}`;
-  }
-}
 
 /** Whether a packet is a heartbeat or the answer to one: what lists fold. */
 export function isHeartbeat(packet: Packet): boolean {

@@ -2,7 +2,7 @@
 // asking it).
 
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../core/index.ts';
-import { contentText, entryText } from './describe.ts';
+import { contentText, entryText } from '../common/describe-entry.ts';
 import { endpointName, requestName } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { requestsOf } from '../common/packet.ts';
