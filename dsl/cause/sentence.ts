@@ -18,7 +18,7 @@ export function wordsOf(
 ): Pick<Cause, Words> {
   const clauses = failure.reasons?.flat() ?? [];
   const isBlocked = clauses.some(({ text }) => text === obstacle);
-  const symptom = `${symptomOf(failure)}${isBlocked ? ` (${obstacle})` : ''}`;
+  const symptom = `${symptomOf(failure)}${isBlocked ? ` (${obstacle ?? ''})` : ''}`;
   const blame =
     findings.lines.length > 0
       ? blameOf(findings, failure)

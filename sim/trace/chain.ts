@@ -209,7 +209,7 @@ function seriesKeys(event: TraceEvent): readonly string[] {
   const { kind, node, text, message, change, line, fate } = event;
   if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
-    return [`${message.from} ${message.kind} ${kind} ${fate}`];
+    return [`${message.from} ${message.kind} ${kind} ${fate ?? ''}`];
   const attempt =
     change?.kind === 'core'
       ? change.event

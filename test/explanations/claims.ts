@@ -174,7 +174,7 @@ const FAULTS: readonly Claim[] = [
         if (change?.kind === 'fault' && /^(release|calm)/.test(change.code)) held.clear();
         if (
           message === null ||
-          [message.from, message.to].sort().join() !== [a, b].sort().join() ||
+          ![a, b].every((end) => end === message.from || end === message.to) ||
           !words[3].split(', ').includes(message.kind)
         )
           continue;
