@@ -74,7 +74,7 @@ function reportRemoval(
   history.report('committed-never-changes', server.id, {
     rule: entry === undefined ? 'entry-removed' : 'entry-replaced',
     facts: [fact],
-    about: { index },
+    about: { index, term: history.committed.at(index)?.term },
     message: `${server.name} removes entry ${removed} from its log, although it is committed`,
     expected: `the committed entry ${removed}`,
     observed: entry === undefined ? 'no entry there' : positionName(entry.index, entry.term),

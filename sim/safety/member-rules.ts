@@ -197,10 +197,8 @@ function allowedStep(
   needsJoint: boolean,
 ): string | undefined {
   if (isJoint(before)) {
-    // Quorums meet as long as one half stays. Which nodes remain as learners makes no difference.
-    const stays = (half: readonly NodeId[]): boolean =>
-      areSameNodes(half, next.voters) || areSameNodes(half, next.outgoing);
-    return stays(before.voters) || stays(before.outgoing)
+    // Some libraries decide only now which of the old voters stay as learners.
+    return !isJoint(next) && areSameNodes(before.voters, next.voters)
       ? undefined
       : configurationText({ ...before, outgoing: [] });
   }

@@ -56,7 +56,9 @@ export function checkTermAndVote(history: History, server: Server, before: Vote,
     });
     return;
   }
-  const given = history.votes[server.id].get(term);
+  // A candidate's own vote may not have counted yet, but no design drops it.
+  const dropsOwn = !isStored && before.votedFor === server.id && votedFor === NOBODY;
+  const given = history.votes[server.id].get(term) ?? (dropsOwn ? server.id : undefined);
   if (term > before.term || given === undefined) return;
   if (!keepsVote(history, server, given, before) || keepsVote(history, server, given, now)) return;
   history.report('term-and-vote-monotone', server.id, {
