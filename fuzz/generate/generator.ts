@@ -3,7 +3,14 @@
 
 import { lackForStatement, parseStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
-import { checkGap, drawIsolatedQuorum, saltOf, SITUATIONS, type World } from '../../sim/index.ts';
+import {
+  CAPABILITIES,
+  checkGap,
+  drawIsolatedQuorum,
+  saltOf,
+  SITUATIONS,
+  type World,
+} from '../../sim/index.ts';
 import { NOWHERE } from '../language.ts';
 import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
@@ -194,8 +201,11 @@ export class Generator implements RandomStream {
   }
 }
 
+const CAPABILITY_COUNT = Object.keys(CAPABILITIES).length;
+
 /** What an implementation cannot do is drawn all the same, so that the other draws stay as they are. */
 function isCarriedOut({ raft: { about } }: World, fault: RandomFault, steps: Step): boolean {
+  if (about.can.size === CAPABILITY_COUNT) return true;
   if (!canDoFault(about, fault)) return false;
   return (
     typeof steps !== 'string' || lackForStatement(statementOf(steps).action, about) === undefined
