@@ -13,6 +13,7 @@ import type {
 import { designOf } from '../common/design.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
+import { mayVote } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { PropertyId } from '../common/properties.ts';
 import type { Listener, WorldView } from '../listener.ts';
@@ -188,8 +189,12 @@ export class SafetyChecker extends History implements Listener {
 
   private sentVote(sender: Server, { from, to, term }: VoteResponse): void {
     const { core } = sender;
-    // As long as a node stands for election, it counts on its own vote.
-    if (core?.currentTerm === term && core.role.kind === 'candidate')
+    // As long as a voter stands for election, it counts on its own vote.
+    if (
+      core?.currentTerm === term &&
+      core.role.kind === 'candidate' &&
+      mayVote(core.configuration, from)
+    )
       checkVote(this, from, term, from);
     checkVote(this, from, term, to);
     checkDurableVote(this, sender, term, to);
