@@ -69,13 +69,13 @@ async function planted(id: string): Promise<{ engine: ShrinkEngine; property: Pr
 }
 
 describe('a random run', async () => {
-  const { engine, property } = await planted('vote-not-persisted');
+  const { engine, property } = await planted('meta-loss-resets-term');
   const options = { property, lenient: true, clean, expect: true };
   const { best } = shrunk(engine, RANDOM_RUN, options);
 
   it('becomes a few lines that run as an ordinary file', () => {
     expect(best.statements).toBeLessThanOrEqual(
-      statementsOf(scenarioOf('vote-not-persisted')).length,
+      statementsOf(scenarioOf('meta-loss-resets-term')).length,
     );
     expect(statementsOf(best.text)).toHaveLength(best.statements);
     expect(best.text).not.toMatch(/^(plan|seed)/m);
