@@ -1,7 +1,8 @@
-// `npm run docs`: writes the generated parts of the pages, their pictures, and the schema of the
-// protocol.
+// `npm run docs`: writes the generated parts of the pages, their pictures, the schema of the protocol,
+// and what follows from it for the kits.
 
 import { writeFileSync } from 'node:fs';
+import { kitFiles } from '../kits/generated.ts';
 import { protocolSchema } from './protocol.ts';
 import { drawn, generated, GENERATED, PICTURES } from './tables.ts';
 
@@ -10,3 +11,4 @@ for (const { name, command } of PICTURES) {
   writeFileSync(`docs/pictures/${name}`, await drawn(command));
 }
 writeFileSync('docs/protocol.schema.json', await protocolSchema());
+for (const [path, text] of await kitFiles()) writeFileSync(path, text);
