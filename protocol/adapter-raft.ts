@@ -227,8 +227,12 @@ export class AdapterRaft implements Raft {
     throw Unsupported.of('damaged-memory');
   }
 
-  forgetLeader(): boolean {
-    throw Unsupported.of('forget-leader');
+  forgetLeader(node: Node, out: Output): boolean {
+    if (!this.about.can.has('forget-leader')) throw Unsupported.of('forget-leader');
+    const { leaderId: leader } = node;
+    if (act(node, { call: 'forgetLeader' }, out) !== undefined) return false;
+    out.events.push({ kind: 'leader-forgotten', leader });
+    return true;
   }
 
   setOptions(node: Node, options: Options): void {
@@ -320,7 +324,11 @@ function unfollowed(
   after: Options,
   { options }: Implementation,
 ): string | undefined {
-  const names = Object.keys(after) as (keyof Options)[];
+  // Twice the shortest timeout stands for the range that a library chooses itself.
+  const isDouble = after.electionTimeoutTicksMax === 2 * after.electionTimeoutTicksMin;
+  const names = (Object.keys(after) as (keyof Options)[]).filter(
+    (name) => name !== 'electionTimeoutTicksMax' || !isDouble,
+  );
   return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
 }
 

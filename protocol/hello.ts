@@ -9,7 +9,6 @@ const UNREPORTED = [
   'attach-refused',
   'attached',
   'checksum-mismatch',
-  'leader-forgotten',
   'learner-caught-up',
   'snapshot-refused',
   'source-lost',
@@ -81,6 +80,10 @@ function capabilitiesOf(
   const all = new Set<Capability>(can.filter((capability) => capability !== 'lost-messages'));
   if (fixed.preVote !== false) all.add('pre-vote');
   if (fixed.checkQuorum !== false) all.add('check-quorum');
+  // A library that cannot choose for each read uses its lease for all of them.
+  if (all.has('lease-reads')) all.add('reads-beside-leases');
+  if (fixed.leaseReads !== false && all.has('reads')) all.add('lease-reads');
+  if (fixed.jointConsensus !== true && all.has('changes')) all.add('single-changes');
   if (fixed.noOp !== false) all.add('no-op');
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');

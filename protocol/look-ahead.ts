@@ -82,7 +82,7 @@ export function callFor(node: MirroredNode, packet: AheadPacket): NodeCall {
 }
 
 export function readOf({ mirror }: MirroredNode, request: string, byLease: boolean): NodeCall {
-  const lease = byLease && mirror.adapter.about.can.has('lease-reads');
+  const lease = byLease && mirror.adapter.about.can.has('reads-beside-leases');
   return lease ? { call: 'read', request, lease } : { call: 'read', request };
 }
 

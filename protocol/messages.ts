@@ -279,7 +279,8 @@ export const CAPABILITIES = {
   progress: '`progress` in answers',
   'forced-campaigns': '`force` in the call `campaign`',
   'step-down': 'the call `stepDown`',
-  'lease-reads': '`lease` in the call `read`',
+  'forget-leader': 'the call `forgetLeader`',
+  'lease-reads': '`lease` in the call `read`, which chooses for each read',
   'changing-options': 'the call `configure`',
   'exact-leader': 'a stricter check: `leader` in the status is never that of an earlier term',
   'exact-snapshots':
@@ -520,6 +521,11 @@ export const CALLS = {
     'Starts an election now.',
   ),
   stepDown: call('stepDown', { node }, 'Makes a leader a follower in its term.'),
+  forgetLeader: call(
+    'forgetLeader',
+    { node },
+    'Makes a follower forget its leader, so that it answers candidates at once.',
+  ),
   configure: call(
     'configure',
     { node, options: OptionsSchema },

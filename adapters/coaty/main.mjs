@@ -4,7 +4,13 @@
 import { format } from 'node:util';
 import { discardLogger } from '@coaty/consensus.raft/ported/logger.js';
 import { SnapshotStatus } from '@coaty/consensus.raft/ported/node.js';
-import { CampaignType, Raft, RaftConfig, StateType } from '@coaty/consensus.raft/ported/raft.js';
+import {
+  CampaignType,
+  Raft,
+  RaftConfig,
+  ReadOnlyOption,
+  StateType,
+} from '@coaty/consensus.raft/ported/raft.js';
 import pb from '@coaty/consensus.raft/ported/raftpb/raft.pb.js';
 import { RawNode } from '@coaty/consensus.raft/ported/rawnode.js';
 import { MemoryStorage } from '@coaty/consensus.raft/ported/storage.js';
@@ -14,10 +20,18 @@ const ABOUT = {
   protocol: 2,
   name: '@coaty/consensus.raft',
   version: '1.0.0',
-  can: 'campaign timeouts changes joint-consensus learners transfer reads snapshots progress'.split(
-    ' ',
-  ),
-  options: ['electionTimeoutTicksMax', 'preVote', 'checkQuorum', 'batchSizeMax', 'inflightMax'],
+  can: [
+    ...['campaign', 'forced-campaigns', 'timeouts', 'transfer', 'exact-leader'],
+    ...['changes', 'joint-consensus', 'learners', 'reads', 'snapshots', 'progress'],
+  ],
+  options: [
+    'electionTimeoutTicksMax',
+    'preVote',
+    'checkQuorum',
+    'batchSizeMax',
+    'inflightMax',
+    'leaseReads',
+  ],
   contract: { removedLeader: 'keeps-leading', ids: 'never-reused' },
 };
 
@@ -76,6 +90,7 @@ class Node {
         maxInflightMsgs: options.inflightMax,
         preVote: options.preVote,
         checkQuorum: options.checkQuorum,
+        readOnlyOption: ReadOnlyOption[options.leaseReads ? 'ReadOnlyLeaseBased' : 'ReadOnlySafe'],
         disableProposalForwarding: true,
         logger: verbose ? loggerFor((line) => (this.out.log ??= []).push(line)) : discardLogger,
       }),
@@ -107,8 +122,10 @@ class Node {
     return this.raw.propose(data)?.message;
   }
 
-  campaign() {
-    this.raw.campaign();
+  campaign({ force }) {
+    // The library's only way to force an election is the message of a transfer.
+    if (force) this.step({ body: { type: pb.MessageType.MsgTimeoutNow, to: this.raw.raft.id } });
+    else this.raw.campaign();
   }
 
   timeout({ ticks }) {

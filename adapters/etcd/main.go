@@ -6,6 +6,8 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"go.etcd.io/raft/v3"
+
 	"whitewater/protocol"
 )
 
@@ -19,10 +21,11 @@ func main() {
 		Version:  version(),
 		Can: []string{
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
-			"snapshots", "progress",
+			"snapshots", "progress", "forced-campaigns", "exact-leader",
 		},
 		Options: []string{
 			"electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",
+			"leaseReads",
 		},
 		Contract: &protocol.Contract{
 			Configuration: "apply",
@@ -30,6 +33,9 @@ func main() {
 			RemovedLeader: removedLeader,
 			IDs:           "never-reused",
 		},
+	}
+	if _, ok := any(&raft.RawNode{}).(forgetter); ok {
+		about.Can = append(about.Can, "forget-leader")
 	}
 	if *isAsync {
 		about.Name += " with asynchronous writes"

@@ -24,6 +24,9 @@ var (
 	errIgnored   = errors.New("the library ignored it")
 )
 
+// forgetter is a RawNode from version 3.6 on.
+type forgetter interface{ ForgetLeader() error }
+
 // node is a RawNode and its storage, which has entries as soon as their write begins. Whitewater
 // decides when they are durable.
 type node struct {
@@ -101,6 +104,9 @@ func start(call *protocol.Call) (protocol.Node, error) {
 		Logger:                    &raft.DefaultLogger{Logger: logger},
 		DisableProposalForwarding: true, // clients find the leader themselves
 	}
+	if call.Options.LeaseReads {
+		config.ReadOnlyOption = raft.ReadOnlyLeaseBased
+	}
 	configure(&config)
 	var err error
 	n.RawNode, err = raft.NewRawNode(&config)
@@ -152,7 +158,16 @@ func (n *node) Do(call *protocol.Call) error {
 	case "transfer":
 		return n.transfer(call.To)
 	case "campaign":
+		if call.Force {
+			// The library's only way to force an election is the message of a transfer.
+			return n.Step(field(&pb.Message{Type: field(new(pb.MsgTimeoutNow)), To: field(new(idOf(n.id)))}))
+		}
 		return n.Campaign()
+	case "forgetLeader":
+		must(any(n.RawNode).(forgetter).ForgetLeader())
+		if n.statusNow().Leader >= 0 {
+			return errIgnored
+		}
 	case "timeout":
 		*n.timeout = call.Ticks
 		n.isSet = true

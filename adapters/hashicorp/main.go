@@ -24,8 +24,8 @@ func main() {
 	goroutines.Run(protocol.About{
 		Name:    "hashicorp raft",
 		Version: version(),
-		Can:     []string{"changes", "learners", "transfer", "reads", "snapshots", "lost-messages"},
-		Options: []string{"preVote"},
+		Can:     []string{"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "changing-options"},
+		Options: []string{"preVote", "batchEntriesMax"},
 		Fixed:   map[string]bool{"checkQuorum": true},
 		Contract: &protocol.Contract{
 			Configuration:        "append",
@@ -42,6 +42,7 @@ func configOf(host *goroutines.Host, options protocol.Options) *raft.Config {
 	config := raft.DefaultConfig()
 	config.LocalID, _ = namesOf(host.ID)
 	config.PreVoteDisabled = !options.PreVote
+	config.MaxAppendEntries = min(options.BatchEntriesMax, 1024) // the most that the library allows
 	config.LeaderLeaseTimeout = config.HeartbeatTimeout
 	config.TrailingLogs = *trailingLogs
 	config.ShutdownOnRemove = false

@@ -29,6 +29,7 @@ export const CAPABILITIES = {
   'exact-leader': 'forget the name of its leader as soon as a new term begins',
   'late-pre-votes': 'tell late pre-votes from those that it asked for last',
   'lease-reads': 'serve reads by a lease',
+  'reads-beside-leases': 'confirm some reads by a majority while it serves others by a lease',
   progress: 'say how far it has replicated to each peer',
   'read-only-peers': 'have read-only peers',
   recovery: 'restart survivors as a new cluster',
@@ -78,6 +79,11 @@ export function lacking(
   { can }: Implementation,
 ): Capability | undefined {
   return needs.find((capability) => !can.has(capability));
+}
+
+/** Whether a node with these options uses its lease for every read, however the client asks. */
+export function leasesAllReads({ can }: Implementation, { leaseReads }: Options): boolean {
+  return leaseReads && can.has('lease-reads') && !can.has('reads-beside-leases');
 }
 
 /** `etcd raft 3.7.0`. */

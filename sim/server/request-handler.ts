@@ -19,6 +19,7 @@ import {
   type Snapshot,
   staleTicks,
 } from '../../core/index.ts';
+import { leasesAllReads } from '../common/implementation.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { send } from '../send.ts';
@@ -66,7 +67,8 @@ function serveRead(
     answerRead(world, server, packet, query, staleTicks(core));
     return;
   }
-  const read = { packet, query, manner, readIndex: -1 };
+  const isLeased = leasesAllReads(world.raft.about, core.options);
+  const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
   server.reads.push(read);
   askForIndex(world, server, core, read);
 }

@@ -147,6 +147,8 @@ class CoreNode {
       }
       case 'stepDown':
         return core.stepDown(node, out);
+      case 'forgetLeader':
+        return core.forgetLeader(node, out) || { ok: false, reason: 'bound-by-lease' };
       case 'configure':
         node.options = core.completeOptions(call.options);
         return undefined;

@@ -13,8 +13,9 @@ type (
 )
 
 const (
-	SnapshotFinish  = raft.SnapshotFinish
-	SnapshotFailure = raft.SnapshotFailure
+	ReadOnlyLeaseBased = raft.ReadOnlyLeaseBased
+	SnapshotFinish     = raft.SnapshotFinish
+	SnapshotFailure    = raft.SnapshotFailure
 )
 
 var (

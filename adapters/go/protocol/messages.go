@@ -56,6 +56,8 @@ type Call struct {
 	State    string    `json:"state"`
 	Joins    bool      `json:"joins"`
 	Verbose  bool      `json:"verbose"`
+	Force    bool      `json:"force"`
+	Lease    bool      `json:"lease"`
 }
 
 // Options are the settings of the test. Times are in ticks.
@@ -67,6 +69,13 @@ type Options struct {
 	CheckQuorum             bool   `json:"checkQuorum"`
 	BatchSizeMax            uint64 `json:"batchSizeMax"`
 	InflightMax             int    `json:"inflightMax"`
+	// These are sent only if About lists them.
+	NoOp              bool `json:"noOp"`
+	JointConsensus    bool `json:"jointConsensus"`
+	BatchEntriesMax   int  `json:"batchEntriesMax"`
+	SnapshotChunkSize int  `json:"snapshotChunkSize"`
+	LeaseReads        bool `json:"leaseReads"`
+	LeaseDriftPercent int  `json:"leaseDriftPercent"`
 }
 
 // Members are the members of the cluster. Outgoing is empty unless a joint change is under way.

@@ -210,6 +210,13 @@ export interface StepDownCall {
   node: number;
 }
 
+/** Makes a follower forget its leader, so that it answers candidates at once. */
+export interface ForgetLeaderCall {
+  call: 'forgetLeader';
+  /** The node, by the number that `start` gave it. */
+  node: number;
+}
+
 /** Changes the settings of a node while it runs. */
 export interface ConfigureCall {
   call: 'configure';
@@ -281,6 +288,7 @@ export type Capability =
   | 'progress'
   | 'forced-campaigns'
   | 'step-down'
+  | 'forget-leader'
   | 'lease-reads'
   | 'changing-options'
   | 'exact-leader'
@@ -623,6 +631,7 @@ export type Call =
   | TransferCall
   | CampaignCall
   | StepDownCall
+  | ForgetLeaderCall
   | ConfigureCall
   | TimeoutCall
   | SnapshotCall

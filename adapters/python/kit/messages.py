@@ -206,6 +206,12 @@ class StepDownCall(TypedDict):
     node: int
 
 
+class ForgetLeaderCall(TypedDict):
+    call: Literal["forgetLeader"]
+    # The node, by the number that `start` gave it.
+    node: int
+
+
 class ConfigureCall(TypedDict):
     call: Literal["configure"]
     # The node, by the number that `start` gave it.
@@ -269,6 +275,7 @@ Capability = Literal[
     "progress",
     "forced-campaigns",
     "step-down",
+    "forget-leader",
     "lease-reads",
     "changing-options",
     "exact-leader",

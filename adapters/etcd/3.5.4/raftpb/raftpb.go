@@ -14,6 +14,7 @@ type (
 )
 
 const (
+	MsgTimeoutNow     = raftpb.MsgTimeoutNow
 	EntryNormal       = raftpb.EntryNormal
 	EntryConfChangeV2 = raftpb.EntryConfChangeV2
 )
