@@ -4,7 +4,7 @@
 
 export { currentName, OLD_NAMES } from './run/old-names.ts';
 export { explores } from './run/shows.ts';
-export { gapsWithoutLacks, lackForStatement, withoutLacks } from './run/requirements.ts';
+export { gapsWithoutLacks, lackForStatement, lacksFor, withoutLacks } from './run/requirements.ts';
 export type {
   Action,
   Amount,

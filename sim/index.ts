@@ -195,3 +195,4 @@ export {
   NEWEST_EDITION,
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
+export { rpcTicksOf } from './liveness/pace.ts';

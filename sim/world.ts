@@ -105,6 +105,8 @@ export class World implements WorldView {
   notes: string[] = [];
   /** What the run has left untested so far. Replaced, never changed. */
   gaps: readonly Gap[] = [];
+  /** The properties of a node that the scenario has remembered, by name. Replaced, never changed. */
+  marked: ReadonlyMap<string, unknown> | null = null;
   /** The last tick in which the scenario or a lost message interfered. */
   lastFaultAt = 0;
   /** Why the implementation did not start the nodes; null if it did. */
@@ -377,6 +379,7 @@ export class World implements WorldView {
     copy.tolerated = this.tolerated;
     copy.passedOver = this.passedOver.slice();
     copy.gaps = this.gaps;
+    copy.marked = this.marked;
     copy.notes = this.notes.slice();
     copy.lastFaultAt = this.lastFaultAt;
     copy.cause = this.cause;

@@ -16,6 +16,7 @@ import {
 import { compare } from './compare.ts';
 import { bounded, count, numbered } from './count.ts';
 import { event } from './event.ts';
+import { follows } from './follows.ts';
 import { has, quorum } from './has.ts';
 import { match } from './match.ts';
 import type { TermKind } from './term-kind.ts';
@@ -38,6 +39,7 @@ const kinds = {
   has,
   member,
   hears,
+  follows,
   link,
 };
 

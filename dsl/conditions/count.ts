@@ -143,7 +143,7 @@ function counted(term: Counted, scope: Scope): readonly Server[] {
     case 'have': {
       const command = textOf(which.command, scope);
       return servers.filter(
-        (server) => possesses(server, command, which.stage) === (which.not === null),
+        (server) => possesses(scope.world, server, command, which.stage) === (which.not === null),
       );
     }
     case 'are':

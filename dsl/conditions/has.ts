@@ -1,7 +1,7 @@
 // `0 has committed foo`, `quorum of {0 1 2} has foo`
 
-import { majorityOf } from '../../core/index.ts';
-import { whereIsCommand, commandText, whyNode, type Server } from '../../sim/index.ts';
+import { type Entry, majorityOf } from '../../core/index.ts';
+import { whereIsCommand, commandText, whyNode, type Server, type World } from '../../sim/index.ts';
 import { nodesOf, type Scope, textOf } from '../run/scope.ts';
 import { beforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
@@ -12,7 +12,7 @@ import { term } from './term-kind.ts';
 /** What follows `has`. */
 export const possessed = [
   { not: beforeValue(phrase('not')) },
-  { stage: beforeValue(oneOf('committed', 'applied')) },
+  { stage: beforeValue(oneOf('committed', 'applied', 'acknowledged')) },
   { command: value },
 ] as const;
 const possession = [{ selector }, 'has/have', ...possessed] as const;
@@ -53,18 +53,41 @@ export const quorum = term({
 function ownersOf({ selector, command, stage }: Possession, scope: Scope) {
   const ids = nodesOf(selector, scope);
   const text = textOf(command, scope);
-  return { ids, owners: ids.filter((id) => possesses(scope.world.node(id), text, stage)) };
+  return {
+    ids,
+    owners: ids.filter((id) => possesses(scope.world, scope.world.node(id), text, stage)),
+  };
 }
 
-/** Whether a node has a command in its log, at a stage if one is given. */
-export function possesses(server: Server, text: string, stage: Possession['stage']): boolean {
-  const { core } = server;
-  const last = stage === 'committed' ? core?.commitIndex : core?.lastApplied;
-  const limit = stage === null ? Infinity : (last ?? 0);
-  return entriesOf(server).some(
-    (entry) =>
-      entry.index <= limit && entry.kind === 'command' && commandText(entry.command) === text,
-  );
+/** Whether a node has a command in its log. At a stage, its snapshot counts too. */
+export function possesses(
+  world: World,
+  server: Server,
+  text: string,
+  stage: Possession['stage'],
+): boolean {
+  const limit = stage === null ? Infinity : lastIndexAt(stage, server, world);
+  const isIt = (entry: Entry | undefined): boolean =>
+    entry?.kind === 'command' && entry.index <= limit && commandText(entry.command) === text;
+  if (entriesOf(server).some(isIt)) return true;
+  const { committed, seen, generation } = world.checker;
+  if (stage === null || server.generation !== generation) return false;
+  const covered = Math.min(server.core?.log.baseIndex ?? 0, committed.length - 1);
+  for (let index = covered; index > 0; index -= 1) {
+    if (isIt(seen.at(index, committed.term[index])?.entry)) return true;
+  }
+  return false;
+}
+
+function lastIndexAt(
+  stage: NonNullable<Possession['stage']>,
+  { id, core }: Server,
+  world: World,
+): number {
+  if (stage !== 'acknowledged')
+    return (stage === 'committed' ? core?.commitIndex : core?.lastApplied) ?? 0;
+  const leader = world.leader();
+  return leader === undefined ? 0 : world.evidence.acknowledged(leader.core, id);
 }
 
 function hasSentence(term: Possession, scope: Scope): string {

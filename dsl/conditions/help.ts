@@ -5,8 +5,10 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   '0.state is leader': 'a property has a value; also `is not`, `<`, `<=`, `>`, `>=`',
   '0.term in {1 2}': 'a property has one of some values; also `not in`',
   'all.log match': 'the logs are identical',
-  '0 has foo': 'a log has a command; also `has not`, `has committed`, `has applied`',
+  '0 has foo':
+    'a log has a command; also `has not`, `has committed`, `has applied`, `has acknowledged`',
   'quorum of all has foo': 'the same is true of a majority of these nodes',
+  'all follow 0': 'nodes are in the term of a leader, and have stored and committed its log',
   'one leader': 'there is one leader in the highest term; also `no leader`',
   '2 followers': 'exactly so many nodes have a role; also `voters`, `learners`',
   'at least 3 nodes': 'so many nodes are up; also `at most`, `more than`, `fewer than`',

@@ -16,6 +16,7 @@ import {
   worldProperty,
 } from './properties.ts';
 import {
+  isMarked,
   isOfCluster,
   kindOf,
   mostAdvanced,
@@ -52,8 +53,8 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     );
     return undefined;
   }
-  checkPathSelector(path.selector, check);
-  if (first.text.toLowerCase() === STATE_MACHINE.toLowerCase()) {
+  if (!isMarked(path)) checkPathSelector(path.selector, check);
+  if (!isMarked(path) && first.text.toLowerCase() === STATE_MACHINE.toLowerCase()) {
     if (second !== undefined && third === undefined) return 'text';
     const message = 'write one key after `stateMachine`, such as `.data`';
     check.accept('unknown-property', (third ?? first).span, message);
@@ -95,6 +96,7 @@ export function describePath(path: Path, scope: Scope): string {
   const name = propertyText(path);
   const [only] = readings;
   if (only === undefined) return noMatchSentence(path.selector, scope);
+  if (isMarked(path)) return `marked.${name} is ${readingWords(kind, only)}`;
   if (readings.length === 1) {
     const whose = only.server === null ? '' : `${endpointName(only.server.id)}.`;
     return `${whose}${name} is ${readingWords(kind, only)}`;
@@ -139,6 +141,7 @@ export function explainPath(
   nodes: readonly (number | undefined)[],
   { world }: Scope,
 ): Explanation {
+  if (isMarked(path)) return { facts: [], cause: null };
   const ids = nodes.slice(0, NODES_EXPLAINED).flatMap((id) => id ?? mostAdvanced(world)?.id ?? []);
   const [first, second] = path.names;
   const property = second === undefined ? nodeProperty(first?.text ?? '') : undefined;

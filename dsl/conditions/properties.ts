@@ -109,6 +109,13 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     read: ({ core, disk }) => core?.log.lastIndex ?? disk.readableIndex,
   },
   {
+    name: 'lastTerm',
+    reads: 'number',
+    help: 'the term of its last entry',
+    topic: 'log',
+    read: ({ core, disk }) => core?.log.lastTerm ?? (disk.read().entries.at(-1) ?? disk.base).term,
+  },
+  {
     name: 'log',
     reads: 'terms',
     help: 'the terms of its entries, such as `[1 1 2]`',

@@ -19,6 +19,11 @@ export function isOfCluster({ selector }: Path): boolean {
   return selector.kind === 'word' && selector.text === STATE_MACHINE;
 }
 
+/** Whether a path is `marked.term` or the like, which `mark` has remembered. */
+export function isMarked({ selector }: Path): boolean {
+  return selector.kind === 'word' && selector.text.toLowerCase() === 'marked';
+}
+
 /** Reads a path: one value for each selected node. */
 export function readPath(path: Path, scope: Scope): readonly Reading[] {
   const { world } = scope;
@@ -30,6 +35,8 @@ export function readPath(path: Path, scope: Scope): readonly Reading[] {
       { server: null, value: server === undefined ? undefined : machineValue(server, first.text) },
     ];
   }
+  if (isMarked(path))
+    return [{ server: null, value: world.marked?.get(propertyText(path)) as Value }];
   const servers = nodesOf(path.selector, scope).map((id) => world.node(id));
   if (second !== undefined) {
     return servers.map((server) => ({ server, value: machineValue(server, second.text) }));

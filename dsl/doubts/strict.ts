@@ -214,5 +214,5 @@ function dependsOnMoment(action: Action): boolean {
 function mayBeIdle(action: Action): boolean {
   // Like `within`, a client's timeout is a limit that need not be reached.
   if (action.kind === 'set') return pathText(action.target).toLowerCase() !== 'client.timeout';
-  return !isCheck(action) && !/^(corrupt|diskLoses|wipe)/.test(action.kind);
+  return !isCheck(action) && !/^(corrupt|diskLoses|wipe|mark)/.test(action.kind);
 }

@@ -15,41 +15,56 @@ import {
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
 import type { Action, Term } from '../syntax/ast.ts';
+import type { Span } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
 
 /**
- * The first thing that an implementation lacks for a test. A plan goes on without what cannot be
+ * What an implementation lacks for a test, in the order of the text. A plan goes on without what cannot be
  * carried out, so only its `needs` lines count, and the logs that its nodes start with.
  */
-export function lackFor(
+export function* lacksFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
-): (Lack & { readonly line: number }) | undefined {
-  for (const { text, span } of test.needs) {
-    const lack = lackOf([text.toLowerCase() as Capability], about);
-    if (lack !== undefined) return { ...lack, line: span.line };
-  }
+): Generator<Lack & { readonly line: number }, undefined> {
+  const missing = (needs: readonly Capability[]) => needs.map((need) => lackOf([need], about));
+  const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
+    lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
+  for (const { text, span } of test.needs)
+    yield* at(span, missing([text.toLowerCase() as Capability]));
   if (isPlan) {
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
-    const lack = lackOf(hasLogs ? ['given-logs'] : [], about);
-    return lack && { ...lack, line: test.clusterSpan.line };
+    if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));
+    return;
   }
-  const ofSetup = lackOfSetup(clusterSetup(test), about);
-  if (ofSetup !== undefined) return { ...ofSetup, line: test.clusterSpan.line };
-  const statements = reachable(test.statements, test.define);
+  yield* at(test.clusterSpan, [lackOfSetup(setupFor(test, about), about)]);
+  const statements = reachable(test.statements, test.define).filter(
+    ({ action }) => action.kind !== 'check' || action.isForCore !== true,
+  );
   const assumptions = assumptionsOf(statements);
   for (const [offset, { action, span }] of statements.entries()) {
-    const lack =
-      lackOf(kinds.get(action.kind)?.needs?.(action) ?? [], about) ??
-      lackOfTerms(action, about) ??
-      lackOf(assumptions[offset], about);
-    if (lack !== undefined) return { ...lack, line: span.line };
+    yield* at(span, [
+      ...missing(kinds.get(action.kind)?.needs?.(action) ?? []),
+      lackOfTerms(action, about),
+      ...missing(assumptions[offset]),
+    ]);
   }
-  return undefined;
+}
+
+/** The cluster of a test, without the options that are asked for `if possible` and are not. */
+export function setupFor(test: TestCase, about: Implementation | undefined): ClusterSetup {
+  if (about === undefined) return clusterSetup(test);
+  const { cluster, variables } = test;
+  const setupWith = (options: typeof cluster.options): ClusterSetup =>
+    clusterSetup({ cluster: { ...cluster, options }, variables });
+  return setupWith(
+    cluster.options.filter(
+      (one) => one.kind !== 'setting' || !one.isOptional || !lackOfSetup(setupWith([one]), about),
+    ),
+  );
 }
 
 /** A test without the options and statements that an implementation cannot carry out. */

@@ -7,7 +7,7 @@ import type { Change } from './changes.ts';
 import type { Place } from './frames.ts';
 import { withValues } from './recording.ts';
 import type { Run, RunState } from './run.ts';
-import { numberOf } from './scope.ts';
+import { numberOf, ticksOf } from './scope.ts';
 
 /** A change that ends by itself. */
 interface TimedChange extends Change {
@@ -70,7 +70,7 @@ export class Schedule {
     const timing = {
       place: frames.pin(test.file, run.place),
       since: world.now,
-      ticks: numberOf(duration, run),
+      ticks: ticksOf(duration, run),
     };
     for (const change of changes()) {
       this.changes.set(change.key, [

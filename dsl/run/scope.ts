@@ -6,6 +6,7 @@ import {
   type Endpoint,
   newestConfiguration,
   NODES_MAX,
+  rpcTicksOf,
   type Server,
   type World,
 } from '../../sim/index.ts';
@@ -77,6 +78,20 @@ export function textOf(operand: Operand, { variables }: Pick<Scope, 'variables'>
 export function numberOf(operand: Operand, scope: Pick<Scope, 'variables'>): number {
   const value = resolved(operand, scope.variables);
   return value.kind === 'number' ? value.value : 0;
+}
+
+/** A length of time in ticks. A timeout is the longest election timeout of any node. */
+export function ticksOf(operand: Operand, scope: Scope): number {
+  const amount = numberOf(operand, scope);
+  if (!('unit' in operand)) return amount;
+  return amount * Math.max(...scope.world.nodes.map((one) => one.options.electionTimeoutTicksMax));
+}
+
+/** The ticks of `within`. A bound in timeouts also allows for one RPC that gets no response. */
+export function boundOf(operand: Operand, scope: Scope): number {
+  const { world } = scope;
+  const wait = 'unit' in operand ? rpcTicksOf(world, world.node(0).options) : 0;
+  return ticksOf(operand, scope) + Math.ceil(wait);
 }
 
 /** The ends of a range. A single number is both. */

@@ -18,7 +18,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { lackFor, lackForStatement } from './requirements.ts';
+import { lackForStatement, lacksFor, setupFor } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
 import { type Recording, withValues } from './recording.ts';
@@ -26,7 +26,6 @@ import type { Problem, TestResult } from './result.ts';
 import type { Invariant, RunOptions } from './run-options.ts';
 import type { Run, RunState } from './run.ts';
 import { type Scope, textOf } from './scope.ts';
-import { clusterSetup } from './setup.ts';
 import { showsTrace, waitsForCoverage } from './shows.ts';
 import type { Wait } from './waits.ts';
 import { Watcher } from './watcher.ts';
@@ -97,7 +96,7 @@ export class TestRun {
     this.watcher = new Watcher(this.state, this.outcome, (place) => this.execute(place, 'inside'));
     if (copied !== undefined) return;
     const { raft, startFailure } = this.state.world;
-    const lack = lackFor(test, raft.about, this.state.isPlan);
+    const lack = lacksFor(test, raft.about, this.state.isPlan).next().value;
     if (lack !== undefined) this.outcome.skip(lack);
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
@@ -462,7 +461,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
   const { stateMachine = options.machine, raft, disabled = [] } = options;
   const expected = test.expectedViolation?.name.toLowerCase();
   const world = new World({
-    ...clusterSetup(test),
+    ...setupFor(test, raft?.about),
     seed,
     edition: test.edition ?? options.edition,
     trace: options.trace === true || showsTrace(test),

@@ -18,7 +18,7 @@ import { errorOf } from './pending.ts';
 import type { Awaited } from './requests.ts';
 import type { Problem } from './result.ts';
 import type { Run } from './run.ts';
-import { numberOf } from './scope.ts';
+import { boundOf } from './scope.ts';
 import { NOTHING } from '../syntax/vocabulary.ts';
 
 /**
@@ -35,7 +35,7 @@ export function untilTick(tick: number): Wait {
 /** Waits until a condition is true, for `within` ticks at most. */
 export function untilTrue(condition: Condition, within: Operand | null, run: Run): Wait {
   const { place, outcome } = run;
-  const most = within === null ? DEFAULT_WAIT_TICKS : numberOf(within, run);
+  const most = within === null ? DEFAULT_WAIT_TICKS : boundOf(within, run);
   const marks = markEvents(condition, run.world);
   const since = run.world.now;
   return (world) => {

@@ -1,14 +1,22 @@
 import { recoversAlone } from '../conditions/alone.ts';
 import { holds, observe } from '../conditions/evaluate.ts';
 import { why } from '../conditions/why.ts';
-import { condition, several, statement } from '../syntax/index.ts';
+import { condition, laterFlag, several, statement } from '../syntax/index.ts';
+
+const NOT_CHECKED = {
+  kind: 'skipped',
+  code: 'checks/for-core',
+  text: 'checks that are `for core`',
+} as const;
 
 export const check = statement({
   family: 'conditions',
-  syntax: ['check', { condition }],
+  syntax: ['check', { condition }, { isForCore: laterFlag('for core') }],
   help: 'Fails the test unless a condition holds now.',
+  options: { 'for core': 'checks only the implementation that ships' },
   example: 'check all.log match',
-  act: ({ condition }, run) => {
+  act: ({ condition, isForCore }, run) => {
+    if (isForCore && !run.world.raft.about.can.has('core')) return run.world.noteGap(NOT_CHECKED);
     if (holds(condition, run)) return;
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({

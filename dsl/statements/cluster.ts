@@ -4,6 +4,7 @@ import {
   after,
   count,
   either,
+  laterFlag,
   list,
   listValue,
   newName,
@@ -22,7 +23,11 @@ const option = either({
   sessions: ['sessions', { count: count('the number of sessions', 1, 1_000_000, 'M') }],
   logs: ['logs', { logs: list(listValue) }],
   unsafeRejoin: ['unsafe rejoin'],
-  setting: [{ name: newName('OPTION') }, { value: setting }],
+  setting: [
+    { name: newName('OPTION') },
+    { value: setting },
+    { isOptional: laterFlag('if possible') },
+  ],
 });
 
 /** How the test sets it up is in `dsl/run/setup.ts`. */
@@ -36,6 +41,7 @@ export const cluster = statement({
   help: 'Starts a test with N nodes, n0 to n(N-1).',
   options: {
     'with OPTION VALUE': 'changes a setting of all nodes, such as `preVote off`',
+    'with OPTION VALUE if possible': 'the same, unless the implementation has no such choice',
     'with M learners': 'adds M nodes that do not vote',
     'with logs [TERM …] …': 'starts each node with a log, such as `[1 1 2]`',
     'with sessions M': 'limits client sessions to M instead of 1,000',

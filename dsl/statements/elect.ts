@@ -10,7 +10,7 @@ import {
 } from '../../sim/index.ts';
 import { eachNode, whyOfRole } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
-import { nodesOf, numberOf } from '../run/scope.ts';
+import { boundOf, nodesOf } from '../run/scope.ts';
 import type { Wait } from '../run/waits.ts';
 import { one, statement, within } from '../syntax/index.ts';
 
@@ -31,8 +31,9 @@ export const elect = statement({
     const [id] = nodesOf(node, run);
     if (hasWon(world, id)) return undefined;
     world.noteFault(id, 'elect', 'is to be elected: its rivals wait, and lose messages');
-    const most = bound === null ? ROUNDS * faults.electionRound(world) : numberOf(bound, run);
-    return run.wait(untilElected(id, world.now, most, run.state.isPlan));
+    const most = bound === null ? ROUNDS * faults.electionRound(world) : boundOf(bound, run);
+    const isPlan = run.state.isPlan || run.place.isGenerated === true;
+    return run.wait(untilElected(id, world.now, most, isPlan));
   },
 });
 

@@ -1,6 +1,7 @@
 // Every statement of the language, a line each.
 
 export { add } from './add.ts';
+export { aim } from './aim.ts';
 export { always } from './always.ts';
 export { atEvent } from './at-event.ts';
 export { after, atTick, every } from './at-tick.ts';
@@ -44,6 +45,7 @@ export { heal } from './heal.ts';
 export { hold } from './hold.ts';
 export { isolate } from './isolate.ts';
 export { lose } from './lose.ts';
+export { mark } from './mark.ts';
 export { needs } from './needs.ts';
 export { never } from './never.ts';
 export { noConvergence } from './no-convergence.ts';
@@ -71,9 +73,11 @@ export { settle } from './settle.ts';
 export { show } from './show.ts';
 export { shuffle } from './shuffle.ts';
 export { snapshot } from './snapshot.ts';
+export { source } from './source.ts';
 export { stepDown } from './step-down.ts';
 export { test } from './test.ts';
 export { tick, tickNode, tickTo, tickUntil } from './tick.ts';
+export { timeOut } from './time-out.ts';
 export { transfer } from './transfer.ts';
 export { use } from './use.ts';
 export { when, whenever } from './when.ts';

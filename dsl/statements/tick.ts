@@ -1,19 +1,19 @@
 import { noMatch } from '../run/each-node.ts';
-import { nodesOf, numberOf } from '../run/scope.ts';
+import { nodesOf, numberOf, ticksOf } from '../run/scope.ts';
 import { untilTick, untilTrue } from '../run/waits.ts';
-import { condition, count, node, optional, statement, within } from '../syntax/index.ts';
+import { condition, count, node, optional, statement, time, within } from '../syntax/index.ts';
 
 const ticks = count('the number of ticks');
 
 export const tick = statement({
   family: 'time',
-  syntax: ['tick', { count: optional(ticks) }],
+  syntax: ['tick', { count: optional(time('the number of ticks')) }],
   help: 'Lets one tick pass.',
-  options: { N: 'lets N ticks pass' },
+  options: { N: 'lets N ticks pass, or as in `tick 3 timeouts`, N longest election timeouts' },
   example: 'tick 20',
   isBetweenEvents: false,
   act: ({ count }, run) => {
-    const until = run.world.now + (count === null ? 1 : numberOf(count, run));
+    const until = run.world.now + (count === null ? 1 : ticksOf(count, run));
     run.wait(untilTick(until));
   },
 });

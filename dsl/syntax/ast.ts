@@ -12,7 +12,11 @@ import type { amount, link } from './values.ts';
 export type Operand =
   NumberOperand | WordOperand | StringOperand | ListOperand | RangeOperand | VariableOperand;
 
-export interface NumberOperand {
+/** A length of time is in ticks, unless it has this unit. */
+interface WithUnit {
+  readonly unit?: 'timeouts';
+}
+export interface NumberOperand extends WithUnit {
   readonly kind: 'number';
   /** The number; not exact, or infinite, when `text` has too many digits. */
   readonly value: number;
@@ -44,7 +48,7 @@ export interface RangeOperand {
   readonly span: Span;
 }
 /** `$name`: a parameter of a definition or a variable of a `for` line. */
-export interface VariableOperand {
+export interface VariableOperand extends WithUnit {
   readonly kind: 'variable';
   readonly name: string;
   readonly span: Span;

@@ -39,8 +39,11 @@ export function quoted(text: string): string {
 /** Replaces variables by their values, also inside lists and ranges. Unknown ones stay. */
 export function resolved(operand: Operand, variables: ReadonlyMap<string, Operand>): Operand {
   switch (operand.kind) {
-    case 'variable':
-      return variables.get(operand.name) ?? operand;
+    case 'variable': {
+      const value = variables.get(operand.name) ?? operand;
+      const { unit } = operand;
+      return unit === undefined || value.kind !== 'number' ? value : { ...value, unit };
+    }
     case 'list':
     case 'set':
       if (!operand.items.some((item) => item.kind === 'variable')) return operand;

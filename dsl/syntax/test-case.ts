@@ -39,6 +39,8 @@ export interface TestTemplate {
   readonly expectedViolation: { readonly name: string; readonly span: Span } | null;
   /** What its `needs` lines ask of the implementation. */
   readonly needs: readonly Name[];
+  /** The text of its `source` line. */
+  readonly source?: string | undefined;
 }
 
 /** One test: a template with one combination of `for` values. */
@@ -66,6 +68,7 @@ export interface Loop {
 /** What the lines above a `cluster of` say about its test. */
 class Header {
   name: string | null = null;
+  source: string | undefined;
   seed: Operand | null = null;
   readonly loops: Loop[] = [];
   convergence = true;
@@ -147,6 +150,7 @@ export class TestGrouper {
       plan: lines.has('plan'),
       expectedViolation,
       needs,
+      source: this.header.source,
     };
     this.takeDefinitions(this.open.number);
     this.header = new Header();

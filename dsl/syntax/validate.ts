@@ -2,7 +2,9 @@
 // their parameters get anywhere in the test.
 
 import { CAPABILITIES, findProperty, PROPERTIES, grouped } from '../../sim/index.ts';
-import type { Action, Definition, Operand, Statement } from './ast.ts';
+import { termsOf } from '../conditions/condition.ts';
+import { isMarked } from '../conditions/readings.ts';
+import type { Action, Definition, Operand, Statement, Term } from './ast.ts';
 import { isReserved, kinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { type Candidates, OperandChecker } from './operand-checker.ts';
@@ -84,6 +86,7 @@ export class TestValidator {
       eachStatement(definition.body, (statement) => checkStatement(statement, inside));
     }
     this.checkGolden(accept);
+    this.checkMarks(accept);
     this.warn();
   }
 
@@ -236,6 +239,20 @@ export class TestValidator {
     accept('unknown-command', span, `there is no command \`${text}\``, suggestion(text, names));
   }
 
+  private checkMarks(accept: Accept): void {
+    const { number, statements } = this.template;
+    for (const statement of statements) {
+      for (const { action } of reachable([statement], (name) =>
+        this.definitions.find(name, number),
+      )) {
+        if (action.kind === 'mark') return;
+        if (!('condition' in action) || !termsOf(action.condition).some(usesMark)) continue;
+        const message = '`marked` needs a `mark` line above it';
+        return accept('unknown-selector', statement.span, message, 'for example `mark 0`');
+      }
+    }
+  }
+
   private checkGolden(accept: Accept): void {
     if (this.template.seed !== null) return;
     eachStatement(this.template.statements, ({ action, span }) => {
@@ -245,6 +262,11 @@ export class TestValidator {
       accept('golden-seed', span, message, 'put a line such as `seed 42` above the `cluster of`');
     });
   }
+}
+
+function usesMark(term: Term): boolean {
+  if (term.kind === 'compare' && term.right.kind === 'path' && isMarked(term.right)) return true;
+  return 'names' in term && isMarked(term);
 }
 
 /** The values that each parameter may have. */

@@ -62,6 +62,19 @@ export const count = (
     by.count(one, what, least, typeof most === 'number' ? most : most(by.limits)),
   );
 
+/** A number of ticks, or of election timeouts: `20`, `3 timeouts`. */
+export const time = (what: string, least = 0): Part<Operand> => ({
+  ...made(
+    sequence([{ amount: count(what, least) }, { hasUnit: flag('timeouts/timeout') }]),
+    ({ amount, hasUnit }): Operand =>
+      hasUnit && (amount.kind === 'number' || amount.kind === 'variable')
+        ? { ...amount, unit: 'timeouts' }
+        : amount,
+    (amount) => ({ amount, hasUnit: 'unit' in amount }),
+  ),
+  form: 'N',
+});
+
 /** A share of the messages, in percent. */
 export const share = valueOf('P', 'count', operandText, (one, by) => by.share(one));
 
@@ -117,7 +130,7 @@ export const name = (
 export const duration = shared(
   optional(
     made(
-      sequence(['for', { ticks: count('the number of ticks', 1) }, 'ticks?']),
+      sequence(['for', { ticks: time('the number of ticks', 1) }, 'ticks?']),
       ({ ticks }) => ticks,
       (ticks) => ({ ticks }),
     ),
@@ -187,7 +200,7 @@ function propertiesText(names: readonly Name[]): string {
 export function pathText({ selector, names }: Path): string {
   return `${operandText(selector)}${propertiesText(names)}`;
 }
-export const within = shared(optional(after('within', count('the bound'))));
+export const within = shared(optional(after('within', time('the bound'))));
 
 /** The statement after a colon. The parser reads it by itself, and puts it in. */
 export const line: Part<Statement> = {

@@ -57,7 +57,12 @@ export function writeInto(draft: Draft, test: TestCase, gap: Gap, text: string):
   if (kind === 'tick' && action.kind === 'tickTo') {
     return { draft: draft.replace(line, 0, [`tick to ${tick}`, text]), line: line + 1 };
   }
-  if (kind === 'tick' && action.kind === 'tick' && action.count?.kind === 'number') {
+  if (
+    kind === 'tick' &&
+    action.kind === 'tick' &&
+    action.count?.kind === 'number' &&
+    !action.count.unit
+  ) {
     const passed = tick - since;
     const rest = draft
       .slice(line, line)[0]

@@ -1,0 +1,49 @@
+// `all follow 0`: nodes have caught up with a leader, whatever terms and indexes that took.
+
+import type { Server, World } from '../../sim/index.ts';
+import { nodesOf } from '../run/scope.ts';
+import { one, selector } from '../syntax/values.ts';
+import { NODES_EXPLAINED, namesOf, noMatchSentence } from './paths.ts';
+import { term } from './term-kind.ts';
+
+export const follows = term({
+  syntax: [{ selector }, 'follow/follows', { leader: one }],
+  check: ({ selector }, by) => by.nodesIn(selector),
+  holds({ selector, leader }, { scope, every, withoutNodes }) {
+    const { world } = scope;
+    const [ids, head] = [nodesOf(selector, scope), nodesOf(leader, scope).at(0)];
+    if (ids.length === 0 || head === undefined) return withoutNodes;
+    const fits = (id: number): boolean => whyNot(world.node(id), world.node(head), world) === null;
+    return every ? ids.every(fits) : ids.some(fits);
+  },
+  observe({ selector, leader }, scope) {
+    const { world } = scope;
+    const [ids, head] = [nodesOf(selector, scope), nodesOf(leader, scope).at(0)];
+    if (head === undefined) return [noMatchSentence(leader, scope)];
+    if (ids.length === 0) return [noMatchSentence(selector, scope)];
+    const reasons = ids.flatMap((id) => whyNot(world.node(id), world.node(head), world) ?? []);
+    if (reasons.length === 0) return [`${namesOf([head])} is followed by ${namesOf(ids)}`];
+    return [...new Set(reasons)].slice(0, NODES_EXPLAINED);
+  },
+  explain: () => ({ facts: [], cause: 'replication' }),
+});
+
+function whyNot({ name, core }: Server, leader: Server, { raft }: World): string | null {
+  if (leader.core?.role.kind !== 'leader') return `${leader.name} is not a leader`;
+  const { log, currentTerm, commitIndex } = leader.core;
+  const hasOwnEntry = log.lastTerm === currentTerm;
+  if (!hasOwnEntry && (raft.about.fixed.noOp ?? leader.options.noOp)) {
+    return `${leader.name} has no entry of its term`;
+  }
+  if (core === null) return `${name} is down`;
+  if (core.currentTerm !== currentTerm) return `${name} is not in the term of ${leader.name}`;
+  if (core !== leader.core && core.leaderId !== leader.id) {
+    return `${name} does not name ${leader.name} as its leader`;
+  }
+  if (core.log.lastIndex !== log.lastIndex || core.log.lastTerm !== log.lastTerm) {
+    return `the logs of ${name} and ${leader.name} end differently`;
+  }
+  // Entries of earlier terms wait for one of the leader's own (5.4.2).
+  const due = hasOwnEntry ? log.lastIndex : commitIndex;
+  return core.commitIndex < due ? `${name} has not committed entry ${due}` : null;
+}

@@ -1,0 +1,20 @@
+import { untilTrue } from '../run/waits.ts';
+import { condition, statement, text, within } from '../syntax/index.ts';
+
+export const aim = statement({
+  family: 'conditions',
+  syntax: ['aim for', { condition }, { within }, 'else', { remark: text('"REMARK"') }],
+  help: 'Waits for a state that not every design can reach. Without it, the test goes on, and the report has the remark.',
+  example: 'aim for one candidate within 3 timeouts else "no node campaigned"',
+  isBetweenEvents: false,
+  act: ({ condition, within, remark }, run) => {
+    const wait = untilTrue(condition, within, run);
+    const code = `state/${remark.text.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, '-')}`;
+    run.wait((world) => {
+      const answer = wait(world);
+      if (typeof answer === 'string') return answer;
+      world.noteGap({ kind: 'unchecked', code, text: remark.text });
+      return 'over';
+    });
+  },
+});

@@ -1,0 +1,18 @@
+import { NODE_PROPERTIES } from '../conditions/properties.ts';
+import { always } from '../run/each-node.ts';
+import { one, statement } from '../syntax/index.ts';
+
+export const mark = statement({
+  family: 'conditions',
+  syntax: ['mark', { node: one }],
+  help: 'Remembers the properties of a node, for comparisons such as `leader.term > marked.term`.',
+  example: 'mark 0',
+  act: ({ node }, run) =>
+    always([node], run, (id) => {
+      const { world } = run;
+      const shown = NODE_PROPERTIES.filter(
+        ({ needs }) => needs === undefined || world.raft.about.can.has(needs),
+      );
+      world.marked = new Map(shown.map(({ name, read }) => [name, read(world.node(id))]));
+    }),
+});
