@@ -44,6 +44,7 @@ export const CAPABILITIES = {
   'exact-snapshots': 'take snapshots and compact its log exactly as told',
   'single-changes': 'be limited to changes of one voter',
   'inner-state': 'show its timers, pipelines and other inner state',
+  core: 'stand in for the implementation that ships',
 } as const;
 
 /** Something that an implementation may be able to do. */
