@@ -18,13 +18,25 @@ import type { AppendRefusal, Message } from './messages.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { LogIndex, NodeId, RequestId, Term } from './types.ts';
 
+/** Hears that a list has grown by another `WATCHED_EVERY` items. It can throw to end the call. */
+type OnGrowth = (count: number) => void;
+
+const WATCHED_EVERY = 1024;
+
 /** A list that keeps its memory when cleared. Only `items[0..count)` are valid. */
 export class Bag<T> {
   readonly items: T[] = [];
   count = 0;
+  private readonly onGrowth: OnGrowth | undefined;
+
+  constructor(onGrowth?: OnGrowth) {
+    this.onGrowth = onGrowth;
+  }
 
   push(item: T): void {
     this.items[this.count++] = item;
+    if (this.count >= WATCHED_EVERY && this.count % WATCHED_EVERY === 0)
+      this.onGrowth?.(this.count);
   }
 
   clear(): void {
@@ -157,15 +169,23 @@ export const CORE_EVENT_KINDS: readonly CoreEvent['kind'][] = [
 export class Output {
   readonly write: Write = { needed: false, fromIndex: 0, snapshot: null, movesBase: false };
   /** To send at once. */
-  readonly messages = new Bag<Message>();
+  readonly messages: Bag<Message>;
   /** To send when this and all earlier writes are durable. */
-  readonly messagesAfterWrite = new Bag<Message>();
+  readonly messagesAfterWrite: Bag<Message>;
   /** Newly committed entries, in order. Each appears once between two restarts. */
-  readonly committed = new Bag<Entry>();
-  readonly reads = new Bag<ReadOutcome>();
-  readonly events = new Bag<CoreEvent>();
+  readonly committed: Bag<Entry>;
+  readonly reads: Bag<ReadOutcome>;
+  readonly events: Bag<CoreEvent>;
   /** Replaces the state machine before anything else is applied. Null if it stays. */
   install: Snapshot | null = null;
+
+  constructor(onGrowth?: OnGrowth) {
+    this.messages = new Bag(onGrowth);
+    this.messagesAfterWrite = new Bag(onGrowth);
+    this.committed = new Bag(onGrowth);
+    this.reads = new Bag(onGrowth);
+    this.events = new Bag(onGrowth);
+  }
 
   /** Notes that term or vote changed. */
   hardStateChanged(): void {

@@ -1,26 +1,21 @@
 // What stands around everything that a world does: failed assertions of the core become a
-// violation, and so does a tick that does not end. A world can also go on past what is known.
+// violation, and so does work that does not end. A world can also go on past what is known.
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
+import { EndlessCall, EndlessTick, reportEndlessCall, reportEndlessTick } from './bounds.ts';
 import { WORLD } from './common/endpoint.ts';
 import { crashFacts, findingOf, matchesFinding } from './common/finding.ts';
-import { grouped } from './common/grouped.ts';
 import { levelOf, propertyOf } from './common/properties.ts';
 import type { Violation } from './common/violation.ts';
 import type { World } from './world.ts';
-
-/** Leaves a tick in the middle, from wherever it goes in circles. */
-export class EndlessTick extends Error {}
 
 /** See `World.guarded`. */
 export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
   try {
     return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
-    if (error instanceof EndlessTick) {
-      reportEndlessTick(world);
-      return undefined;
-    }
+    if (error instanceof EndlessTick) return void reportEndlessTick(world);
+    if (error instanceof EndlessCall) return void reportEndlessCall(world);
     if (!(error instanceof AssertionFailure)) throw error;
     world.out.clear();
     world.reportViolation({
@@ -41,33 +36,6 @@ function runLeniently<Result>(world: World, run: (world: World) => Result): Resu
     (sentence, observed) => passOver(world, sentence, observed),
     () => run(world),
   );
-}
-
-function reportEndlessTick(world: World): void {
-  const most = grouped(world.eventsPerTick);
-  const { count } = world.network.wheel;
-  world.out.clear();
-  world.reportViolation({
-    property: 'assertion',
-    rule: 'endless-tick',
-    node: WORLD,
-    message: `a tick does not end: tick ${world.now} has more than ${most} events`,
-    expected: `at most ${most} events in one tick`,
-    observed: `${most} events; messages still in flight: ${grouped(count)}`,
-  });
-}
-
-/** More messages are in flight than any cluster has a use for. */
-export function reportFlood(world: World): void {
-  const count = grouped(world.network.wheel.count);
-  world.reportViolation({
-    property: 'assertion',
-    rule: 'flood',
-    node: WORLD,
-    message: `messages multiply without end: ${count} are in flight after tick ${world.now}`,
-    expected: 'no message that causes more than one other again and again',
-    observed: `${count} messages in flight`,
-  });
 }
 
 /** Notes a failed assertion that a lenient world does not stop for. */

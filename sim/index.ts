@@ -196,3 +196,4 @@ export {
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './liveness/pace.ts';
+export { reportEndlessExchange } from './bounds.ts';

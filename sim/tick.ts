@@ -4,7 +4,7 @@
 import { tickChaos } from './faults/chaos.ts';
 import { tickClients } from './clients/simulated-clients.ts';
 import { deliver } from './deliver.ts';
-import { reportFlood, EndlessTick } from './guard.ts';
+import { checkTraffic, extendTick } from './bounds.ts';
 import { completeDueWrites } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { endClogs } from './faults/links.ts';
@@ -15,9 +15,6 @@ import { endTick, takeTick } from './fast-path.ts';
 import type { Server } from './server/server.ts';
 import { tickCore } from './server/timers.ts';
 import type { World } from './world.ts';
-
-/** Messages in flight beyond which a run ends: a core that answers each with two fills the memory before long. */
-const IN_FLIGHT_MAX = 1_000_000;
 
 /** Everything that happens within a tick, in its order. */
 export function runTick(world: World): void {
@@ -43,7 +40,7 @@ export function runTick(world: World): void {
   if (wheel.countDue(now) > 0) deliverDue(world, now);
   if (world.isFast) endTick(world);
   else for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();
-  if (wheel.count > IN_FLIGHT_MAX && !world.halted) reportFlood(world);
+  if (!world.halted) checkTraffic(world);
 }
 
 /** Moves every clock by one tick of the world. */
@@ -96,7 +93,7 @@ function deliverDue(world: World, tick: number, precedesClocks = false): void {
     seen -= 1;
     const packet = wheel.takeDue(tick);
     if (packet === undefined) return;
-    if (world.eventOrdinal >= world.eventsMax) throw new EndlessTick();
+    if (world.eventOrdinal >= world.eventsMax) extendTick(world);
     deliver(world, packet, wheel.cause);
   }
 }
@@ -112,7 +109,7 @@ function deliverShuffled(world: World, tick: number, salt: Salt): void {
     }
     const packet = wheel.takeDue(tick);
     if (packet === undefined) return;
-    if (world.eventOrdinal >= world.eventsMax) throw new EndlessTick();
+    if (world.eventOrdinal >= world.eventsMax) extendTick(world);
     deliver(world, packet, wheel.cause);
   }
 }

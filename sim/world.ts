@@ -14,6 +14,7 @@ import {
   type NodeId,
   Output,
 } from '../core/index.ts';
+import { checkOutput, eventsAllowed } from './bounds.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { designOf } from './common/design.ts';
@@ -118,7 +119,9 @@ export class World implements WorldView {
   eventOrdinal = 0;
   /** Events that a tick may have. */
   readonly eventsPerTick: number;
-  /** The same inside a tick; between two ticks a scenario may do as much as it likes. */
+  /** Events that the last ticks have had beyond what is usual. */
+  surplusEvents = 0;
+  /** Events that the present tick may have; between two ticks a scenario may do as much as it likes. */
   eventsMax = NEVER;
   /** Called around events by whatever drives the world. Not part of its state; a copy has none. */
   beforeEvent: BeforeEvent | null = null;
@@ -129,7 +132,7 @@ export class World implements WorldView {
   /** Id of the last request that was sent. */
   lastMessageId = 0;
   /** One output for all calls of nodes: it is emptied after each. */
-  readonly out = new Output();
+  readonly out: Output = new Output((count) => checkOutput(this, count));
   /** The node as it was before the call. */
   readonly before = new Before();
 
@@ -274,7 +277,7 @@ export class World implements WorldView {
     if (this.halted) return;
     this.now += 1;
     this.eventOrdinal = 0;
-    this.eventsMax = this.eventsPerTick;
+    this.eventsMax = eventsAllowed(this);
     guarded(this, runTick);
     this.eventsMax = NEVER;
   }
@@ -384,6 +387,7 @@ export class World implements WorldView {
     copy.lastFaultAt = this.lastFaultAt;
     copy.cause = this.cause;
     copy.eventOrdinal = this.eventOrdinal;
+    copy.surplusEvents = this.surplusEvents;
     copy.lastMessageId = this.lastMessageId;
     return copy;
   }

@@ -22,6 +22,10 @@ export interface Edition {
   readonly stopsRemovedLeadersAtOnce: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
+  /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
+  readonly stopsEndlessExchanges: boolean;
+  /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
+  readonly spareEvents: number;
 }
 
 const EDITION_0_5: Edition = {
@@ -32,6 +36,8 @@ const EDITION_0_5: Edition = {
   fitsClusters: false,
   stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
+  stopsEndlessExchanges: false,
+  spareEvents: 10_000_000,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
@@ -44,6 +50,8 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     fitsClusters: true,
     stopsRemovedLeadersAtOnce: true,
     campaignsBreakLeases: false,
+    stopsEndlessExchanges: true,
+    spareEvents: 20_000,
   },
 };
 

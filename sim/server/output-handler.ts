@@ -13,7 +13,7 @@ import {
   type WritePosition,
 } from '../../core/index.ts';
 import { drawBetween } from '../common/random.ts';
-import { EndlessTick } from '../guard.ts';
+import { extendTick } from '../bounds.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
@@ -59,7 +59,7 @@ export function callNode<Result>(
 /** What follows a call. `world.before` must have been captured; `peer` is whose answer the call took, -1 for none. */
 export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
-  if (world.eventOrdinal > world.eventsMax) throw new EndlessTick();
+  if (world.eventOrdinal > world.eventsMax) extendTick(world);
   const { library } = world.raft;
   if (library !== undefined) takeNotices(world, server, core, library);
   for (let offset = 0; offset < on.called.length; offset++) {

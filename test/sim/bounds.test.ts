@@ -1,8 +1,8 @@
-// A tick ends even if a bug in the core makes nodes answer every message with another one.
+// A run ends even if a bug makes nodes send messages without end.
 
 import { describe, expect, it } from 'vitest';
 import { World, type WorldSetup } from '../../sim/index.ts';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { parseFile, runTest, TestRun } from '../../dsl/index.ts';
 
 /** Sends every message again in the tick in which it arrives, without end. */
 function circle(world: World): World {
@@ -105,5 +105,63 @@ describe('the limit', () => {
     for (let round = 0; round < 100; round += 1) world.tickNode(0);
     expect(world.eventOrdinal).toBeGreaterThan(100);
     expect(world.violations).toEqual([]);
+  });
+});
+
+it.each([false, true])('a call that sends without end is named, also if lenient: %s', (lenient) => {
+  const world = new World({ nodes: 3, seed: '1', lenient });
+  world.onArrival = (message) => {
+    for (;;) world.out.messages.push(message);
+  };
+  expect(untilHalted(world).violation).toMatchObject({
+    rule: 'endless-call',
+    message: 'a call of a node does not end: its list of messages has grown to 1,024',
+    why: [expect.stringMatching(/^the most frequent message is \S*vote-request from n\d to n\d$/)],
+  });
+});
+
+describe('in edition 0.6', () => {
+  const testOf = (text: string) =>
+    parseFile('a.raft', `edition 0.6\ncluster of 3\n${text}\n`, { read: () => undefined }).tests[0];
+
+  it('a tick ends after about 20,000 events', () => {
+    const { violation, eventOrdinal } = untilHalted(circling({ edition: '0.6' }));
+    expect([violation?.rule, eventOrdinal]).toEqual(['endless-tick', 20_120]);
+  });
+
+  it('steady traffic that nothing explains is a flood', () => {
+    const world = new World({ nodes: 3, seed: '1', edition: '0.6' });
+    const { wheel } = world.network;
+    world.onArrival = (message) => {
+      while (wheel.count < 1000) wheel.put(message, -1, world.now + 1, world.now);
+      return true;
+    };
+    expect(untilHalted(world).violation?.rule).toBe('flood');
+  });
+
+  it('a plan ends at a `settle` that gives up', () => {
+    const run = new TestRun(testOf('campaign 0\nsettle\nsettle'), { plan: true });
+    circle(run.scope.world);
+    while (!run.advance(100)) continue;
+    expect(run.result().failure?.message).toMatch(
+      /^messages go in circles: after 10,000 deliveries/,
+    );
+  });
+
+  it('a node may catch up on a long log entry by entry, within one tick', () => {
+    const lines = [
+      'set network.latency to 0',
+      'set batchEntriesMax to 1',
+      'elect 0',
+      'crash 2',
+      'repeat 12000',
+      'client a',
+      'tick 1',
+      'end',
+      'restart 2',
+      'tick 5',
+      'check 2.commitIndex > 12000',
+    ];
+    expect(runTest(testOf(lines.join('\n'))).failure).toBeUndefined();
   });
 });
