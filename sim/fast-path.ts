@@ -33,7 +33,7 @@ const AUDIENCE: readonly (readonly [keyof Events, readonly (keyof Listeners)[]])
   ['advanced', ['disruption', 'leases']],
   ['changed', ['checker', 'leadership', 'catchUps']],
   ['synced', ['checker']],
-  ['sent', ['evidence', 'disruption', 'checker', 'requests']],
+  ['sent', ['evidence', 'disruption', 'checker', 'requests', 'staleReads']],
   ['tickEnded', ['disruption', 'leadership', 'promotions', 'snapshots', 'requests', 'commits']],
 ];
 

@@ -1,6 +1,7 @@
 // Everything that listens to a world.
 
 import { ClientHistory } from './clients/client-history.ts';
+import { StaleReads } from './clients/stale-reads.ts';
 import { CoverageWatch } from './coverage/watch.ts';
 import { Evidence } from './evidence.ts';
 import type { Listener } from './listener.ts';
@@ -33,6 +34,7 @@ export function createListeners(world: World, { coverage, trace, off = [] }: Wor
     catchUps: world.raft.about.can.has('automatic-promotion') ? new CatchUpWatch(world) : null,
     requests: new RequestWatch(world),
     commits: new CommitWatch(world),
+    staleReads: new StaleReads(world),
   };
 }
 

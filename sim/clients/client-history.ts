@@ -15,9 +15,7 @@ import type {
   ViolationWindow,
 } from '../../linearizability/index.ts';
 import type { Listener } from '../listener.ts';
-import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { staleReadFacts } from './stale-reads.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;
@@ -48,8 +46,6 @@ export class ClientHistory implements Listener {
   records: HistoryRecord[] = [];
   /** By client: when the request under way was first sent. */
   sendings = new Map<number, FirstSending>();
-  /** By the name of a read that was allowed before all that it must see: the circumstances. */
-  staleReads = new Map<string, readonly string[]>();
   /** Sendings and endings so far. */
   private count = 0;
   private readonly world: World;
@@ -69,18 +65,6 @@ export class ClientHistory implements Listener {
     });
   }
 
-  readAllowed(server: Server, read: PendingRead): void {
-    const { request } = read.packet;
-    const sending = this.sendings.get(request.client);
-    if (sending === undefined || read.readIndex >= (sending.committedIndex ?? 0)) return;
-    if (this.world.clients.get(request.client)?.outstanding?.request.sequence !== request.sequence)
-      return;
-    this.staleReads.set(
-      requestName(request),
-      staleReadFacts(this.world, server, read, sending.answers ?? 0),
-    );
-  }
-
   requestEnded(ended: Ended): void {
     const { request, submittedAt, operation } = ended;
     this.count += 1;
@@ -94,7 +78,6 @@ export class ClientHistory implements Listener {
     const copy = new ClientHistory(world);
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
-    copy.staleReads = new Map(this.staleReads);
     copy.count = this.count;
     return copy;
   }
@@ -260,7 +243,7 @@ export function checkClientHistory(world: World): void {
   };
   const blamed = known.get(window.culprit);
   const facts = [window.culprit, ...window.operations]
-    .map((operation) => world.history.staleReads.get(words.name(operation)))
+    .map((operation) => world.listeners.staleReads.factsOf(words.name(operation)))
     .find((found) => found !== undefined);
   world.reportViolation({
     property: 'linearizability',

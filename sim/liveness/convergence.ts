@@ -29,6 +29,7 @@ import {
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallFacts } from './stall-facts.ts';
+import { Traffic } from './traffic.ts';
 import { unrecoverable } from './unrecoverable.ts';
 
 /**
@@ -71,6 +72,10 @@ export class Convergence {
   /** The read that was not answered last time, and when reads are tried again. */
   private unread: MissingRead | undefined;
   private readAt = 0;
+  /** What was sent in the last `listenTicks` before the deadline. Most clusters recover before then. */
+  private readonly traffic = new Traffic();
+  private readonly listenTicks: number;
+  private isListening = false;
 
   /**
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
@@ -82,6 +87,7 @@ export class Convergence {
     this.startedAt = world.now;
     this.longestTimeout = longestTimeout(this.servers);
     this.deadline = world.now + pendingTicks(world, this.servers) + usualTicks(world, this.servers);
+    this.listenTicks = usualTicks(world, this.servers) >> 1;
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
     // The newest configuration on a running node may differ from the newest committed one, for
@@ -130,6 +136,7 @@ export class Convergence {
   /** Moves the world by one tick and checks it. */
   advance(): ConvergenceState {
     if (this.state !== 'running') return this.state;
+    if (this.world.now === this.deadline - this.listenTicks) this.listen();
     this.world.tick();
     // A violation halts the world, so it can no longer converge. The report is about the violation.
     if (this.world.halted) this.state = 'stalled';
@@ -144,6 +151,12 @@ export class Convergence {
     let state = this.advance();
     while (state === 'running') state = this.advance();
     return state;
+  }
+
+  private listen(): void {
+    if (!this.isListening) this.world.listen(this.traffic);
+    this.isListening = true;
+    this.traffic.clear();
   }
 
   /** Notes whether the members have much left to copy, and whether clients are adding to it. */
@@ -197,7 +210,7 @@ export class Convergence {
 
   /** The same as a stable code, with the facts that tell its causes apart. */
   cause(): { readonly rule: string; readonly facts: readonly string[] } {
-    return { rule: this.lack().rule, facts: stallFacts(this.world, this.target) };
+    return { rule: this.lack().rule, facts: stallFacts(this.world, this.target, this.traffic) };
   }
 
   private lack(): { readonly rule: string; readonly missing: string } {

@@ -1,23 +1,27 @@
 // What tells one cause of a stall from another, as stable codes without nodes, indexes or ticks.
+// They name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { liveServers } from './electable.ts';
+import { electionFacts } from './election-facts.ts';
 import { longestTimeout } from './recovery-time.ts';
-import { isIdle } from './timing-requirement.ts';
+import type { Traffic } from './traffic.ts';
 
 /** A leader is new for so many of the longest election timeouts. */
 const NEW_TIMEOUTS = 5;
 
 /** The facts of a stalled world, sorted. `target`: the index that all members must have applied. */
-export function stallFacts(world: World, target: LogIndex): readonly string[] {
+export function stallFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
   const live = liveServers(world);
   const leader = world.currentLeader();
   const facts =
-    leader === undefined ? electionFacts(world, live) : leaderFacts(world, live, leader, target);
+    leader === undefined
+      ? electionFacts(world, live, traffic)
+      : leaderFacts(world, live, leader, target, traffic);
   return sorted(facts);
 }
 
@@ -43,36 +47,69 @@ function sorted(facts: Facts): readonly string[] {
 
 type Facts = readonly (string | false)[];
 
-function electionFacts(world: World, live: readonly Server[]): Facts {
-  const { configuration, index } = world.checker.committedConfiguration;
-  const able = live.filter((server) => couldLead(server, live));
-  const voters = live.flatMap(({ id, core }) => (mayVote(configuration, id) ? (core ?? []) : []));
-  const outdated = voters.some((node) => node.configurationIndex < index);
-  if (able.length === 0) return ['no-node-can-win', outdated && 'voter-has-old-members'];
-  return [
-    isIdle(world, able) ? 'possible-winner-does-not-campaign' : 'possible-winner-loses',
-    outdated && 'voter-has-old-members',
-  ];
-}
-
 function leaderFacts(
   world: World,
   live: readonly Server[],
   { core: leader, roleSince }: RunningServer,
   target: LogIndex,
+  traffic: Traffic,
 ): Facts {
   if (world.now - roleSince < NEW_TIMEOUTS * longestTimeout(live)) return ['leaders-change'];
   const { configuration, id, log } = leader;
   const members = live.flatMap(({ core }) =>
     core !== null && core.id !== id && isMember(configuration, core.id) ? core : [],
   );
-  const isStuck = target === 0;
-  const lags = members.map((member) =>
-    lagOf(member, leader, isStuck ? leader.commitIndex : target),
-  );
-  if (lags.some((lag) => lag !== false)) return lags;
+  const factsOf = (member: NodeView, index: LogIndex): Facts => {
+    const lag = lagOf(member, leader, index);
+    return lag === false ? [] : withExchange(lag, member, leader, traffic);
+  };
+  if (target > 0) {
+    const lags = members.flatMap((member) => factsOf(member, target));
+    if (lags.length > 0) return lags;
+  } else if (leader.commitIndex < log.lastIndex) {
+    // Only the voters without its last entry keep a leader from committing.
+    const holds = (node: NodeView): boolean =>
+      node.currentTerm === leader.currentTerm && node.log.holds(log.lastIndex, log.lastTerm);
+    const has = (voter: NodeId): boolean =>
+      voter === id || members.some((member) => member.id === voter && holds(member));
+    const lacking = members.filter((member) => mayVote(configuration, member.id) && !holds(member));
+    if (!hasMajority(configuration, has)) {
+      const lags = lacking.flatMap((member) => factsOf(member, log.lastIndex));
+      return lags.length > 0 ? lags : ['needs-voter-that-is-gone'];
+    }
+  }
   if (!mayVote(configuration, id)) return ['leader-is-no-voter'];
-  return [leader.commitIndex < log.lastIndex ? 'leader-does-not-commit' : 'log-is-committed'];
+  if (leader.commitIndex < log.lastIndex) return ['leader-does-not-commit'];
+  const refuses = traffic.from(id).some((one) => one.kind === 'client-response' && !one.answer.ok);
+  return ['log-is-committed', target === 0 && (refuses ? 'leader-refuses' : 'leader-is-silent')];
+}
+
+/** What a member lacks, with what passes between it and its leader. */
+function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: Traffic): Facts {
+  const requests = traffic.from(leader.id, member.id);
+  const answers = traffic.from(member.id, leader.id);
+  const appends = requests.filter((packet) => packet.kind === 'append-request');
+  const getsSnapshots = requests.some(({ kind }) => kind === 'snapshot-request');
+  if (appends.length === 0 && !getsSnapshots) return ['member-is-sent-nothing'];
+  if (!answers.some(({ kind }) => kind === 'append-response' || kind === 'snapshot-response')) {
+    const isStranger = !mayVote(member.configuration, leader.id);
+    return [lag, isStranger ? 'member-ignores-unknown-leader' : 'member-is-silent'];
+  }
+  if (member.currentTerm !== leader.currentTerm) return [lag, 'member-answers'];
+  const offers = appends.filter(({ entries }) => entries.length > 0);
+  if (answers.some((answer) => answer.kind === 'append-response' && !answer.success)) {
+    const covered = member.snapshot?.index ?? -1;
+    if (offers.some(({ prevLogIndex }) => prevLogIndex <= covered))
+      return [
+        'member-refuses-entries-at-its-snapshot',
+        member.log.lastIndex > covered ? 'it-has-later-entries' : 'its-log-ends-there',
+      ];
+    if (offers.some(({ prevLogIndex, prevLogTerm }) => member.log.holds(prevLogIndex, prevLogTerm)))
+      return ['member-refuses-entries-that-fit'];
+    if (!getsSnapshots) return [lag, 'leader-repeats-refused-request'];
+  }
+  if (getsSnapshots) return [lag, 'leader-repeats-snapshot'];
+  return [lag, offers.length > 0 ? 'leader-repeats-entries' : 'leader-sends-no-entries'];
 }
 
 /** The first thing that a member lacks. */

@@ -1,18 +1,36 @@
-// Stale reads of different causes are different findings, so that a known one hides no other.
+// Different causes are different findings, so that a known one hides no other.
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
 
-it.each([
-  ['leader-local-read-no-quorum', ['no-peer-answered', 'replaced-leader']],
-  ['readindex-before-noop-commit', ['no-commit-in-term']],
-  ['readindex-context-reuse', ['quorum-answered', 'replaced-leader']],
-  ['removed-leader-serves-readindex', ['no-leader']],
-  ['lease-kept-after-timeout-now', ['by-lease', 'no-peer-answered', 'replaced-leader']],
-])('%s has the facts %j', async (id, facts) => {
+const FINDINGS = {
+  'leader-local-read-no-quorum': 'stale-read: no-peer-asked replaced-leader',
+  'read-quorum-off-by-one': 'stale-read: answers-not-awaited replaced-leader',
+  'readindex-context-reuse': 'stale-read: quorum-answered replaced-leader',
+  'learner-counted-in-checkquorum-or-lease': 'stale-read: non-voter-answered replaced-leader',
+  'readindex-before-noop-commit': 'stale-read: no-commit-in-term',
+  'pending-reads-not-failed-on-stepdown': 'stale-read: read-from-earlier-term',
+  'removed-leader-serves-readindex': 'stale-read: no-leader',
+  'lease-kept-after-timeout-now': 'stale-read: after-transfer by-lease replaced-leader',
+  'lease-without-checkquorum': 'stale-read: by-lease lease-outlasts-timeout replaced-leader',
+  'lease-starts-at-acknowledgement': 'stale-read: by-lease quorum-answered replaced-leader',
+  'restarted-follower-forgets-lease-promise':
+    'stale-read: by-lease replaced-leader voter-restarted',
+  'snapshot-state-exit-needs-equality':
+    'member-behind: leader-repeats-snapshot member-lacks-entries',
+  'inflight-quota-leak': 'member-behind: leader-sends-no-entries member-lacks-entries',
+  'learners-are-sent-nothing': 'member-behind: member-is-sent-nothing',
+  'higher-term-response-ignored': 'member-behind: member-answers member-in-later-term',
+  'low-term-append-ignored-silently': 'member-behind: member-in-later-term member-is-silent',
+  'transfer-flag-never-cleared': 'no-write: leader-refuses log-is-committed',
+  'candidate-ignores-prevote': 'no-leader: lacks-pre-votes possible-winner-loses',
+  'prevote-without-log-check': 'no-leader: lacks-votes possible-winner-loses',
+};
+
+it.each(Object.entries(FINDINGS))('%s is found as %s', async (id, expected) => {
   const planted = await plantBug(loadBug(join(BUGS, id)));
-  const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true });
-  expect(failure?.finding).toMatchObject({ rule: 'stale-read', facts });
+  const found = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true }).failure?.finding;
+  expect(`${found?.rule}: ${found?.facts.join(' ')}`).toBe(expected);
 });

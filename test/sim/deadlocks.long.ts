@@ -6,7 +6,10 @@ import { describe, expect, test } from 'vitest';
 import { startAdapter } from '../../integrations/node/index.ts';
 import { run } from '../dsl/helpers.ts';
 
-describe.each(['dead-after-remove', 'majority-cannot-recover'])('%s', (name) => {
+describe.each([
+  ['dead-after-remove', 'needs-former-voter-that-is-ahead'],
+  ['majority-cannot-recover', 'new-voter-does-not-know'],
+])('%s', (name, fact) => {
   const text = readFileSync(`adapters/etcd/findings/${name}.raft`, 'utf8');
 
   test.for([
@@ -21,8 +24,9 @@ describe.each(['dead-after-remove', 'majority-cannot-recover'])('%s', (name) => 
     const varied = text.replace(/^cluster .*/m, (line) =>
       option === '' ? line : `${line}${line.includes('with') ? ',' : ' with'} ${option}`,
     );
-    const { verdict, gaps = [] } = run(varied, { raft });
+    const { verdict, failure, gaps = [] } = run(varied, { raft });
     expect(verdict).toBe(expected);
+    if (expected === 'stalled') expect(failure?.finding?.facts).toEqual([fact, 'no-node-can-win']);
     expect(gaps.filter(({ kind }) => kind === 'excused')).toEqual([]);
   });
 });

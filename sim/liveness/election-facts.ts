@@ -1,0 +1,57 @@
+// Why a stalled cluster has no leader, as facts of its finding.
+
+import type { NodeId } from '../../core/index.ts';
+import { hasMajority, mayVote } from '../common/majority.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { couldLead, isAhead, wouldSupport } from './electable.ts';
+import { isIdle } from './timing-requirement.ts';
+import type { Traffic } from './traffic.ts';
+
+/** How the election is stuck, and why. */
+export function electionFacts(world: World, live: readonly Server[], traffic: Traffic): string[] {
+  const able = live.filter((server) => couldLead(server, live));
+  if (able.length === 0) return ['no-node-can-win', obstacle(world, live)];
+  if (!isIdle(world, able)) return ['possible-winner-loses', defeat(able, live, traffic)];
+  const isLeaving = !able.some((server) => countsAsVoter(server, server.id));
+  return ['possible-winner-does-not-campaign', isLeaving ? 'its-removal-is-open' : 'it-is-a-voter'];
+}
+
+/** What stops the committed voters with the best log. Of several, the one that gets furthest counts. */
+function obstacle({ checker }: World, live: readonly Server[]): string {
+  const { configuration, index } = checker.committedConfiguration;
+  const voters = live.filter(({ id }) => mayVote(configuration, id));
+  const best = voters.filter((voter) => !voters.some((other) => isAhead(other, voter)));
+  if (best.every(({ core }) => (core?.configurationIndex ?? 0) >= index))
+    return 'members-are-known';
+  const willing = best.filter((voter) => countsAsVoter(voter, voter.id));
+  if (willing.length === 0) return 'new-voter-does-not-know';
+  const runs = (id: NodeId): boolean => live.some((server) => server.id === id);
+  return willing.some((voter) => hasQuorum(voter, runs))
+    ? 'needs-former-voter-that-is-ahead'
+    : 'needs-voter-that-is-gone';
+}
+
+/** How far the nodes that could win get. */
+function defeat(able: readonly Server[], live: readonly Server[], traffic: Traffic): string {
+  const voters = able.filter((server) => countsAsVoter(server, server.id));
+  if (voters.length === 0) return 'its-removal-is-open';
+  const isKnown = (candidate: Server): boolean =>
+    hasQuorum(candidate, (id) => {
+      const knows = live.some((voter) => voter.id === id && countsAsVoter(voter, candidate.id));
+      return knows && wouldSupport(id, candidate, live);
+    });
+  if (!voters.some(isKnown)) return 'voter-does-not-know-it';
+  const requests = voters.flatMap(({ id }) => traffic.from(id)).map(({ kind }) => kind);
+  if (requests.includes('append-request')) return 'leaders-change';
+  if (requests.includes('vote-request')) return 'lacks-votes';
+  return requests.includes('pre-vote-request') ? 'lacks-pre-votes' : 'asks-no-voter';
+}
+
+function countsAsVoter({ core }: Server, id: NodeId): boolean {
+  return core !== null && mayVote(core.configuration, id);
+}
+
+function hasQuorum({ core }: Server, counts: (id: NodeId) => boolean): boolean {
+  return core !== null && hasMajority(core.configuration, counts);
+}

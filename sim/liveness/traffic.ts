@@ -1,0 +1,38 @@
+// What the nodes of a stalled cluster still say to each other. It shows which of them is stuck.
+
+import type { Endpoint } from '../common/endpoint.ts';
+import type { Packet } from '../common/packet.ts';
+import type { Listener } from '../listener.ts';
+
+/** Packets that are kept for each link and kind. A stalled cluster repeats itself. */
+const KEPT = 4;
+
+/** The last packets of each kind. Requests with entries and refusals are kinds of their own here. */
+export class Traffic implements Listener {
+  private readonly packets = new Map<string, Packet[]>();
+
+  sent(packet: Packet): void {
+    const key = `${packet.from} ${packet.to} ${packet.kind} ${isRare(packet)}`;
+    this.packets.set(key, [...(this.packets.get(key) ?? []).slice(1 - KEPT), packet]);
+  }
+
+  /** Without `to`: to any receiver. */
+  from(from: Endpoint, to?: Endpoint): readonly Packet[] {
+    const all = [...this.packets.values()].flat();
+    return all.filter((packet) => packet.from === from && (to ?? packet.to) === packet.to);
+  }
+
+  clear(): void {
+    this.packets.clear();
+  }
+
+  copy(): null {
+    return null;
+  }
+}
+
+/** Whether heartbeats and their answers would crowd a packet out. */
+function isRare(packet: Packet): boolean {
+  if (packet.kind === 'append-request') return packet.entries.length > 0;
+  return packet.kind === 'append-response' && !packet.success;
+}
