@@ -97,6 +97,15 @@ Examples:
   whitewater run my-test.raft:4 --trace
   whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
 
+const SUITE_HELP = `
+Without --adapter, it tests the implementation that ships.
+
+Examples:
+  whitewater suite --adapter ./my-adapter
+  whitewater suite elections commit --adapter ./my-adapter --seeds 1..20
+  whitewater suite --adapter ./my-adapter --grep "Figure 8" --trace
+  whitewater suite --adapter ./my-adapter --known known.json --update-known`;
+
 const VIEW_HELP = `
 FILE is a .raft file, - for standard input, a trace from --trace-out, or the
 ticket of a random run. The page shows the first test that fails, or else the
@@ -223,7 +232,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
-  program
+  const run = program
     .command('run')
     .description(
       'Runs the tests in .raft files and explains each failure. PATH is a file, a folder to search, ' +
@@ -231,63 +240,25 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
         'test, add any of its line numbers: my-test.raft:12',
     )
     .summary('run tests')
-    .argument('[path...]', '', ['.'])
-    .option(
-      '-s, --seed <seed>',
-      'a number, a word, or `random` to draw one; a `seed` line in a file overrides it',
-      '1',
-    )
-    .addOption(
-      new Option(
-        '--seeds <range>',
-        'run each test with many seeds, such as 1..10000, and shrink its first failure',
-      )
-        .argParser(seedRange)
-        .conflicts(['seed', 'update', 'trace', 'traceForm', 'traceOut', 'request']),
-    )
-    .option('-g, --grep <text>', 'run only tests whose name contains this text', nonEmpty)
-    .option('--bail', 'stop at the first failure')
-    .addOption(
-      new Option('-u, --update', 'rewrite the expected output below `show` statements').conflicts([
-        'trace',
-        'traceForm',
-        'traceOut',
-        'request',
-        'checkDeterminism',
-      ]),
-    )
-    .option('--trace', 'print every event')
-    .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
-    .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
-    .option('--request <name>', 'show what happened to a request, such as c1.3')
-    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
-    .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
-    .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
-    .addOption(htmlOption().conflicts('update'))
-    .option('--strict', 'fail on lines without effect and checks that cannot fail')
-    .option('--check-determinism', 'run each test twice and compare')
-    .addOption(
-      new Option('--repl-on-failure', 'open a prompt at the first failure').conflicts([
-        'update',
-        'watch',
-        'json',
-        'reporter',
-      ]),
-    )
-    .addOption(editionOption())
-    .addOption(adapterOption())
-    .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
-    .addOption(causeOption())
-    .addOption(knownOption())
-    .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
-    .addOption(stderrOption())
-    .addOption(callsOption())
+    .argument('[path...]', '', ['.']);
+  withRunOptions(run)
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options) => {
       const { runCommand } = await import('./run/command.ts');
       onStatus(await runCommand(paths, options, host));
+    });
+  const suite = program
+    .command('suite')
+    .description(
+      'Runs the scenarios that hold for every Raft, and sums them up by topic. A failure means a defect.',
+    )
+    .summary('run the scenarios that ship on a library')
+    .argument('[topic...]', 'such as elections or snapshots (default: all)');
+  withRunOptions(suite)
+    .addHelpText('after', SUITE_HELP)
+    .action(async (topics, options) => {
+      const { suiteCommand } = await import('./suite/command.ts');
+      onStatus(await suiteCommand(topics, options, host));
     });
   program
     .command('view')
@@ -566,4 +537,61 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .argument('<shell>', 'bash, zsh, fish or powershell')
     .addHelpText('after', COMPLETE_HELP);
   return program;
+}
+
+/** Adds what `run` and `suite` take. */
+function withRunOptions(command: Command<[string[]]>) {
+  return command
+    .option(
+      '-s, --seed <seed>',
+      'a number, a word, or `random` to draw one; a `seed` line in a file overrides it',
+      '1',
+    )
+    .addOption(
+      new Option(
+        '--seeds <range>',
+        'run each test with many seeds, such as 1..10000, and shrink its first failure',
+      )
+        .argParser(seedRange)
+        .conflicts(['seed', 'update', 'trace', 'traceForm', 'traceOut', 'request']),
+    )
+    .option('-g, --grep <text>', 'run only tests whose name contains this text', nonEmpty)
+    .option('--bail', 'stop at the first failure')
+    .addOption(
+      new Option('-u, --update', 'rewrite the expected output below `show` statements').conflicts([
+        'trace',
+        'traceForm',
+        'traceOut',
+        'request',
+        'checkDeterminism',
+      ]),
+    )
+    .option('--trace', 'print every event')
+    .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
+    .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
+    .option('--request <name>', 'show what happened to a request, such as c1.3')
+    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
+    .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
+    .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
+    .addOption(htmlOption().conflicts('update'))
+    .option('--strict', 'fail on lines without effect and checks that cannot fail')
+    .option('--check-determinism', 'run each test twice and compare')
+    .addOption(
+      new Option('--repl-on-failure', 'open a prompt at the first failure').conflicts([
+        'update',
+        'watch',
+        'json',
+        'reporter',
+      ]),
+    )
+    .addOption(editionOption())
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
+    .addOption(stderrOption())
+    .addOption(callsOption());
 }

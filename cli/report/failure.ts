@@ -27,7 +27,7 @@ export function reportLook(out: Output, style: Style): ReportLook {
 }
 
 /** What is reported. Without a `replay` there is no command that shows it again. */
-export type Reported = Pick<TestOutcome, 'result' | 'difference'> & {
+export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite'> & {
   readonly replay: Replay | null;
 };
 
@@ -44,6 +44,7 @@ export function renderFailure(
   if (headline === undefined) return [];
   const mark = difference !== undefined || verdict === 'broken' ? '!' : '✗';
   const run = `${test} (seed ${seed}, ${counted(ticks, 'tick')}, hash ${hash})`;
+  const source = outcome.suite?.source;
   const runs = difference && [
     `first run   ${difference.first}`,
     `second run  ${difference.second}`,
@@ -55,7 +56,12 @@ export function renderFailure(
     replay === null
       ? []
       : [
-          ...renderFacts([[verdict, run]], columns, style, width),
+          ...renderFacts(
+            [...(source === undefined ? [] : [['source', source] as const]), [verdict, run]],
+            columns,
+            style,
+            width,
+          ),
           ...nextCommands(replay, failure, style),
         ],
   ];

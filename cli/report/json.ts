@@ -65,6 +65,7 @@ function testObject(outcome: TestOutcome): object {
     file,
     test,
     line,
+    ...outcome.suite,
     seed,
     verdict,
     ...(property === undefined ? {} : { property }),

@@ -4,9 +4,18 @@
 import { nameOf, type Step } from '../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
-import { counted, stepsOf, grouped, printable, replayLine, shortened } from '../../view/index.ts';
+import {
+  counted,
+  stepsOf,
+  grouped,
+  PLAIN,
+  printable,
+  replayLine,
+  shortened,
+} from '../../view/index.ts';
 import { type Account, accountLines } from './account.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
+import { suiteLines } from './suite.ts';
 
 /** The length at which a line becomes hard to read. */
 const LENGTH_MAX = 300;
@@ -39,11 +48,18 @@ export function createMarkdownReporter(out: Output): Reporter {
           ...(problem === undefined ? [] : ['', escaped(problem)]),
           ...(first === undefined ? [] : storyOf(first)),
           ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
+          ...suiteSection(summary),
           ...accountSection(summary),
         ]),
       );
     },
   };
+}
+
+function suiteSection({ suite }: RunSummary): string[] {
+  return suite === undefined
+    ? []
+    : ['', '```text', ...suiteLines(suite, PLAIN, 120).slice(0, -1), '```'];
 }
 
 function titleOf(summary: RunSummary, failed: number): string {

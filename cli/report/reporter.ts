@@ -44,6 +44,35 @@ export interface TestOutcome {
   readonly shrunk?: ShrunkFailure | undefined;
   /** With `--known`. */
   readonly known?: KnownMatch | undefined;
+  readonly suite?: SuitePlace | undefined;
+}
+
+/** Where a test stands in the suite, wherever the package is. */
+export interface SuitePlace {
+  readonly topic: string;
+  /** Such as `commit/figure-8.raft`. */
+  readonly scenario: string;
+  /** Its section of the paper or the thesis. */
+  readonly source: string | undefined;
+}
+
+export type TopicScore = { readonly topic: string } & Readonly<
+  Record<'passed' | 'failed' | 'known' | 'skipped', number>
+>;
+
+export interface SuiteSummary {
+  readonly topics: readonly TopicScore[];
+  readonly failures: readonly (SuitePlace & {
+    readonly test: string;
+    readonly level: string | undefined;
+  })[];
+  /** How many skipped `tests` need a feature, and how many it `unlocks` by itself. The most come first. */
+  readonly lacks: readonly {
+    readonly code: string;
+    readonly reason: string;
+    readonly tests: number;
+    readonly unlocks: number;
+  }[];
 }
 
 /** The smallest test found that fails like another one. */
@@ -79,6 +108,7 @@ export interface RunSummary extends Account {
   readonly updated: readonly string[];
   /** With `--seeds`: the range, all runs, and the tests that ran once because they have a `seed` line. */
   readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
+  readonly suite?: SuiteSummary | undefined;
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }

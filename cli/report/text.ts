@@ -36,6 +36,7 @@ import {
   type TestOutcome,
 } from './reporter.ts';
 import { sweepLines } from './shrunk.ts';
+import { suiteLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 
@@ -128,6 +129,8 @@ export class TextReporter implements Reporter {
     const report =
       isKnown && !isTraced ? [] : renderFailure(outcome, reportLook(out, style), details);
     if (report.length === 0) {
+      // The summary of the suite counts these.
+      if (outcome.suite !== undefined && !isTraced && outcome.path === undefined) return;
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
     } else {
       if (!isKnown) this.failed.push(outcome.result);
@@ -141,13 +144,15 @@ export class TextReporter implements Reporter {
     if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
     const { style } = this.options;
     const lines: string[] = this.spaced ? [] : [''];
-    lines.push(...this.skipLines());
-    // Skipped tests were just listed with their places.
+    const { suite } = summary;
+    if (suite === undefined) lines.push(...this.skipLines());
+    // Skipped tests have a list of their own.
     const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
     const account = accountLines({ ...summary, gaps });
     if (account.length > 0)
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
-    if (this.failed.length > 0 && this.tests > 1) {
+    if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width));
+    else if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ file, line, test }) =>
         printable(`  ${file}:${line}  ${test}`),
       );

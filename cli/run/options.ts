@@ -37,6 +37,8 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly isDrawn?: boolean;
   /** Run each test with these seeds instead, until one fails. */
   readonly seeds?: SeedRange | undefined;
+  /** Whether the files are those of the suite. */
+  readonly isSuite?: true | undefined;
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;

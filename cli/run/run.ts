@@ -27,6 +27,7 @@ import {
   type ShrunkFailure,
   type TestOutcome,
 } from '../report/reporter.ts';
+import { isInSuite, placeOf, Score } from '../suite/score.ts';
 import { checkDeterminism } from './determinism.ts';
 import { applyGolden } from './golden.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
@@ -95,6 +96,7 @@ class Run {
   private readonly tools: RunTools;
   private settings: RunSettings;
   private readonly tally: Tally;
+  private readonly score: Score;
   private readonly used = new Set<string>();
   /** Tests that `--grep` passed over. */
   private readonly passedOver: TestCase[] = [];
@@ -111,6 +113,7 @@ class Run {
     this.options = options;
     this.tools = tools;
     this.tally = new Tally(tools.host);
+    this.score = new Score(tools.engine.implementation);
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
     const folder = bug && resolve(tools.host.folder, bug);
@@ -156,6 +159,7 @@ class Run {
         ...counts,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
+        ...(this.options.isSuite && { suite: this.score.summary() }),
         status,
         runTwice,
       });
@@ -202,8 +206,10 @@ class Run {
   }
 
   private async runTests(loaded: LoadedFile, done: (outcome: TestOutcome) => void): Promise<void> {
-    const tests = pickTests(loaded, this.options.grep);
-    if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests);
+    const { grep, isSuite } = this.options;
+    const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
+    const tests = pickTests(loaded, grep).filter(isOffered);
+    if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
     for (const test of tests) {
       if (this.stopped) this.tally.notRun += 1;
       else {
@@ -221,7 +227,9 @@ class Run {
           if (!isAccepted(outcome))
             replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
         } finally {
-          done({ ...outcome, replay });
+          const suite = isSuite && placeOf(test, this.tools.host.folder);
+          if (suite !== undefined) this.score.count(test, suite, outcome);
+          done({ ...outcome, replay, suite });
         }
       }
     }

@@ -23,7 +23,7 @@ export const VARIANTS: Readonly<Record<number, readonly (Switch | 'paper')[]>> =
   17: ['log-end', 'silent-refusals'],
   18: ['sole-voter'],
   19: ['late-refusals', 'other-messages'],
-  20: ['no-timers', 'derived-heartbeat', 'pre-vote-at-start'],
+  20: ['no-timers', 'derived-heartbeat', 'pre-vote-at-start', 'required-calls'],
 };
 
 /** The designs of three libraries. They have none of their code, and none of their defects. */

@@ -1,10 +1,11 @@
-// `npm run designs`: each legal design must pass `check-adapter` and random runs.
+// `npm run designs`: each legal design must pass `check-adapter`, random runs and the suite.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
 import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
+import { failureLine, runSuite, suiteTests } from './suite.ts';
 import { failedConversations, randomRun, type Trial } from './trial.ts';
 
 const command = new Command('npm run designs --')
@@ -13,11 +14,21 @@ const command = new Command('npm run designs --')
   .option('--runs <n>', 'how many random runs to make of each design', natural, 1000)
   .option('--first <n>', 'the number of the first run', natural, 1)
   .option('--out <folder>', 'where to save runs that fail', 'whitewater-out/designs')
+  .option(
+    '--suite [pattern]',
+    'run the suite instead, or its files that match; --first is the seed',
+  )
   .parse();
-const { runs, first, out } = command.opts();
+const { runs, first, out, suite } = command.opts();
 const chosen = command.args.length > 0 ? command.args : DESIGNS;
 
-const failed = chosen.filter((design) => !passes(design, runsOf(design)));
+const tests = suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite));
+if (suite !== undefined && tests.length === 0)
+  command.error(`no file of the suite matches ${suite}`);
+
+const failed = chosen.filter((design) =>
+  suite === undefined ? !passes(design, runsOf(design)) : !passesSuite(design),
+);
 const { user, system } = process.cpuUsage();
 const seconds = Math.round((user + system) / 1e6);
 console.log(`${chosen.length - failed.length} of ${chosen.length} pass, CPU time: ${seconds} s`);
@@ -31,7 +42,7 @@ function runsOf(design: string): number {
 
 function passes(design: string, count: number): boolean {
   const create = () => createDesign(design);
-  const adapter = `"node .whitewater/designs/adapter.js ${design}"`;
+  const adapter = adapterOf(design);
   const conversations = failedConversations(create);
   for (const failure of conversations) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
   let passed = 0;
@@ -46,6 +57,26 @@ function passes(design: string, count: number): boolean {
   }
   console.log(`${design}: ${grouped(passed)} of ${grouped(count)} runs pass`);
   return conversations.length === 0 && passed === count;
+}
+
+function passesSuite(design: string): boolean {
+  const results = runSuite(() => createDesign(design), tests, `${first}`);
+  for (const result of results) {
+    const [{ file, line }, failure] = [result, failureLine(result)];
+    if (failure === undefined) continue;
+    report(
+      `${design}, ${failure}`,
+      `run ${file}:${line} --seed ${first} --adapter ${adapterOf(design)}`,
+    );
+  }
+  const ran = results.filter(({ verdict }) => verdict !== 'skipped').length;
+  const passed = results.filter(({ verdict }) => verdict === 'passed').length;
+  console.log(`${design}: ${passed} of ${ran} tests pass, ${tests.length - ran} skipped`);
+  return passed === ran;
+}
+
+function adapterOf(design: string): string {
+  return `"node .whitewater/designs/adapter.js ${design}"`;
 }
 
 function save({ run }: Trial): string {

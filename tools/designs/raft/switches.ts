@@ -49,6 +49,7 @@ const SWITCHES = {
   'no-timers': [],
   'derived-heartbeat': [],
   'pre-vote-at-start': ['always-pre-vote'],
+  'required-calls': ['blocking', 'never-pre-vote', 'never-check-quorum'],
 } as const;
 
 export type Switch = keyof typeof SWITCHES;
@@ -80,7 +81,8 @@ export function helloOf(on: Switches, version: string): HelloAnswer {
   const options = (['electionTimeoutTicksMax', 'preVote', 'checkQuorum'] as const).filter(
     (option) => !(option in fixed),
   );
-  return { protocol: 2, name: 'design', version, can, options, fixed, contract: contractOf(on) };
+  const offers = on.has('required-calls') ? { can: [], options: [] } : { can, options };
+  return { protocol: 2, name: 'design', version, ...offers, fixed, contract: contractOf(on) };
 }
 
 export function fixedOf(on: Switches): NonNullable<HelloAnswer['fixed']> {
