@@ -77,7 +77,7 @@ export { source } from './source.ts';
 export { stepDown } from './step-down.ts';
 export { test } from './test.ts';
 export { tick, tickNode, tickTo, tickUntil } from './tick.ts';
-export { timeOut } from './time-out.ts';
+export { nominate, timeOut } from './time-out.ts';
 export { transfer } from './transfer.ts';
 export { use } from './use.ts';
 export { when, whenever } from './when.ts';

@@ -22,6 +22,8 @@ export interface Edition {
   readonly stopsRemovedLeadersAtOnce: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
+  /** Sequences of random faults use `elect` if an implementation cannot be told to campaign. */
+  readonly electsWithoutCampaigns: boolean;
   /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
   readonly stopsEndlessExchanges: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
@@ -36,6 +38,7 @@ const EDITION_0_5: Edition = {
   fitsClusters: false,
   stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
+  electsWithoutCampaigns: false,
   stopsEndlessExchanges: false,
   spareEvents: 10_000_000,
 };
@@ -50,6 +53,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     fitsClusters: true,
     stopsRemovedLeadersAtOnce: true,
     campaignsBreakLeases: false,
+    electsWithoutCampaigns: true,
     stopsEndlessExchanges: true,
     spareEvents: 20_000,
   },

@@ -3,6 +3,7 @@
 // single faults seldom do.
 
 import type { NodeId } from '../../../core/index.ts';
+import { faults } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, ids, running, type Step } from '../context.ts';
 
@@ -68,6 +69,9 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     const able = among.filter((id) => world.node(id).isLive && world.node(id).state !== 'leader');
     if (able.length === 0) return null;
     const id = dice.pick(able);
+    if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
+      return `elect ${id} within ${faults.electionRound(world)}`;
+    }
     const isForced = dice.chance(forcedPercent);
     if (!isForced || world.raft.about.can.has('forced-campaigns')) {
       return [`campaign ${id}${isForced ? ' by force' : ''}`, 'settle'];
