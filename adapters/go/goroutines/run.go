@@ -7,7 +7,6 @@ import (
 	cryptorand "crypto/rand"
 	"math"
 	"math/rand/v2"
-	"os"
 	"runtime/debug"
 
 	"whitewater/protocol"
@@ -33,7 +32,8 @@ type Start func(host *Host, call *protocol.Call) (Library, error)
 func Run(about protocol.About, start Start) {
 	takeOverRuntime()
 	about.Protocol = 2
-	protocol.Serve(os.Stdin, os.Stdout, about, func(call *protocol.Call) (protocol.Node, error) {
+	input, output := protocol.Pipes()
+	protocol.Serve(input, output, about, func(call *protocol.Call) (protocol.Node, error) {
 		return startNode(start, call), nil
 	})
 }

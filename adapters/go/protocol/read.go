@@ -1,10 +1,22 @@
 package protocol
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
 )
+
+// readLine returns a line that is valid until the next one is read.
+func readLine(in *bufio.Reader) ([]byte, error) {
+	line, err := in.ReadSlice('\n')
+	if err != bufio.ErrBufferFull {
+		return line, err
+	}
+	line = bytes.Clone(line)
+	rest, err := in.ReadBytes('\n')
+	return append(line, rest...), err
+}
 
 // read fills in a call from its line.
 func (c *Call) read(line []byte) error {

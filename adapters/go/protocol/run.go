@@ -4,12 +4,11 @@ package protocol
 
 import (
 	"bufio"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"log"
-	"os"
+	"runtime"
 	"runtime/debug"
 	"slices"
 )
@@ -38,7 +37,9 @@ func (o *Output) isEmpty() bool {
 // Run answers calls until standard input ends. Start makes a node from what its disk holds.
 func Run(about About, start func(call *Call) (Node, error)) {
 	debug.SetGCPercent(1000) // there is little to collect, but often
-	Serve(os.Stdin, os.Stdout, about, start)
+	runtime.GOMAXPROCS(1)
+	input, output := Pipes()
+	Serve(input, output, about, start)
 }
 
 // Serve is Run with any input and output.
@@ -46,38 +47,38 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 	about.Protocol = max(about.Protocol, 1)
 	in := bufio.NewReaderSize(input, 1<<16)
 	out := bufio.NewWriterSize(output, 1<<16)
-	answers := json.NewEncoder(out)
-	answers.SetEscapeHTML(false)
+	var answer line
 	nodes := map[int]*running{}
 	call := &Call{}
 	for {
-		line, err := in.ReadBytes('\n')
+		text, err := readLine(in)
 		if err == io.EOF {
 			return
 		}
 		if err == nil {
-			err = call.read(line)
+			err = call.read(text)
 		}
 		if err != nil {
 			log.Fatal(err)
 		}
-		var answer any
+		answer = answer[:0]
 		switch call.Call {
 		case "hello":
-			answer = about
+			answer = answer.value("", about)
 		case "start":
 			nodes[call.Node] = &running{start: start}
-			answer = nodes[call.Node].answer(call)
+			answer = answer.output(nodes[call.Node].answer(call))
 		case "stop":
 			nodes[call.Node].release()
 			delete(nodes, call.Node)
-			answer = struct{}{}
+			answer = answer.output(&Output{})
 		case "tick":
-			answer = tick(nodes, call)
+			answer = answer.ticked(tick(nodes, call))
 		default:
-			answer = nodes[call.Node].answer(call)
+			answer = answer.output(nodes[call.Node].answer(call))
 		}
-		if err := answers.Encode(answer); err != nil {
+		answer[len(answer)-1] = '\n'
+		if _, err := out.Write(answer); err != nil {
 			log.Fatal(err)
 		}
 		// Several calls may come at once. Their answers go back together.
@@ -87,23 +88,18 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 	}
 }
 
-type ticked struct {
-	Ticks   int       `json:"ticks"`
-	Outputs []*Output `json:"outputs,omitempty"`
-}
-
 // tick moves the clocks of some nodes until the first tick after which one of them wants something.
-func tick(nodes map[int]*running, call *Call) (answer ticked) {
-	for answer.Ticks < call.Count && answer.Outputs == nil {
-		answer.Ticks++
+func tick(nodes map[int]*running, call *Call) (ticks int, outputs []*Output) {
+	for ticks < call.Count && outputs == nil {
+		ticks++
 		for _, number := range call.Nodes {
 			if out := nodes[number].answer(call); !out.isEmpty() {
 				out.Node = number
-				answer.Outputs = append(answer.Outputs, out)
+				outputs = append(outputs, out)
 			}
 		}
 	}
-	return answer
+	return ticks, outputs
 }
 
 type running struct {
