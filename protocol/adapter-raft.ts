@@ -38,8 +38,9 @@ import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
+import { type NodeCall, type Past, WRITTEN } from './past.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
-import type { NodeCall, Turn } from './remote-node.ts';
+import type { Turn } from './remote-node.ts';
 import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
 
@@ -53,8 +54,11 @@ export class AdapterRaft implements Raft {
   private readonly adapter: Adapter;
   /** Version 1 promised adapters that they get no impossible changes and transfers. */
   private readonly isFirstVersion: boolean;
+  /** The past of its nodes before they start. */
+  private readonly root: Past;
 
-  constructor(adapter: Adapter) {
+  constructor(adapter: Adapter, root: Past) {
+    this.root = root;
     this.adapter = adapter;
     this.about = adapter.about;
     this.isFirstVersion = adapter.hello.protocol === 1;
@@ -62,7 +66,7 @@ export class AdapterRaft implements Raft {
   }
 
   restoreNode(...parameters: Parameters<Raft['restoreNode']>): Node {
-    return startNode(this.adapter, ...parameters);
+    return startNode(this.adapter, this.root, ...parameters);
   }
 
   stopNode(node: Node): void {
@@ -79,8 +83,12 @@ export class AdapterRaft implements Raft {
     });
   }
 
-  workAhead(steps: readonly Ahead[], ticking: readonly Node[]): void {
-    workAhead(this.adapter, steps, ticking);
+  workAhead(
+    steps: readonly Ahead[],
+    ticking: readonly Node[],
+    writing: readonly Node[] = [],
+  ): void {
+    workAhead(this.adapter, steps, ticking, writing);
   }
 
   tick(node: Node, _electionTimeout: number, out: Output): void {
@@ -93,7 +101,7 @@ export class AdapterRaft implements Raft {
       remote.reach('tick');
     }
     for (const delivery of remote.deliveries) remote.ask({ call: 'delivered', ...delivery });
-    remote.deliveries = [];
+    if (remote.deliveries.length > 0) remote.deliveries = [];
     if (!this.isFirstVersion) ageTransfer(node);
     handOut(mirrored(node), out);
   }
@@ -109,11 +117,11 @@ export class AdapterRaft implements Raft {
     node.stableTerm = Math.max(node.stableTerm, term);
     if (node.log.holds(lastIndex, lastTerm)) node.stableIndex = lastIndex;
     const { remote, mirror } = mirrored(node);
-    const [count = 0, ...later] = mirror.writes;
-    mirror.writes = later;
+    const count = mirror.writes.at(0) ?? 0;
+    mirror.writes = mirror.writes.slice(1);
     mirror.writesDurable += count;
     for (let done = 0; done < count; done++) {
-      const { write } = remote.reach('written') ?? remote.ask({ call: 'written' });
+      const { write } = remote.reach('written') ?? remote.ask(WRITTEN);
       if (write !== undefined) this.countWriteInRow(mirrored(node));
     }
     handOut(mirrored(node), out);

@@ -6,7 +6,10 @@ import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
 import { implementationOf } from './hello.ts';
 import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
-import type { Asked } from './remote-node.ts';
+import { KnownPast, type Past, UNBORN } from './past.ts';
+
+/** Answers that are remembered are all forgotten when they take about this much memory. */
+const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
 
 /**
  * An adapter, which is replaced when it has failed. It has the nodes of one cluster at a time. The
@@ -17,8 +20,9 @@ export class Adapter implements RaftFactory {
   readonly hello: HelloAnswer;
   private readonly open: () => Connection;
   private connection: Connection | null;
-  /** The nodes that it has, by number, each with all that it was asked. */
-  readonly nodes = new Map<number, readonly Asked[]>();
+  private readonly isProcess: boolean;
+  /** The numbers of the nodes that it has. */
+  readonly nodes = new Set<number>();
   /** The most writes in a row that a call has led to. It makes guesses better, and decides nothing. */
   writesInRow = 1;
   private lastNumber = 0;
@@ -29,21 +33,36 @@ export class Adapter implements RaftFactory {
   constructor(open: () => Connection) {
     this.open = open;
     this.connection = open();
+    this.isProcess = this.connection.isProcess ?? false;
     this.hello = this.attempt(greet);
     this.about = this.attempt(() => implementationOf(this.hello));
   }
 
   begin(): Raft {
-    const calls = [...this.nodes.keys()].map((node) => ({ call: 'stop', node }) as const);
+    return this.beginAt(UNBORN);
+  }
+
+  remembering(): RaftFactory {
+    if (!this.isProcess) return this;
+    let root = new KnownPast();
+    const begin = (): Raft => {
+      if (root.tree.bytes > REMEMBERED_BYTES_MAX) root = new KnownPast();
+      return this.beginAt(root);
+    };
+    return { about: this.about, begin, end: () => this.end() };
+  }
+
+  private beginAt(root: Past): Raft {
+    const calls = [...this.nodes].map((node) => ({ call: 'stop', node }) as const);
     try {
-      this.connection?.repeat(calls);
+      if (calls.length > 0) this.connection?.callAll(calls);
     } catch {
       // The new cluster gets another adapter.
       this.end();
     }
     this.nodes.clear();
     this.isFirstAttempt = true;
-    return new AdapterRaft(this);
+    return new AdapterRaft(this, root);
   }
 
   /**
@@ -62,9 +81,10 @@ export class Adapter implements RaftFactory {
     }
   }
 
-  /** A number that no node had. */
-  nextNumber(): number {
+  /** A number that no node had, for one that is about to start. */
+  addNode(): number {
     this.lastNumber += 1;
+    this.nodes.add(this.lastNumber);
     return this.lastNumber;
   }
 

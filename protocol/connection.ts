@@ -5,6 +5,8 @@ import type { AnswerTo, Call } from './messages.ts';
 
 /** One adapter, from `hello` on. */
 export interface Connection {
+  /** Whether the adapter runs elsewhere. Then calls are slow, and it cannot change an answer later. */
+  readonly isProcess?: boolean;
   /**
    * Makes a call and waits for the answer, which has been checked. Errors: throws an
    * `AdapterFailure` if the adapter does not answer, or not as the protocol says.
@@ -12,7 +14,7 @@ export interface Connection {
   call<C extends Call>(call: C): AnswerTo<C['call']>;
   /** Makes several calls in one go, which is faster. */
   callAll<C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[];
-  /** Makes calls whose answers do not matter, because the same calls were answered before. */
+  /** Makes calls that were answered before, so their answers do not matter. They may wait for the next. */
   repeat(calls: readonly Call[]): void;
   /** Ends the adapter. Returns the last lines that it wrote for people. */
   end(): string;

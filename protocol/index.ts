@@ -13,4 +13,5 @@ export {
   PROTOCOL,
   type TickAnswer,
 } from './messages.ts';
+export { NOTHING } from './past.ts';
 export { type ConversationResult, type Exchange, rehearse, transcript } from './rehearsal/index.ts';

@@ -3,11 +3,10 @@
 import type { Message, Node, RequestId } from '../core/index.ts';
 import { type Ahead, type AheadPacket, wouldElectItself } from '../sim/index.ts';
 import type { Adapter } from './adapter.ts';
-import { AdapterFailure } from './connection.ts';
-import type { AdapterOutput, Call, TickAnswer } from './messages.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import type { Carried } from './mirror/packets.ts';
-import { addressed, type NodeCall, type RemoteNode, type Turn } from './remote-node.ts';
+import { type NodeCall, WRITTEN } from './past.ts';
+import { RoundTrip } from './round-trip.ts';
 import { commandData } from './translate.ts';
 
 /** The most ends of writes that are guessed for one packet. */
@@ -18,35 +17,28 @@ export function workAhead(
   adapter: Adapter,
   steps: readonly Ahead[],
   ticking: readonly Node[],
+  writing: readonly Node[],
 ): void {
-  const work: { remote: RemoteNode; asked: NodeCall; turn: Turn }[] = [];
-  for (const { node, packet, isDurable } of steps) {
+  const clocks = ticking.filter((node) => !isAhead(node) && !wouldElectItself(node));
+  if (steps.length + clocks.length === 0) return;
+  const trip = new RoundTrip();
+  for (const { node, packet, isDurable } of steps.filter((step) => !isAhead(step.node))) {
     const { remote } = node as MirroredNode;
     const turn = packet.kind === 'client-request' ? packet.request : packet;
-    work.push({ remote, asked: callFor(node as MirroredNode, packet), turn });
-    const writes = isDurable ? writesAfter(node, packet, adapter.writesInRow) : 0;
-    for (let count = 0; count < writes; count++)
-      work.push({ remote, asked: { call: 'written' }, turn: 'written' });
+    trip.add(remote, turn, callFor(node as MirroredNode, packet));
+    if (isDurable) trip.addWrites(remote, writesAfter(node, packet, adapter.writesInRow));
   }
-  const remotes = ticking
-    .filter((node) => !wouldElectItself(node))
-    .map((node) => (node as MirroredNode).remote)
-    .filter(({ isAheadOfClock }) => !isAheadOfClock);
-  if (work.length + remotes.length === 0) return;
-  const answers = adapter.ask((connection) => {
-    const calls: Call[] = work.map(({ remote, asked }) =>
-      addressed(remote.wake(connection), asked),
-    );
-    if (remotes.length > 0) {
-      const nodes = remotes.map((remote) => remote.wake(connection));
-      calls.push({ call: 'tick', nodes, count: 1 });
-    }
-    return connection.callAll(calls);
-  });
-  for (const [at, { remote, asked, turn }] of work.entries()) {
-    remote.guess({ turn, asked, output: answers[at] as AdapterOutput });
+  for (const node of clocks) trip.addTick((node as MirroredNode).remote);
+  for (const node of writing) {
+    const { remote, mirror } = node as MirroredNode;
+    const isNext = clocks.includes(node) && remote.deliveries.length === 0;
+    if (isNext && mirror.writes[0] > 0) trip.add(remote, 'written', WRITTEN);
   }
-  if (remotes.length > 0) takeTicks(remotes, answers[work.length] as TickAnswer);
+  trip.make(adapter);
+}
+
+function isAhead(node: Node): boolean {
+  return (node as MirroredNode).remote.answerAhead !== undefined;
 }
 
 /** How many writes may follow from a packet, one after the other. Guessing too many does no harm. */
@@ -88,19 +80,4 @@ export function readOf({ mirror }: MirroredNode, request: string, byLease: boole
 
 export function proposalOf(command: string, request: RequestId): NodeCall {
   return { call: 'propose', data: commandData(request, command) };
-}
-
-function takeTicks(remotes: readonly RemoteNode[], { ticks, outputs = [] }: TickAnswer): void {
-  const stranger = outputs.find(({ node }) => remotes.every(({ number }) => number !== node));
-  if (stranger !== undefined) {
-    const message = `the adapter answered \`tick\` for node ${stranger.node}, which was not asked`;
-    throw new AdapterFailure('unclear', message);
-  }
-  if (ticks !== 1) {
-    throw new AdapterFailure('unclear', `the adapter made ${ticks} ticks instead of 1`);
-  }
-  for (const remote of remotes) {
-    const output = outputs.find(({ node }) => node === remote.number);
-    remote.guess({ turn: 'tick', asked: 1, output });
-  }
 }

@@ -4,30 +4,34 @@ import type { Message, NodeId, RequestId } from '../core/index.ts';
 import { isSameRequest } from '../sim/index.ts';
 import type { Adapter } from './adapter.ts';
 import type { Connection } from './connection.ts';
-import type { AdapterOutput, Call } from './messages.ts';
-
-/** A call that is for one node, without the number of the node. */
-export type NodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
-  Call['call'],
-  'hello' | 'tick'
->];
-
-/** Something that a node was asked: a call, or a number of ticks. */
-export type Asked = NodeCall | number;
+import type { AdapterOutput } from './messages.ts';
+import {
+  addressed,
+  type Asked,
+  callsBetween,
+  leadsTo,
+  type NodeCall,
+  NOTHING,
+  type Past,
+  UNBORN,
+} from './past.ts';
 
 /** What the world comes to: a message, the request of a client, the end of a write, or a tick. */
 export type Turn = Message | RequestId | 'written' | 'tick';
 
-/** What a node did ahead of its turn. `output`: undefined if nothing came of it. */
+/** What a node did ahead of its turn. */
 interface Guess {
   readonly turn: Turn;
-  readonly asked: Asked;
-  readonly output: AdapterOutput | undefined;
+  readonly past: Past;
+  readonly output: AdapterOutput;
+  next: Guess | null;
 }
 
-/** A call with the number of its node. Most are steps, for which a spread would be too slow. */
-export function addressed(node: number, asked: NodeCall): Call<NodeCall['call']> {
-  return asked.call === 'step' ? { node, call: 'step', body: asked.body } : { node, ...asked };
+/** A node in the adapter. Copies share it, and the first that needs it takes it over. */
+interface Instance {
+  readonly number: number;
+  past: Past;
+  owner: RemoteNode | null;
 }
 
 /** A read gets a new name if the attempt before it has ended, which a guess cannot foresee. */
@@ -36,8 +40,6 @@ function readNameOf(asked: Asked | undefined): string | undefined {
 }
 
 export class RemoteNode {
-  /** Names the node in calls. The adapter may not have it, or it may have gone on as another copy. */
-  number = 0;
   /** What became of snapshots that it sent. The node learns it with its next tick. */
   deliveries: { readonly to: NodeId; readonly arrived: boolean }[] = [];
   /** Reads that it has not confirmed yet, by name. Those that are only expected have not begun. */
@@ -50,28 +52,29 @@ export class RemoteNode {
   /** What it wants done and was not handed out yet. */
   private outputs: AdapterOutput[] = [];
   /** What is expected to come next, and what the node has answered to it. */
-  private guesses: Guess[] = [];
-  /** Everything else since the start, so that a copy can be brought to the same state. */
-  private past: Asked[] = [];
-  /** Whether a copy has the same `past`. */
-  private isShared = false;
-  /** Whether nothing came of the last tick, so that the next one can be repeated together with it. */
-  private isQuiet = false;
+  private firstGuess: Guess | null = null;
+  private lastGuess: Guess | null = null;
+  /** Everything before that. */
+  private past: Past;
+  /** The adapter may have lost it, and it may be behind, or have gone another way. */
+  private instance: Instance = { number: 0, past: UNBORN, owner: null };
 
-  constructor(adapter: Adapter, name: string) {
+  constructor(adapter: Adapter, name: string, past: Past) {
     this.adapter = adapter;
     this.name = name;
+    this.past = past;
   }
 
   /** Another node in the same state. The adapter gets it once both are needed. */
   copy(): RemoteNode {
     this.goBack();
-    this.isShared = true;
-    return Object.assign(new RemoteNode(this.adapter, this.name), this, {
+    if (this.instance.owner === this) this.instance.owner = null;
+    return Object.assign(new RemoteNode(this.adapter, this.name, this.past), {
       deliveries: this.deliveries.slice(),
       reads: new Map(this.reads),
+      readCount: this.readCount,
       outputs: this.outputs.slice(),
-      guesses: [],
+      instance: this.instance,
     });
   }
 
@@ -102,93 +105,96 @@ export class RemoteNode {
   }
 
   stop(): void {
-    if (!this.isShared) this.adapter.stop(this.number);
+    if (this.instance.owner === this) this.adapter.stop(this.instance.number);
   }
 
   /** Makes a call. The answer is also among those to be handed out. */
   ask(call: NodeCall): AdapterOutput {
     this.goBack();
+    const known = this.past.find(call);
+    if (known !== undefined) return this.advance(known, known.answer);
     const output = this.adapter.ask((connection) =>
       connection.call(addressed(this.wake(connection), call)),
     );
-    this.note(call, output);
-    return output;
+    this.instance.past = this.past.add(call, output);
+    return this.advance(this.instance.past, output);
   }
 
-  /** Takes note of what the node has answered to something that is expected to come next. */
-  guess(guess: Guess): void {
-    this.guesses.push(guess);
+  /** Takes note of what the node has just answered to something that is expected to come next. */
+  guess(turn: Turn, asked: Asked, output: AdapterOutput): void {
+    this.instance.past = this.expected.add(asked, output);
+    this.addGuess({ turn, past: this.instance.past, output, next: null });
   }
 
-  /** Whether the node has taken the next tick already. */
-  get isAheadOfClock(): boolean {
-    return this.guesses.at(-1)?.turn === 'tick';
+  /** The same with an answer that is remembered. Returns whether there is one. */
+  recall(turn: Turn, asked: Asked): boolean {
+    const past = this.expected.find(asked);
+    if (past !== undefined) this.addGuess({ turn, past, output: past.answer, next: null });
+    return past !== undefined;
+  }
+
+  /** The last answer that the node gave ahead of its turn; undefined unless it is ahead. */
+  get answerAhead(): AdapterOutput | undefined {
+    return this.lastGuess?.output;
   }
 
   /** The world has come to something. Returns the answer if the node has given it already. */
   reach(turn: Turn, call?: NodeCall): AdapterOutput | undefined {
-    const { guesses } = this;
-    const [next] = guesses;
-    if (next?.turn !== turn || readNameOf(next.asked) !== readNameOf(call)) {
+    const guess = this.firstGuess;
+    if (guess?.turn !== turn || readNameOf(guess.past.asked) !== readNameOf(call)) {
       this.goBack();
       return undefined;
     }
-    const { asked, output } = next;
-    guesses.shift();
-    this.note(asked, output);
-    // The end of a write was expected in case there would be one.
-    while (guesses.at(0)?.turn === 'written' && output?.write === undefined) guesses.shift();
-    return output ?? {};
+    this.firstGuess = guess.next;
+    if (guess.next === null) this.lastGuess = null;
+    return this.advance(guess.past, guess.output);
   }
 
-  /** Hands out what the node wants done. */
-  take(): readonly AdapterOutput[] {
-    return this.outputs.splice(0);
+  /** Hands out the next thing that the node wants done. */
+  take(): AdapterOutput | undefined {
+    return this.outputs.shift();
   }
 
   /**
-   * Gets the node ready for a call, and returns its number. If the adapter does not have it, because it
-   * was replaced or because a copy has gone on, the node starts and is asked the same as before.
+   * Gets the node ready for a call, and returns its number. The adapter is asked what it has missed. If
+   * it was replaced, or a copy or a wrong guess has gone on, the node starts again for that.
    */
   wake(connection: Connection): number {
-    const { nodes } = this.adapter;
-    const isThere = nodes.get(this.number) === this.past;
-    if (this.isShared) {
-      this.past = this.past.slice();
-      this.isShared = false;
+    const { adapter, expected } = this;
+    const { number: node, past, owner } = this.instance;
+    if (!adapter.nodes.has(node) || !leadsTo(past, expected)) {
+      if (owner === this && adapter.nodes.delete(node)) connection.repeat([{ call: 'stop', node }]);
+      this.instance = { number: adapter.addNode(), past: UNBORN, owner: this };
     }
-    if (!isThere) this.number = this.adapter.nextNumber();
-    const node = this.number;
-    nodes.set(node, this.past);
-    if (isThere) return node;
-    const asked = [...this.past, ...this.guesses.map((guess) => guess.asked)];
-    connection.repeat(
-      asked.map((one) =>
-        typeof one === 'number'
-          ? { call: 'tick', nodes: [node], count: one }
-          : addressed(node, one),
-      ),
-    );
-    return node;
+    const { instance } = this;
+    if (instance.past !== expected) {
+      connection.repeat(callsBetween(instance.past, expected, instance.number));
+      instance.past = expected;
+    }
+    instance.owner = this;
+    return instance.number;
+  }
+
+  /** Its past once all guesses have come true. */
+  private get expected(): Past {
+    return this.lastGuess?.past ?? this.past;
+  }
+
+  private addGuess(guess: Guess): void {
+    if (this.lastGuess === null) this.firstGuess = guess;
+    else this.lastGuess.next = guess;
+    this.lastGuess = guess;
   }
 
   /** Returns to the state before all guesses, because something else comes next. */
   private goBack(): void {
-    if (this.guesses.length === 0) return;
-    this.guesses = [];
-    this.stop();
-    this.number = 0;
+    this.firstGuess = null;
+    this.lastGuess = null;
   }
 
-  private note(asked: Asked, output: AdapterOutput | undefined): void {
-    const { past, isQuiet } = this;
-    const last = past.at(-1);
-    if (typeof asked === 'number' && isQuiet && typeof last === 'number') {
-      past[past.length - 1] = last + asked;
-    } else {
-      past.push(asked);
-    }
-    this.isQuiet = typeof asked === 'number' && output === undefined;
-    if (output !== undefined) this.outputs.push(output);
+  private advance(past: Past, output: AdapterOutput): AdapterOutput {
+    this.past = past;
+    if (output !== NOTHING) this.outputs.push(output);
+    return output;
   }
 }

@@ -12,19 +12,21 @@ import type { Adapter } from './adapter.ts';
 import { type Call, SENT_IF_LISTED } from './messages.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
+import type { Past } from './past.ts';
 import { RemoteNode } from './remote-node.ts';
 import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
 
 /** `initial` has no members if the node joins. Errors: throws `Unsupported` if the adapter refuses. */
 export function startNode(
   adapter: Adapter,
+  root: Past,
   id: NodeId,
   options: Options,
   initial: Configuration,
   durable: DurableState,
   { members, commitIndex, seed, incarnation, state, isVerbose }: Boot,
 ): MirroredNode {
-  const remote = new RemoteNode(adapter, `${id}.${incarnation}`);
+  const remote = new RemoteNode(adapter, `${id}.${incarnation}`, root);
   const { snapshot, term, votedFor: vote, base, entries } = durable;
   const { snapshots, joiners } = designOf(adapter.about);
   const isFirstVersion = adapter.hello.protocol === 1;
@@ -54,6 +56,7 @@ export function startNode(
       currentTerm: term,
       stableTerm: term,
       isMirror: true,
+      waitingCommit: 0,
       remote,
       mirror: new Mirror(adapter, incarnation, { currentTerm: term, votedFor: vote, state }),
     },

@@ -7,11 +7,12 @@ import type { Node, NodeId } from '../core/index.ts';
 import { isClient } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import type { Ahead, AheadPacket } from './common/raft.ts';
-import { matches } from './network/network.ts';
-import { isDurableBy } from './server/output-handler.ts';
+import { drawBetween, type Salt } from './common/random.ts';
+import { linkKey, matches } from './network/network.ts';
+import { isDurableBy, syncsAtOnce } from './server/output-handler.ts';
 import { isRunning, type RunningServer, type Server } from './server/server.ts';
 import { isSnapshotDue } from './server/snapshot-policy.ts';
-import { ticksOnce } from './server/timers.ts';
+import { ticksDue } from './server/timers.ts';
 import type { World } from './world.ts';
 
 /** What comes next. */
@@ -24,58 +25,126 @@ interface Prospect {
   readonly writesUntil: number;
 }
 
+/** More packets than these are looked at only once, or the time would grow with their square. */
+const PACKETS_MAX = 200;
+
 /**
- * Lets nodes take what comes next. Returns the packets that were taken. A duplicated packet is among
- * them twice.
+ * Lets nodes take the packets that are due in a tick, and then a tick of their clocks if those move
+ * next. Returns after how many packets it is worth looking again.
  */
-export function lookAhead(
-  world: World,
-  { due, ticking, writesUntil }: Prospect,
-): readonly Packet[] {
+export function lookAtDue(world: World, tick: number, precedesClocks: boolean): number {
+  const { network, shuffle, nodes } = world;
+  const count = network.wheel.countDue(tick);
+  if (count === 0) return 0;
+  // Without latency, what nodes send now still arrives in this tick.
+  const isAllKnown = network.latencyMin > 0;
+  if (shuffle !== null && (!isAllKnown || count > PACKETS_MAX)) return count;
+  const listed = network.wheel.dueIn(tick);
+  const due = shuffle === null ? listed : inDrawnOrder(world, listed, shuffle.deliveries);
+  const ticking = precedesClocks && isAllKnown && due.length === count ? nodes : [];
+  return lookAhead(world, { due, ticking, writesUntil: tick });
+}
+
+/** Lets nodes take what comes next. Returns after how many packets it is worth looking again. */
+export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect): number {
   const steps: Ahead[] = [];
   /** Nodes that may get something in between. */
-  const waiting = new Set<NodeId>();
-  for (const packet of due) {
+  const waiting: NodeId[] = [];
+  let seen = due.length;
+  for (let offset = 0; offset < due.length; offset++) {
+    const packet = due[offset];
     const { to } = packet;
-    if (isClient(to) || packet.kind === 'client-response' || waiting.has(to)) continue;
+    if (isClient(to) || packet.kind === 'client-response') continue;
     const server = world.nodes[to];
     if (!isRunning(server) || !arrives(world, server, packet)) continue;
-    if (packet.kind !== 'other' && isCertain(world, packet)) {
+    if (waiting.includes(to)) seen = Math.min(seen, offset);
+    else if (packet.kind !== 'other' && isCertain(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
       steps.push({ node: server.core, packet, isDurable });
-      if (!mayInterrupt(world, server)) continue;
-    }
-    waiting.add(to);
+      if (mayInterrupt(world, server)) waiting.push(to);
+    } else waiting.push(to);
   }
   const clocks: Node[] = [];
+  const writing: Node[] = [];
   for (const server of ticking) {
-    if (!isRunning(server) || waiting.has(server.id) || !ticksOnce(world, server)) continue;
+    const ticks = ticksDue(world, server);
+    if (ticks === 0 || !isRunning(server) || waiting.includes(server.id)) continue;
     clocks.push(server.core);
+    if (ticks === 1 && endsWriteNext(world, server)) writing.push(server.core);
   }
-  if (steps.length + clocks.length > 0) world.raft.workAhead?.(steps, clocks);
-  return steps.map(({ packet }) => packet);
+  if (steps.length + clocks.length > 0) world.raft.workAhead?.(steps, clocks, writing);
+  const looksAgain =
+    seen < due.length && due.length <= PACKETS_MAX && !due.slice(seen).some(isRead);
+  return looksAgain ? seen : due.length;
+}
+
+/** The order of shuffled packets, up to a read, or to where the end of a write may change the draws. */
+function inDrawnOrder(world: World, due: readonly Packet[], salt: Salt): readonly Packet[] {
+  const { now, eventOrdinal } = world;
+  const order = due.slice();
+  for (let offset = 0; offset < order.length; offset++) {
+    const last = order.length - offset - 1;
+    const drawn = offset + drawBetween(salt, now, eventOrdinal + offset, 0, last);
+    const packet = order[drawn];
+    order[drawn] = order[offset];
+    order[offset] = packet;
+    if (isRead(packet)) return order.slice(0, offset);
+    if (isClient(packet.to)) continue;
+    const server = world.nodes[packet.to];
+    const isPrompt = !syncsAtOnce(world, server) && isDurableBy(world, server, now);
+    if (isPrompt || hasDueWrite(world, server)) return order.slice(0, offset + 1);
+  }
+  return order;
 }
 
 /** Whether a packet gets to its node, as far as the network and the server can tell now. */
 function arrives({ network }: World, { isLive }: Server, packet: Packet): boolean {
-  if (!isLive || (network.hasCuts && network.isCut(packet.from, packet.to))) return false;
-  if (network.rules.some(({ filter }) => matches(filter, packet))) return false;
+  if (!isLive || (network.hasObstacles && isInTheWay(network, packet))) return false;
   // A server answers stale reads without its node.
-  return !('ask' in packet && packet.ask.kind === 'read' && packet.ask.manner === 'stale');
+  return !(
+    packet.kind === 'client-request' &&
+    packet.ask.kind === 'read' &&
+    packet.ask.manner === 'stale'
+  );
+}
+
+function isInTheWay(network: World['network'], packet: Packet): boolean {
+  const { from, to } = packet;
+  if (network.isCut(from, to) || network.clogs.untilOf(linkKey(from, to)) !== undefined)
+    return true;
+  return network.rules.some(({ filter }) => matches(filter, packet));
 }
 
 /** Whether the call is known that follows from a packet. */
 function isCertain({ nodes, generation, onArrival }: World, packet: AheadPacket): boolean {
   if (packet.kind === 'client-request') {
-    return packet.ask.kind === 'command' || packet.ask.kind === 'read';
+    return packet.ask.kind === 'command' || isRead(packet);
   }
   // Nodes that came back, or were left behind, do not get everything.
   const isOld = generation > 0 || nodes[packet.to].options.memberAfterIndex > 0;
   return onArrival === null && !isOld;
 }
 
+/**
+ * Reads that are guessed can be refused in another order, on which stored tickets rely. So they are
+ * guessed only in the first look at packets that are not shuffled.
+ */
+function isRead(packet: Packet): boolean {
+  return packet.kind === 'client-request' && packet.ask.kind === 'read';
+}
+
 /** Whether a server may call its node after a packet: at the end of a write, or with a snapshot. */
-function mayInterrupt(world: World, { core, disk }: RunningServer): boolean {
-  if (disk.pending.some((write) => write.due <= world.now)) return true;
-  return isSnapshotDue(world, core, core.log.lastIndex);
+function mayInterrupt(world: World, server: RunningServer): boolean {
+  const { core } = server;
+  return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
+}
+
+function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): boolean {
+  return pending.length > 0 && pending[0].due <= now && fullSince < 0;
+}
+
+/** Whether the call after a node's tick says that a write is durable. */
+function endsWriteNext(world: World, server: Server): boolean {
+  const mayFail = server.crashesBeforeSync || server.disk.failsNextSync;
+  return hasDueWrite(world, server) && !mayFail && server.lostBodies.length === 0;
 }

@@ -14,20 +14,19 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
   for (const server of world.nodes) completeWrites(world, server);
-  /** What the nodes were given ahead of its turn. */
-  let ahead: Packet[] = [];
+  /** How many of the next packets the nodes had the chance to take ahead of their turn. */
+  let seen = 0;
   for (let count = 0; count <= most; count++) {
     if (world.halted) return true;
-    if (world.raft.workAhead !== null && ahead.length === 0) {
+    if (world.raft.workAhead !== null && seen <= 0) {
       // What is sent from now on arrives after these.
       const last = world.now + world.network.latencyMin;
       const due = wheel.dueNext(world.now, last).filter((packet) => accepts?.(packet) ?? true);
-      ahead = [...lookAhead(world, { due, ticking: [], writesUntil: Infinity })];
+      seen = lookAhead(world, { due, ticking: [], writesUntil: Infinity });
     }
     const packet = wheel.takeFirst(world.now, accepts);
     if (packet === undefined) return true;
-    const place = ahead.length === 0 ? -1 : ahead.indexOf(packet);
-    if (place >= 0) ahead.splice(place, 1);
+    seen -= 1;
     const to = deliver(world, packet, wheel.cause);
     if (!isClient(to)) completeWrites(world, world.nodes[to]);
   }

@@ -9,7 +9,7 @@ import { completeDueWrites } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { endClogs } from './faults/links.ts';
 import { tickOperators } from './clients/operators.ts';
-import { lookAhead } from './look-ahead.ts';
+import { lookAhead, lookAtDue } from './look-ahead.ts';
 import { drawBetween, type Salt } from './common/random.ts';
 import { endTick, takeTick } from './fast-path.ts';
 import type { Server } from './server/server.ts';
@@ -78,19 +78,14 @@ export function runTimer(world: World, server: Server): void {
 
 /** Delivers what is due. `precedesClocks`: whether the clocks move next. */
 function deliverDue(world: World, tick: number, precedesClocks = false): void {
-  if (world.shuffle !== null) return deliverShuffled(world, tick, world.shuffle.deliveries);
   const { wheel } = world.network;
   const looksAhead = world.raft.workAhead !== null;
   /** How many of the next packets the nodes had the chance to take ahead of their turn. */
   let seen = 0;
   while (!world.halted) {
-    if (looksAhead && seen === 0) {
-      seen = wheel.countDue(tick);
-      // Without latency, what nodes send now still arrives before the clocks move.
-      const ticking = precedesClocks && world.network.latencyMin > 0 ? world.nodes : [];
-      if (seen > 0) lookAhead(world, { due: wheel.dueIn(tick), ticking, writesUntil: tick });
-    }
+    if (looksAhead && seen <= 0) seen = lookAtDue(world, tick, precedesClocks);
     seen -= 1;
+    if (world.shuffle !== null) drawNext(world, tick, world.shuffle.deliveries);
     const packet = wheel.takeDue(tick);
     if (packet === undefined) return;
     if (world.eventOrdinal >= world.eventsMax) extendTick(world);
@@ -98,18 +93,13 @@ function deliverDue(world: World, tick: number, precedesClocks = false): void {
   }
 }
 
-/** The same, one of those that are due after the other, whichever is drawn. */
-function deliverShuffled(world: World, tick: number, salt: Salt): void {
-  const { wheel } = world.network;
-  while (!world.halted) {
-    const last = wheel.countDue(tick) - 1;
-    // Every delivery counts an event, so each has an ordinal of its own.
-    if (last > 0) {
-      wheel.bringForward(tick, drawBetween(salt, world.now, world.eventOrdinal, 0, last));
-    }
-    const packet = wheel.takeDue(tick);
-    if (packet === undefined) return;
-    if (world.eventOrdinal >= world.eventsMax) extendTick(world);
-    deliver(world, packet, wheel.cause);
-  }
+/** Lets any of the packets that are due be the next. */
+function drawNext(
+  { network: { wheel }, now, eventOrdinal }: World,
+  tick: number,
+  salt: Salt,
+): void {
+  const last = wheel.countDue(tick) - 1;
+  // Every delivery counts an event, so each has an ordinal of its own.
+  if (last > 0) wheel.bringForward(tick, drawBetween(salt, now, eventOrdinal, 0, last));
 }

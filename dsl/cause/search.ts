@@ -60,7 +60,9 @@ export function* findCause(
   if (failure === undefined || hash !== result.hash) return result;
   const obstacle = obstacleOf(original.scope.world);
   const budget = new Budget(options.budget ?? BUDGET_TICKS);
-  const search = new Search(test, options, failure, original, budget);
+  // The failure has just repeated itself without remembered answers.
+  const raft = options.raft?.remembering?.() ?? options.raft;
+  const search = new Search(test, { ...options, raft }, failure, original, budget);
   const findings = yield* search.findings();
   const cause = { ...findings, ...wordsOf(findings, failure, obstacle) };
   return { ...result, failure: { ...failure, cause } };

@@ -7,6 +7,7 @@ import {
   findProperty,
   matchesFinding,
   type PropertyId,
+  type RaftFactory,
   type World,
 } from '../../sim/index.ts';
 import { type Draft, draftText } from './draft.ts';
@@ -48,11 +49,32 @@ export class Reproducer {
   /** With known findings: what must stay, so that a new finding does not shrink into a known one. */
   private finding: Finding | undefined;
   private ticksMax = Infinity;
+  /** The implementation, which may answer from memory. */
+  private raft: RaftFactory | undefined;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
     this.engine = engine;
     this.original = original;
     this.options = options;
+    this.raft = options.raft?.remembering?.() ?? options.raft;
+  }
+
+  /** Whether the implementation itself fails with a draft, and not only its remembered answers. */
+  confirms(draft: Draft, asPlan: boolean): boolean {
+    const { raft, runs, isPlan } = this;
+    if (raft === this.options.raft) return true;
+    this.raft = this.options.raft;
+    this.isPlan = asPlan;
+    const ending = this.run(draft, this.isFailedCheck);
+    Object.assign(this, { raft, runs, isPlan });
+    return this.isSameFailure(draft, ending);
+  }
+
+  /** Forgets what drafts came to, and remembers no answers from now on. */
+  forget(): void {
+    this.raft = this.options.raft;
+    this.known.clear();
+    this.ticksMax = Infinity;
   }
 
   /**
@@ -147,7 +169,8 @@ export class Reproducer {
     this.runs += 1;
     const seed = draft.seed ?? DEFAULT_SEED;
     const test = this.testOf(draft, ticksMax);
-    const { raft, known } = this.options;
+    const { raft } = this;
+    const { known } = this.options;
     const run = new engine.TestRun(test, { ...options, raft, known, plan: this.isPlan, seed });
     while (!run.advance(1_000)) continue;
     return run;

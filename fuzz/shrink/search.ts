@@ -39,6 +39,8 @@ export class Search {
    * statement that matches no node is skipped instead of being an error.
    */
   isFile: boolean;
+  /** Both as they were at the start. */
+  readonly first: { readonly best: Draft; readonly isFile: boolean };
   private readonly budget: number;
   private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
@@ -56,6 +58,7 @@ export class Search {
     this.current = draft;
     this.best = draft;
     this.isFile = !reproducer.isPlan;
+    this.first = { best: draft, isFile: this.isFile };
     this.budget = budgetRuns;
     const hasRpcs = raft !== undefined && designOf(raft.about).rpcTimeout > 0;
     this.patienceRuns = hasRpcs ? PATIENCE_RUNS_WITH_RPCS : PATIENCE_RUNS;

@@ -52,8 +52,8 @@ export class Shrinker {
   private readonly edition: EditionName;
   private readonly options: ShrinkOptions;
   private readonly reproducer: Reproducer;
-  private readonly search: Search | null;
-  private readonly passes: Pass;
+  private search: Search | null;
+  private passes: Pass;
   private phase = 'remove statements';
   private isDone: boolean;
   private isAccepted = false;
@@ -90,7 +90,15 @@ export class Shrinker {
       if (done === true) this.isDone = true;
       else this.isAccepted = search?.attempt(value) ?? false;
     }
-    return this.isDone || reproducer.isSpent;
+    if (!this.isDone && !reproducer.isSpent) return false;
+    if (search === null || reproducer.confirms(search.best, !search.isFile)) return true;
+    // The implementation is not deterministic, so only its own answers count.
+    reproducer.forget();
+    reproducer.isPlan = !search.first.isFile;
+    this.search = new Search(reproducer, search.language, search.first.best, this.options);
+    this.passes = this.allPasses(this.search);
+    this.isDone = false;
+    return reproducer.isSpent;
   }
 
   /** Whether the budget ended before the result was known to be minimal. */
@@ -101,14 +109,18 @@ export class Shrinker {
   get progress(): ShrinkProgress {
     const { runs } = this.reproducer;
     const phase = this.isDone ? 'done' : this.phase;
-    return { phase, runs, statements: this.best.statements };
+    const { search } = this;
+    const statements = search === null ? 0 : statementsIn(search.best, this.renderingOf(search));
+    return { phase, runs, statements };
   }
 
   /** The smallest test so far, as a file. */
   get best(): Shrunk {
     if (this.search === null) return { text: this.original, statements: 0 };
-    const { best } = this.search;
-    const rendering = this.renderingOf(this.search);
+    const { search, reproducer } = this;
+    const result = reproducer.confirms(search.best, !search.isFile) ? search : search.first;
+    const { best } = result;
+    const rendering = this.renderingOf(result);
     return {
       text: render(best, rendering, this.edition),
       statements: statementsIn(best, rendering),
@@ -116,7 +128,7 @@ export class Shrinker {
   }
 
   /** How the best draft fails. The run it takes is not counted, so that looking changes nothing. */
-  private renderingOf({ best, isFile }: Search): Rendering {
+  private renderingOf({ best, isFile }: Search['first']): Rendering {
     if (this.rendered?.draft === best && this.rendered.rendering.isPlan === !isFile) {
       return this.rendered.rendering;
     }

@@ -20,7 +20,7 @@ export function handOut(node: MirroredNode, out: Output, taken?: Message): void 
   const { remote, mirror } = node;
   const { writesAsked } = mirror;
   if (mirror.waiting.length > 0) releaseCommits(node, out);
-  for (const output of remote.take()) take(node, output, out);
+  for (let next = remote.take(); next !== undefined; next = remote.take()) take(node, next, out);
   if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
   noteResponses(node, out, taken);
 }
@@ -76,7 +76,8 @@ function send(
   messages: readonly AdapterMessage[] | undefined,
   out: Output['messages'],
 ): void {
-  for (const each of messages ?? []) {
+  if (messages === undefined) return;
+  for (const each of messages) {
     // The core's output has no kind `other`, but the world sends all of it as packets, which do.
     const message = messageFrom(node, each) as Message;
     if (!isInFormerName(node, message)) out.push(message);

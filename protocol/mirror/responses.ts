@@ -13,38 +13,52 @@ import type { MirroredNode } from './mirror.ts';
 /** Some requests are never answered, so only the last ones are remembered. */
 const UNANSWERED_MAX = 16;
 
-const RESPONSE_TO: Partial<Record<Message['kind'], Message['kind']>> = {
-  'pre-vote-request': 'pre-vote-response',
-  'vote-request': 'vote-response',
-  'append-request': 'append-response',
-  'snapshot-request': 'snapshot-response',
-  'read-request': 'read-response',
-};
+const RESPONSE_TO = new Map<Message['kind'], Message['kind']>([
+  ['pre-vote-request', 'pre-vote-response'],
+  ['vote-request', 'vote-response'],
+  ['append-request', 'append-response'],
+  ['snapshot-request', 'snapshot-response'],
+  ['read-request', 'read-response'],
+]);
+const RESPONSES = new Set(RESPONSE_TO.values());
 
 /** Looks at the responses in `out`. `taken`: the message that this call gave the node, if any. */
 export function noteResponses(node: MirroredNode, out: Output, taken?: Message): void {
-  let open = taken !== undefined && taken.kind in RESPONSE_TO ? taken : undefined;
-  for (const { items, count } of [out.messagesAfterWrite, out.messages]) {
-    for (let offset = 0; offset < count; offset++) {
-      const response = items[offset];
-      if (!response.kind.endsWith('-response')) continue;
-      const isPrompt = open !== undefined && answers(response, open);
-      const request = isPrompt ? open : takeEarlier(node, response);
-      if (isPrompt) open = undefined;
-      if (request === undefined) continue;
-      response.id = request.id;
-      noteRefusal(node, request, response, out);
-    }
-  }
+  let open = taken !== undefined && RESPONSE_TO.has(taken.kind) ? taken : undefined;
+  open = noteResponsesIn(out.messagesAfterWrite, node, out, open);
+  open = noteResponsesIn(out.messages, node, out, open);
   const { mirror } = node;
   if (open !== undefined)
     mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
 }
 
+/** Returns the request `taken` if it still has no response. */
+function noteResponsesIn(
+  { items, count }: Output['messages'],
+  node: MirroredNode,
+  out: Output,
+  taken: Message | undefined,
+): Message | undefined {
+  let open = taken;
+  for (let offset = 0; offset < count; offset++) {
+    const response = items[offset];
+    if (!RESPONSES.has(response.kind)) continue;
+    const isPrompt = open !== undefined && answers(response, open);
+    const request = isPrompt ? open : takeEarlier(node, response);
+    if (isPrompt) open = undefined;
+    if (request === undefined) continue;
+    response.id = request.id;
+    noteRefusal(node, request, response, out);
+  }
+  return open;
+}
+
 function answers(response: Message, { kind, from }: Message): boolean {
   if (response.to !== from) return false;
   const isOfLog = kind === 'snapshot-request' || kind === 'append-request';
-  return response.kind === RESPONSE_TO[kind] || (isOfLog && response.kind === 'append-response');
+  return (
+    response.kind === RESPONSE_TO.get(kind) || (isOfLog && response.kind === 'append-response')
+  );
 }
 
 /** The oldest request that fits a late response, and if possible one of its term. */

@@ -25,11 +25,15 @@ export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['p
   if (progress === undefined || role.kind !== 'leader') return;
   role.matchIndex.fill(undefined);
   role.nextIndex.fill(undefined);
+  const targets: number[] = [];
+  let isSorted = true;
   for (const { id, match, next } of progress) {
     role.matchIndex[id] = match;
     role.nextIndex[id] = next;
+    isSorted &&= id >= (targets.at(-1) ?? 0);
+    if (id !== own) targets.push(id);
   }
-  role.targets = progress.flatMap(({ id }) => (id === own ? [] : [id])).sort((a, b) => a - b);
+  role.targets = isSorted ? targets : targets.sort((a, b) => a - b);
 }
 
 /** Tells what a change of role or term means, as the core does itself. */

@@ -76,10 +76,17 @@ export interface Raft extends Pick<
   stopNode(node: core.Node): void;
   /**
    * Lets nodes take what the world is about to give them: first these packets, each node's in order,
-   * then one tick of each node in `ticking` that has not taken it. The calls for them follow, and may
-   * come after others that could not be foreseen. Null if nothing is gained by it.
+   * then one tick of each node in `ticking`, then the end of a write for those of them in `writing`.
+   * Nodes that are still ahead take nothing. The calls follow, and may come after others that could
+   * not be foreseen. Null if nothing is gained by it.
    */
-  readonly workAhead: ((steps: readonly Ahead[], ticking: readonly core.Node[]) => void) | null;
+  readonly workAhead:
+    | ((
+        steps: readonly Ahead[],
+        ticking: readonly core.Node[],
+        writing?: readonly core.Node[],
+      ) => void)
+    | null;
   /** The network has delivered or lost a snapshot that this node sent. */
   snapshotSent(node: core.Node, to: core.NodeId, arrived: boolean): void;
   /** Lets a node go by other options from now on. */
@@ -93,6 +100,11 @@ export interface RaftFactory {
   readonly about: Implementation;
   /** What runs the nodes of a new cluster. */
   begin(): Raft;
+  /**
+   * The same for many similar runs: a node is not asked what one with the same past has answered. That
+   * hides an implementation that is not deterministic, so confirm results without it.
+   */
+  remembering?(): RaftFactory;
   /** Ends its process, if it has one. It starts again when it is needed. */
   end(): void;
 }

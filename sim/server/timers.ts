@@ -11,10 +11,10 @@ import type { World } from '../world.ts';
 /** Code of what the hash covers of a timer: that it changed the role of a node. */
 const HASH_TIMER = 101;
 
-/** Whether a node's clock moves by exactly one tick in this tick of the world. */
-export function ticksOnce({ now }: World, { isLive, clock }: Server): boolean {
+/** By how many ticks a node's clock moves in this tick of the world. */
+export function ticksDue({ now }: World, { isLive, clock }: Server): number {
   const { carry, ratePercent, stoppedUntil } = clock;
-  return isLive && stoppedUntil < now && Math.trunc((carry + ratePercent) / 100) === 1;
+  return isLive && stoppedUntil < now ? Math.trunc((carry + ratePercent) / 100) : 0;
 }
 
 /** Gives a node one tick of its own clock. */

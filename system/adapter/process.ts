@@ -8,14 +8,9 @@ import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  AdapterFailure,
-  type AnswerTo,
-  type Call,
-  checkAnswer,
-  type Connection,
-} from '../../protocol/index.ts';
+import { AdapterFailure, type AnswerTo, type Call, type Connection } from '../../protocol/index.ts';
 import { counted } from '../../view/index.ts';
+import { answerIn, lineOf } from './lines.ts';
 import { crashWordsIn, excerptOf } from './standard-error.ts';
 
 /** The longest answer, in bytes. */
@@ -34,6 +29,10 @@ const START_MS = 5000;
 const GRACE_MS = 500;
 const NEWLINE = 10;
 const NUL = 0;
+/** How a line of the guard ends. */
+const GUARD_END = '\0\n';
+/** Where calls become bytes, of which a character takes up to three. */
+const SENDING = Buffer.allocUnsafe(3 * AHEAD_MAX);
 
 /** How an adapter ended. */
 interface Ending {
@@ -51,13 +50,14 @@ interface Ending {
 export interface Taps {
   /** The path of a file to which its standard error is appended. */
   readonly stderrPath?: string | undefined;
-  /** Hears calls as they are sent. */
+  /** Hears calls as they are sent. The bytes are valid only until it returns. */
   readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
   /** Hears a sentence for the user. */
   readonly onWarning?: (warning: string) => void;
 }
 
 export class AdapterProcess implements Connection {
+  readonly isProcess = true;
   private readonly program: string;
   private readonly silenceMs: number;
   private readonly isStopped: () => boolean;
@@ -66,10 +66,16 @@ export class AdapterProcess implements Connection {
   private readonly to: number;
   private readonly from: number;
   private buffer = Buffer.allocUnsafe(2 ** 16);
-  /** Bytes in the buffer. */
+  /** Bytes in the buffer: the start of a line. */
   private filled = 0;
-  /** Bytes that hold no end of a line. */
-  private searched = 0;
+  /** Calls that are not sent yet. */
+  private unsent = '';
+  /** How many calls have no answer yet, including those. */
+  private unanswered = 0;
+  /** How many of the next answers do not matter. */
+  private ignored = 0;
+  /** Answers that were read and not returned yet. */
+  private lines: string[] = [];
   /** When the call was made that waits for an answer. */
   private since = 0;
   private hasAnswered = false;
@@ -112,33 +118,25 @@ export class AdapterProcess implements Connection {
   }
 
   call<C extends Call>(call: C): AnswerTo<C['call']> {
-    this.send(`${JSON.stringify(call)}\n`);
-    const line = this.readLine();
-    if (this.filled > 0 && this.buffer[0] !== NUL) {
-      throw unclear('the adapter wrote more than one line for one call');
-    }
-    return checkAnswer(call, parse(line));
+    return this.callAll([call])[0];
   }
 
   callAll<C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[] {
-    const text = calls.map((call) => `${JSON.stringify(call)}\n`).join('');
-    if (text.length > AHEAD_MAX) return calls.map((call) => this.call(call));
-    const lines = this.exchange(text, calls.length);
-    return lines.map((line, at) => checkAnswer(calls[at], parse(line)));
+    for (const call of calls) this.queue(call);
+    this.exchange();
+    const { lines } = this;
+    this.lines = [];
+    const answers: AnswerTo<C['call']>[] = [];
+    for (let at = 0; at < calls.length; at++) answers.push(answerIn(lines[at], calls[at]));
+    if (this.unanswered < 0 || (this.filled > 0 && this.buffer[0] !== NUL)) {
+      throw unclear('the adapter wrote more than one line for one call');
+    }
+    return answers;
   }
 
   repeat(calls: readonly Call[]): void {
-    let ahead = 0;
-    let text = '';
-    for (const call of calls) {
-      text += `${JSON.stringify(call)}\n`;
-      ahead += 1;
-      if (text.length < AHEAD_MAX) continue;
-      this.exchange(text, ahead);
-      text = '';
-      ahead = 0;
-    }
-    if (ahead > 0) this.exchange(text, ahead);
+    this.ignored += calls.length;
+    for (const call of calls) this.queue(call);
   }
 
   end(): string {
@@ -148,18 +146,37 @@ export class AdapterProcess implements Connection {
     return excerptOf(said, isCut);
   }
 
-  private exchange(text: string, count: number): readonly string[] {
-    this.send(text);
-    return Array.from({ length: count }, () => this.readLine());
+  private queue(call: Call): void {
+    const line = lineOf(call);
+    if (this.unsent.length + line.length > AHEAD_MAX) this.exchange();
+    this.unsent += line;
+    this.unanswered += 1;
+  }
+
+  /** Sends the calls that wait, and reads their answers. */
+  private exchange(): void {
+    if (this.unsent === '') return;
+    this.send(this.unsent);
+    this.unsent = '';
+    for (this.read(); this.unanswered > 0; this.read()) {
+      if (this.ending !== null) throw this.failure();
+      this.refuseSilence();
+      if (this.filled < ANSWER_MAX) continue;
+      this.filled = 0;
+      throw unclear(
+        `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB; if it carries a log, lower the log level`,
+      );
+    }
   }
 
   private send(text: string): void {
-    const bytes = Buffer.from(text);
-    this.taps.onCalls?.(bytes, !this.hasAnswered);
+    const bytes = text.length > AHEAD_MAX ? Buffer.from(text) : SENDING;
+    const length = bytes === SENDING ? SENDING.write(text) : bytes.length;
+    this.taps.onCalls?.(bytes.subarray(0, length), !this.hasAnswered);
     this.since = performance.now();
-    for (let sent = 0; sent < bytes.length;) {
+    for (let sent = 0; sent < length;) {
       try {
-        sent += writeSync(this.to, bytes, sent);
+        sent += writeSync(this.to, bytes, sent, length - sent);
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw this.failure();
         // The pipe is full.
@@ -169,42 +186,47 @@ export class AdapterProcess implements Connection {
     }
   }
 
-  /** The next line of the adapter, without its end. */
-  private readLine(): string {
-    for (;;) {
-      const line = this.takeLine();
-      if (line !== undefined) return line;
-      if (this.ending !== null) throw this.failure();
-      this.refuseSilence();
-      if (this.filled < ANSWER_MAX) continue;
-      this.cut(0, this.filled);
-      throw unclear(
-        `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB; if it carries a log, lower the log level`,
-      );
+  /** Waits for more bytes, and takes the lines that they complete. */
+  private read(): void {
+    const { filled } = this;
+    if (filled === this.buffer.length) this.buffer = Buffer.concat([this.buffer], 2 * filled);
+    const count = readSync(this.from, this.buffer, filled, this.buffer.length - filled, null);
+    this.filled += count;
+    if (count === 0) this.ending ??= { said: '' };
+    this.takeLines(filled);
+  }
+
+  /** No line ends within the first `searched` bytes. */
+  private takeLines(searched: number): void {
+    let end = this.filled;
+    while (end > searched && this.buffer[end - 1] !== NEWLINE) end -= 1;
+    if (end <= searched) return;
+    const text = this.buffer.toString('utf8', 0, end);
+    if (text.includes(GUARD_END)) {
+      this.takeLinesOfGuard();
+      return this.takeLines(0);
+    }
+    this.cut(0, end);
+    this.hasAnswered = true;
+    for (let from = 0; from < text.length; this.unanswered -= 1) {
+      const to = text.indexOf('\n', from);
+      if (to - from > ANSWER_LARGE) this.taps.onWarning?.(LARGE);
+      if (this.ignored > 0) this.ignored -= 1;
+      else if (this.unanswered > 0) this.lines.push(text.slice(from, to));
+      from = to + 1;
     }
   }
 
-  /** A line of the adapter, or undefined if it has to be asked for again. */
-  private takeLine(): string | undefined {
-    const end = this.buffer.subarray(0, this.filled).indexOf(NEWLINE, this.searched);
-    if (end < 0) {
-      this.searched = this.filled;
-      this.read();
-      return undefined;
+  /** They can be anywhere, even within a character of the adapter. */
+  private takeLinesOfGuard(): void {
+    for (;;) {
+      const end = this.buffer.subarray(0, this.filled).indexOf(GUARD_END);
+      if (end < 0) return;
+      const begin = this.buffer.subarray(0, end).lastIndexOf(NUL);
+      if (begin >= 0 && begin + 1 < end) this.hear(this.buffer.toString('utf8', begin + 1, end));
+      if (begin >= 0) this.cut(begin, end + GUARD_END.length);
+      else this.cut(end, end + 1);
     }
-    if (this.buffer[end - 1] === NUL) {
-      // The guard has written this, maybe in the middle of a line.
-      const begin = this.buffer.lastIndexOf(NUL, end - 2);
-      const text = this.buffer.toString('utf8', begin + 1, end - 1);
-      if (text !== '') this.hear(text);
-      this.cut(begin, end + 1);
-      return undefined;
-    }
-    this.hasAnswered = true;
-    if (end > ANSWER_LARGE) this.taps.onWarning?.(LARGE);
-    const line = this.buffer.toString('utf8', 0, end);
-    this.cut(0, end + 1);
-    return line;
   }
 
   /** Takes a line of the guard: a warning, how the adapter ended, or both. */
@@ -215,20 +237,8 @@ export class AdapterProcess implements Connection {
   }
 
   private cut(begin: number, end: number): void {
-    this.buffer.copyWithin(begin, end, this.filled);
+    if (end < this.filled) this.buffer.copyWithin(begin, end, this.filled);
     this.filled -= end - begin;
-    this.searched = begin;
-  }
-
-  /** Waits for more bytes. */
-  private read(): void {
-    const { buffer, filled } = this;
-    if (filled === buffer.length) {
-      this.buffer = Buffer.concat([buffer, Buffer.allocUnsafe(buffer.length)]);
-    }
-    const count = readSync(this.from, this.buffer, filled, this.buffer.length - filled, null);
-    this.filled += count;
-    if (count === 0) this.ending ??= { said: '' };
   }
 
   private refuseSilence(): void {
@@ -255,7 +265,7 @@ export class AdapterProcess implements Connection {
     while (this.ending === null) {
       const isLate = performance.now() - since >= GRACE_MS || this.filled >= ANSWER_MAX;
       if (isLate) this.guard.kill();
-      this.takeLine();
+      this.read();
     }
     return this.ending;
   }
@@ -266,15 +276,6 @@ function howItEnded(program: string, { code, signal, error }: Ending): string {
   if (error !== undefined) return `${program} cannot be started: ${error}`;
   if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
   return `the adapter exited with status ${code ?? '?'}`;
-}
-
-function parse(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    const shown = line.length > 200 ? `${line.slice(0, 200)}…` : line;
-    throw unclear(`the adapter wrote a line that is not JSON: ${shown}`);
-  }
 }
 
 function unclear(problem: string): AdapterFailure {
