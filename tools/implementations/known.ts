@@ -1,6 +1,7 @@
 // What was traced about other implementations: the lists in `adapters/known/`. The rest of the page is measured.
 
 import { resolve } from 'node:path';
+import { findProperty, type Level, levelOf } from '../../sim/index.ts';
 import { shownPath } from '../../system/files/port.ts';
 import { type KnownEntry, readKnownFile } from '../../system/known/format.ts';
 import { Scenarios } from '../../system/known/scenarios.ts';
@@ -11,6 +12,9 @@ import type { Program } from './programs.ts';
 export interface Listed extends KnownEntry {
   readonly program: Program;
 }
+
+/** The worst first. */
+export const LEVELS: readonly Level[] = ['harm', 'rule', 'expectation'];
 
 export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
@@ -26,13 +30,32 @@ export function optionsOf(program: Program): string[] {
   return ['--adapter', program.adapter, '--known', listOf(program)];
 }
 
-/** The arguments that show an entry's first case. It needs the list only if it follows another finding. */
-export function commandOf({ program, cases: [first] }: Listed): string {
-  const { seed, edition, after } = first;
+/** What each case of an entry breaks. */
+export function brokenBy({ cases }: Listed): { name: string; level: Level }[] {
+  return cases.map(({ property, rule }) => {
+    const found = findProperty(property);
+    return found === undefined
+      ? { name: 'a line of a test', level: 'expectation' }
+      : { name: found.name, level: levelOf(found.id, rule) };
+  });
+}
+
+export function worstLevel(entries: readonly Listed[]): Level {
+  return LEVELS[Math.min(...entries.flatMap(brokenBy).map(({ level }) => LEVELS.indexOf(level)))];
+}
+
+/** The file of an entry's first case. */
+export function scenarioOf({ program, cases: [first] }: Listed): string {
   const folder = process.cwd();
-  const path = new Scenarios(resolve(listOf(program)), folder).pathOf(first);
+  return shownPath(new Scenarios(resolve(listOf(program)), folder).pathOf(first), folder);
+}
+
+/** The arguments that show an entry's first case. It needs the list only if it follows another finding. */
+export function commandOf(entry: Listed): string {
+  const { program, cases } = entry;
+  const [{ seed, edition, after }] = cases;
   return [
-    ...['run', shownPath(path, folder)],
+    ...['run', scenarioOf(entry)],
     ...(seed === undefined ? [] : ['--seed', seed]),
     ...(edition === undefined ? [] : ['--edition', edition]),
     ...(after === undefined ? ['--adapter', program.adapter] : [...optionsOf(program), '--trace']),

@@ -1,73 +1,106 @@
-// `npm run implementations -- [ID …]` runs the scenarios and a campaign on other implementations, and
-// writes `docs/implementations.md`. With IDs or `--reuse`, it takes the last measurements of the others.
-// `--check` only runs the scenarios, and fails if the lists of known findings or the page are out of date.
+// `npm run implementations` writes `docs/implementations.md` from `adapters/known/` and `measured/`.
+//
+//   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
+//   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
+//   -- --check [ID …]    fails if the page or a list is out of date. It runs the scenarios of every
+//                        list and one topic of the suite, or with IDs their whole suites.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { format, resolveConfig } from 'prettier';
 import { UNEXPLAINED } from '../../system/known/format.ts';
 import { entriesOf, listOf } from './known.ts';
-import { fuzz, isFailed, runScenarios, type Suite } from './measure.ts';
-import { findingsText, type Measured, pageText, summaryOf } from './page.ts';
+import {
+  figuresOf,
+  measuredFile,
+  measuredOf,
+  problemsOf,
+  type Summary,
+  summaryIn,
+  whitewater,
+} from './measure.ts';
+import { pageText } from './page.ts';
 import { type Program, PROGRAMS } from './programs.ts';
+import { sizesText } from './sizes.ts';
 
 const PAGE = 'docs/implementations.md';
-const KEPT = '.whitewater/implementations';
+const SAMPLE = 'commit';
 
 const { values, positionals: ids } = parseArgs({
   allowPositionals: true,
   options: {
     check: { type: 'boolean', default: false },
-    reuse: { type: 'boolean', default: false },
+    only: { type: 'string' },
+    from: { type: 'string' },
     runs: { type: 'string', default: '1000' },
-    jobs: { type: 'string' },
+    jobs: { type: 'string', default: String(availableParallelism()) },
   },
 });
-const chosen = PROGRAMS.filter(({ id }) => ids.includes(id) || (ids.length === 0 && !values.reuse));
-const entries = PROGRAMS.flatMap(entriesOf);
-const problems = [
-  ...ids
-    .filter((id) => !chosen.some((one) => one.id === id))
-    .map((id) => `${id} is not in tools/implementations/programs.ts`),
-  ...entries
-    .filter(({ reason }) => reason.startsWith(UNEXPLAINED))
-    .map(({ program, reason }) => `${listOf(program)}: ${reason}`),
-];
-if (values.check) {
-  chosen.forEach(checkedSuite);
-  if (!readFileSync(PAGE, 'utf8').endsWith(await formatted(findingsText(entries))))
-    problems.push(`${PAGE} has other findings than the lists; type npm run implementations`);
-} else writeFileSync(PAGE, await formatted(pageText(PROGRAMS.map(measured), entries)));
+const chosen = PROGRAMS.filter(({ id }) => ids.includes(id));
+const commands = [['suite'], ['fuzz', '--runs', values.runs, '--jobs', values.jobs]].filter(
+  ([name]) => name === (values.only ?? name),
+);
+const problems = ids
+  .filter((id) => !chosen.some((one) => one.id === id))
+  .map((id) => `there is no ${id}; choose from ${PROGRAMS.map((one) => one.id).join(', ')}`);
+if (commands.length === 0) problems.push('--only takes suite or fuzz');
+if (!(Number(values.jobs) >= 1)) problems.push('--jobs takes a number from 1');
+if (values.from !== undefined && ids.length !== 1) problems.push('--from needs exactly one ID');
+
+if (problems.length === 0) await (values.check ? check() : write());
 if (problems.length > 0) {
-  console.error(`${problems.join('\n')}\nhint: docs/known-findings.md says how to update a list`);
+  console.error(problems.join('\n'));
   process.exitCode = 1;
 }
 
-function measured(program: Program): Measured {
-  const file = `${KEPT}/${program.id}.json`;
-  if (!chosen.includes(program) && existsSync(file))
-    return JSON.parse(readFileSync(file, 'utf8')) as Measured;
-  const { tests } = checkedSuite(program);
-  const result = { program, tests, campaign: fuzz(program, values) };
-  mkdirSync(KEPT, { recursive: true });
-  writeFileSync(file, JSON.stringify(result));
-  return result;
-}
-
-/** Runs the scenarios, and notes where the program's list disagrees with them. */
-function checkedSuite(program: Program): Suite {
-  const suite = runScenarios(program);
-  const list = listOf(program);
-  console.log(summaryOf(program, suite.tests));
-  for (const { file, line, failure, accepted } of suite.tests.filter(isFailed)) {
-    if (failure !== undefined && !accepted)
-      problems.push(`${list} lacks ${file}:${line}: ${failure.message}`);
+async function write(): Promise<void> {
+  for (const program of chosen) {
+    if (values.from !== undefined) await record(program, values.from);
+    else for (const words of commands) await record(program, await whitewater(program, words));
   }
-  for (const { scenario, finding, problem } of suite.stale)
-    problems.push(`${list}: ${scenario} no longer shows ${finding}: ${problem}`);
-  return suite;
+  writeFileSync(PAGE, await formatted(PAGE, `${pageText(PROGRAMS)}\n\n${sizesText(PROGRAMS)}`));
 }
 
-async function formatted(text: string): Promise<string> {
-  return format(text, { ...(await resolveConfig(PAGE)), parser: 'markdown' });
+/** Figures are kept only if the list explains every failure. */
+async function record(program: Program, output: string): Promise<void> {
+  const summary = cleanSummary(program, output);
+  if (summary === undefined) return;
+  const file = measuredFile(program);
+  writeFileSync(
+    file,
+    await formatted(file, JSON.stringify({ ...measuredOf(program), ...figuresOf(summary) })),
+  );
+}
+
+async function check(): Promise<void> {
+  // The sizes come last, and change with every edit of an adapter.
+  if (!readFileSync(PAGE, 'utf8').startsWith(await formatted(PAGE, pageText(PROGRAMS))))
+    problems.push(`${PAGE} is out of date; type npm run implementations`);
+  for (const { program, title, reason } of PROGRAMS.flatMap(entriesOf)) {
+    if (title === undefined || reason.startsWith(UNEXPLAINED))
+      problems.push(`${listOf(program)}: trace this to a defect, and give it a title: ${reason}`);
+  }
+  const queue = (ids.length > 0 ? chosen : PROGRAMS).values();
+  const words = ids.length > 0 ? ['suite'] : ['suite', SAMPLE];
+  const work = async (): Promise<void> => {
+    for (const program of queue) cleanSummary(program, await whitewater(program, words));
+  };
+  await Promise.all(Array.from({ length: Number(values.jobs) }, work));
+}
+
+/** The summary in a file. Notes its problems instead, if it has any. */
+function cleanSummary(program: Program, output: string): Summary | undefined {
+  const summary = summaryIn(output);
+  const found =
+    summary === undefined
+      ? [`${output} is not the output of a finished suite --json or fuzz --json`]
+      : problemsOf(program, summary, output);
+  problems.push(...found);
+  console.log(`${output}: ${found.length === 0 ? 'agrees with its list' : 'FAILED'}`);
+  return found.length === 0 ? summary : undefined;
+}
+
+async function formatted(filepath: string, text: string): Promise<string> {
+  return format(text, { ...(await resolveConfig(filepath)), filepath });
 }

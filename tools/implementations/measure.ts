@@ -1,89 +1,136 @@
-// Runs the command on an implementation, and reads its JSON.
+// Runs the command on a library, and keeps what the page needs of its summary in `measured/`.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { CountedGap } from '../../cli/report/account.ts';
-import type { KnownSummary } from '../../system/known/list.ts';
-import { optionsOf } from './known.ts';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
+import type { Account } from '../../cli/report/account.ts';
+import type { SuiteSummary } from '../../cli/report/reporter.ts';
+import { listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 
-/** The result of a test. */
-export interface Tested {
-  readonly file: string;
-  readonly test: string;
-  readonly line: number;
-  readonly verdict: string;
-  /** The known findings that it shows, and whether its failure is one. */
-  readonly known: readonly string[];
-  readonly accepted: boolean;
-  readonly failure?: { readonly message: string };
-  readonly skipped?: { readonly reason: string };
-}
+type Counts = Readonly<Record<string, number | undefined>>;
 
-/** Runs that failed alike. */
-interface Bug {
-  readonly runs: number;
-  readonly smallest: {
-    readonly property: string;
-    readonly message: string;
-    readonly ticket: string;
+export interface Measured {
+  /** `lacks`: how many tests need each thing that the library cannot do. */
+  readonly suite?: {
+    readonly ran: number;
+    readonly known: number;
+    readonly skipped: number;
+    readonly lacks: Counts;
+  };
+  /** `found` and `gaps`: in how many runs each title of the list, and each code of a gap, came up. */
+  readonly fuzz?: {
+    readonly seed: string;
+    readonly runs: number;
+    readonly ended: number;
+    readonly found: Counts;
+    readonly gaps: Counts;
   };
 }
 
-/** A fuzzing campaign. */
-export interface Campaign {
+/** The last line of `suite --json` or `fuzz --json`. */
+export interface Summary extends Account {
+  readonly type: string;
+  readonly suite?: SuiteSummary;
+  readonly command?: string;
+  readonly interrupted?: boolean;
   readonly runs: number;
-  /** Runs that ended with a new finding, with a known one, or were skipped. */
   readonly failed: number;
   readonly accepted: number;
   readonly skipped: number;
-  readonly gaps: readonly CountedGap[];
-  readonly knownFindings: KnownSummary;
-  readonly bugs: readonly Bug[];
 }
 
-/** What the scenarios that ship came to. */
-export interface Suite {
-  readonly tests: readonly Tested[];
-  readonly stale: KnownSummary['stale'];
+const OUTPUTS = '.whitewater/implementations';
+
+export function measuredFile({ id }: Program): string {
+  return `tools/implementations/measured/${id}.json`;
 }
 
-/** Whether a test fails without the list. */
-export function isFailed({ failure, known }: Tested): boolean {
-  return failure !== undefined || known.length > 0;
+export function measuredOf(program: Program): Measured {
+  const file = measuredFile(program);
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Measured) : {};
 }
 
-export function runScenarios(program: Program): Suite {
-  const lines = whitewater(['run', 'scenarios', ...optionsOf(program)]);
-  const [{ knownFindings }] = ofType<Pick<Campaign, 'knownFindings'>>(lines, 'summary');
-  return { tests: ofType(lines, 'test'), stale: knownFindings.stale };
-}
-
-/** Makes random runs with seed 1. */
-export function fuzz(program: Program, { runs, jobs }: { runs: string; jobs?: string }): Campaign {
-  const out = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  const options = ['--runs', runs, '--no-shrink', '--out', out, ...(jobs ? ['--jobs', jobs] : [])];
-  const lines = whitewater(['fuzz', ...optionsOf(program), ...options]);
-  rmSync(out, { recursive: true });
-  return { ...ofType<Campaign>(lines, 'summary')[0], bugs: ofType(lines, 'bug') };
-}
-
-function ofType<Line>(lines: readonly { readonly type: string }[], type: string): Line[] {
-  return lines.filter((line) => line.type === type) as Line[];
-}
-
-function whitewater(words: readonly string[]): readonly { readonly type: string }[] {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ['bin/whitewater.js', ...words, '--no-cause', '--json'],
-    { encoding: 'utf8', maxBuffer: Infinity },
+/** Runs `suite` or `fuzz` with the program's list. Returns the file with its output. */
+export async function whitewater(program: Program, words: readonly string[]): Promise<string> {
+  const out = `${OUTPUTS}/${program.id}-${words[0]}`;
+  rmSync(out, { recursive: true, force: true });
+  mkdirSync(OUTPUTS, { recursive: true });
+  const saving = words[0] === 'fuzz' ? ['--no-shrink', '--out', out] : [];
+  const all = [...words, ...optionsOf(program), ...saving, '--no-cause', '--json'];
+  const output = openSync(`${out}.jsonl`, 'w');
+  await once(
+    spawn(process.execPath, ['bin/whitewater.js', ...all], {
+      stdio: ['ignore', output, 'inherit'],
+    }),
+    'exit',
   );
-  // 1 says that something failed, which is what we want to know.
-  if (status !== 0 && status !== 1) throw new Error(`whitewater ${words.join(' ')}\n${stderr}`);
-  return stdout
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line) as { type: string });
+  closeSync(output);
+  return `${out}.jsonl`;
+}
+
+/** Undefined if the file does not end with the summary of a finished command. */
+export function summaryIn(file: string): Summary | undefined {
+  try {
+    const last = JSON.parse(readFileSync(file, 'utf8').trim().split('\n').at(-1) ?? '') as Summary;
+    return last.type === 'summary' && last.interrupted !== true ? last : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Where the program's list disagrees with the output in `file`. */
+export function problemsOf(
+  program: Program,
+  { suite, failed, knownFindings }: Summary,
+  file: string,
+): string[] {
+  const list = listOf(program);
+  if (knownFindings?.file.endsWith(list) !== true)
+    return [`${file} was not made with --known ${list}`];
+  const unknown =
+    suite?.failures.map(({ scenario, test }) => `${scenario}, "${test}"`) ??
+    (failed > 0 ? [`${failed} of the random runs`] : []);
+  return [
+    ...unknown.map((what) => `${list} does not explain ${what}; the report is in ${file}`),
+    ...knownFindings.stale.map(
+      ({ scenario, finding, problem }) =>
+        `${list}: ${scenario} no longer shows ${finding}: ${problem}`,
+    ),
+  ];
+}
+
+export function figuresOf({
+  suite,
+  command = '',
+  gaps,
+  knownFindings,
+  ...totals
+}: Summary): Measured {
+  if (suite !== undefined) {
+    const sum = (column: 'passed' | 'known' | 'skipped'): number =>
+      suite.topics.reduce((total, topic) => total + topic[column], 0);
+    const lacks = Object.fromEntries(suite.lacks.map(({ reason, tests }) => [reason, tests]));
+    return {
+      suite: {
+        ran: sum('passed') + sum('known'),
+        known: sum('known'),
+        skipped: sum('skipped'),
+        lacks,
+      },
+    };
+  }
+  return {
+    fuzz: {
+      seed: /--seed (\S+)/.exec(command)?.[1] ?? '1',
+      runs: totals.runs - totals.skipped,
+      ended: totals.accepted,
+      found: Object.fromEntries(
+        knownFindings?.seen.map(({ reason, runs }) => [reason, runs]) ?? [],
+      ),
+      gaps: Object.fromEntries(
+        gaps.filter(({ kind }) => kind !== 'skipped').map(({ code, runs }) => [code, runs]),
+      ),
+    },
+  };
 }

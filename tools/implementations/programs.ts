@@ -1,38 +1,33 @@
-// The implementations on the page. Their commands stand here, because a list of known findings never names a program.
+// The libraries on the page. Their commands stand here, because a list of known findings never names a program.
 
-/** A program that runs an implementation. */
+/** A program that runs a library. */
 export interface Program {
-  /** How the page calls it, and the name of its file in `adapters/known/`. */
+  /** The name of its files in `adapters/known/` and `measured/`. */
   readonly id: string;
-  /** The library, with its version. */
   readonly library: string;
+  readonly version: string;
   /** For `--adapter`. */
   readonly adapter: string;
+  /** The adapter's source. */
+  readonly folder: string;
+}
+
+/** `adapters/bin/NAME-VERSION`, built from `adapters/NAME`. */
+function built(library: string, name: string, version: string): Program {
+  const id = `${name}-${version}`;
+  return { id, library, version, adapter: `adapters/bin/${id}`, folder: `adapters/${name}` };
 }
 
 export const PROGRAMS: readonly Program[] = [
+  built('etcd raft', 'etcd', '3.7.0'),
   {
-    id: 'etcd-3.5.4',
-    library: 'go.etcd.io/etcd/raft/v3 3.5.4',
-    adapter: 'adapters/bin/etcd-3.5.4',
-  },
-  { id: 'etcd-3.6.0', library: 'go.etcd.io/raft/v3 3.6.0', adapter: 'adapters/bin/etcd-3.6.0' },
-  { id: 'etcd-3.7.0', library: 'go.etcd.io/raft/v3 3.7.0', adapter: 'adapters/bin/etcd-3.7.0' },
-  {
-    id: 'etcd-3.7.0-async',
-    library: 'go.etcd.io/raft/v3 3.7.0 with asynchronous writes',
+    ...built('etcd raft', 'etcd', '3.7.0-async'),
+    version: '3.7.0 with asynchronous writes',
     adapter: 'adapters/bin/etcd-3.7.0 --async',
   },
-  {
-    id: 'hashicorp-1.8.0',
-    library: 'github.com/hashicorp/raft 1.8.0',
-    adapter: 'adapters/bin/hashicorp-1.8.0',
-  },
-  { id: 'raft-rs-0.7.0', library: 'raft 0.7.0 (TiKV)', adapter: 'adapters/bin/raft-rs-0.7.0' },
-  {
-    id: 'coaty-1.0.0',
-    library: '@coaty/consensus.raft 1.0.0',
-    adapter: 'adapters/bin/coaty-1.0.0',
-  },
-  { id: 'python', library: 'the skeleton in Python', adapter: 'python3 adapters/python/raft.py' },
+  built('etcd raft', 'etcd', '3.6.0'),
+  built('etcd raft', 'etcd', '3.5.4'),
+  built('hashicorp/raft', 'hashicorp', '1.8.0'),
+  built('raft-rs', 'raft-rs', '0.7.0'),
+  built('@coaty/consensus.raft', 'coaty', '1.0.0'),
 ];
