@@ -287,6 +287,12 @@ export const CAPABILITIES = {
     'a check that the log stays short, for a library that takes every offer of a snapshot or a compaction',
   'stalled-disks':
     'a check that, with check-quorum, a leader steps down if its disk holds up commits',
+  'probing-heartbeats':
+    'a stricter check: a leader commits even while messages are lost, because the response to each heartbeat makes it send what is missing',
+  'prompt-answers':
+    'a stricter check: a node appends, forwards or refuses a request at once, and any later responses of a quorum confirm a read',
+  'steady-quorum-checks':
+    'a stricter check: a leader checks its quorum once per shortest election timeout, also during a transfer, and counts all responses in that time',
   'lost-messages': 'the call `lost`',
 } as const;
 

@@ -52,6 +52,9 @@ export const OMISSIONS = {
   'leader-changed': 'the leader changed while they were tried',
   'no-model': 'the check has no model of these requests',
   'too-long': 'the search would take too long',
+  'unseen-wait': 'the node may have been waiting for a message that was lost or late',
+  'not-promised': 'the implementation does not promise it',
+  'left-to-host': 'the library leaves that to its host',
 } as const;
 
 export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
@@ -62,6 +65,10 @@ const PARTS = {
   'final-reads': 'reads after the recovery',
   'read-only-peers': 'recovery of read-only peers',
   'lease-reads': 'some lease reads',
+  'slow-commits': 'some slow commits',
+  'slow-answers': 'some unanswered requests',
+  'full-disk': 'stepping down with a full disk',
+  'removed-leader': 'stepping down after a removal',
 } as const;
 
 export type GapSubject = PropertyId | keyof typeof PARTS;

@@ -3,8 +3,9 @@
 // Source: thesis sections 6.2 and 10.2.1.
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import type { NodeView } from '../common/node-view.ts';
 import { endpointNames, positionName } from '../common/endpoint.ts';
+import { checkGap } from '../common/gaps.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Listener, PeerResponse } from '../listener.ts';
 import type { Server } from '../server/server.ts';
@@ -20,6 +21,8 @@ interface Stall {
   readonly configuration: Configuration;
   /** The end of the leader's log when this began. */
   readonly lastIndex: LogIndex;
+  /** The world's clock then. */
+  readonly since: number;
   /** By peer. */
   readonly trips: (Trips | undefined)[];
   /** By peer: the last tick in which it refused entries, or took some that are not enough. */
@@ -101,8 +104,11 @@ export class CommitWatch implements Listener {
         stall.commitIndex === commitIndex &&
         stall.configuration === configuration;
       if (isSame) {
-        this.checkPeers(server, core, stall);
-        if (insideOf(core) === undefined) this.checkClearPeers(server, stall);
+        // A response that comes after its timeout is ignored.
+        const countsAll = rpcTicksOf(this.world, server.options) === 0;
+        const probes = countsAll && this.world.raft.about.can.has('probing-heartbeats');
+        if (countsAll) this.checkPeers(server, stall, probes);
+        if (!probes) this.checkClearPeers(server, stall);
         this.checkDisk(server, core, stall);
         continue;
       }
@@ -111,6 +117,7 @@ export class CommitWatch implements Listener {
         commitIndex,
         configuration,
         lastIndex: log.lastIndex,
+        since: this.world.now,
         trips: [],
         busyAt: [],
         readySince: null,
@@ -122,13 +129,11 @@ export class CommitWatch implements Listener {
   }
 
   /** A leader commits with any quorum that takes its entries, with or without its own disk. */
-  private checkPeers(server: Server, node: NodeView, stall: Stall): void {
+  private checkPeers(server: Server, stall: Stall, probes: boolean): void {
     const { id, ownTicks, disk, options } = server;
-    // A response that comes after its timeout is ignored.
-    if (rpcTicksOf(this.world, options) > 0) return;
     // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
     const takesEntries = ({ count, matchIndex }: Trips): boolean =>
-      insideOf(node) === undefined ? matchIndex >= stall.lastIndex : count >= IDLE_TRIPS;
+      probes ? count >= IDLE_TRIPS : matchIndex >= stall.lastIndex;
     const isReady = (other: NodeId): boolean =>
       other === id ? disk.pending.length === 0 : takesEntries(stall.trips[other] ?? NO_TRIPS);
     if (waitsForDisk(this.world, server) || !hasMajority(stall.configuration, isReady)) {
@@ -155,11 +160,16 @@ export class CommitWatch implements Listener {
     const { sent } = stall;
     stall.sent = world.lastMessageId;
     const isIdle = (id: NodeId): boolean =>
-      (stall.trips[id]?.count ?? 0) >= IDLE_TRIPS && (stall.busyAt[id] ?? 0) < now - INTERVAL;
+      id === server.id ||
+      ((stall.trips[id]?.count ?? 0) >= IDLE_TRIPS && (stall.busyAt[id] ?? 0) < now - INTERVAL);
     const isReady = (id: NodeId): boolean =>
-      (id === server.id || isIdle(id)) && isClear(world, server, id, now - INTERVAL, sent);
+      isIdle(id) && isClear(world, server, id, now - INTERVAL, sent);
     stall.clearSince = hasMajority(stall.configuration, isReady) ? (stall.clearSince ?? now) : null;
     const bound = clearTicks(world, server);
+    if (stall.clearSince === null && now - stall.since > bound) {
+      if (hasMajority(stall.configuration, isIdle))
+        world.noteGap(checkGap('slow-commits', 'unseen-wait'));
+    }
     if (stall.clearSince === null || now - stall.clearSince <= bound) return;
     const quorum = this.votersText(stall, isReady);
     this.report(
@@ -175,7 +185,7 @@ export class CommitWatch implements Listener {
   private checkDisk(server: Server, { options }: NodeView, stall: Stall): void {
     const { ownTicks, disk } = server;
     const isBlocked = disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
-    if (!isBlocked || !options.checkQuorum || !this.world.raft.about.can.has('stalled-disks')) {
+    if (!isBlocked || !options.checkQuorum) {
       stall.blockedSince = null;
       return;
     }
@@ -187,6 +197,10 @@ export class CommitWatch implements Listener {
       return other?.isLive === true && other.disk.fullSince < 0;
     };
     if (!hasMajority(stall.configuration, canWrite)) return;
+    if (!this.world.raft.about.can.has('stalled-disks')) {
+      this.world.noteGap(checkGap('full-disk', 'not-promised'));
+      return;
+    }
     const quorum = this.votersText(stall, canWrite);
     this.report(server, stall, 'full-disk', bound, `a quorum (${quorum}) is running and can write`);
   }

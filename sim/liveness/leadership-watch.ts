@@ -78,8 +78,9 @@ export class LeadershipWatch implements Listener {
   coreEvent(server: Server, event: CoreEvent): void {
     if (event.kind === 'transfer-aborted') this.abortedAt = this.world.now;
     if (event.kind !== 'transfer-started' || !isRunning(server)) return;
-    // Where timers cannot be seen, the quorum check may share one with the transfer.
-    if (insideOf(server.core) === undefined) this.leaderships[server.id] = undefined;
+    // The quorum check may share its timer with the transfer.
+    if (!this.world.raft.about.can.has('steady-quorum-checks'))
+      this.leaderships[server.id] = undefined;
     const { target } = event;
     const transfer = { target, term: server.core.currentTerm, startedAt: this.world.now };
     // The order may have left in the same call.
@@ -126,14 +127,23 @@ export class LeadershipWatch implements Listener {
     });
   }
 
-  /** Whether a leader that steps down gives another reason than its removal, and that can be true. */
-  private hasOtherReason({ id, disk, ownTicks }: Server, core: NodeView): boolean {
-    if (insideOf(core) === undefined) return this.mayLackQuorum(this.world.nodes[id], core);
-    const { out, now, lastFaultAt } = this.world;
+  /**
+   * Whether a leader that steps down can have another reason than its removal. If it gives one, only
+   * that counts.
+   */
+  private hasOtherReason(server: Server, core: NodeView): boolean {
+    const { id, disk, ownTicks } = server;
+    const { out, now, lastFaultAt, raft } = this.world;
+    const { can } = raft.about;
     const reason = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
     if (reason === 'requested') return lastFaultAt === now;
     if (reason === 'stalled-disk') return disk.pending.length > 0;
-    if (reason !== 'lost-quorum' || !core.options.checkQuorum) return false;
+    if ((reason !== 'lost-quorum' && reason !== 'unknown') || !core.options.checkQuorum)
+      return false;
+    if (reason === 'unknown' && can.has('stalled-disks') && mayHaveStalled(this.world, server))
+      return true;
+    if (reason === 'unknown' && !this.mayLackQuorum(server, core)) return false;
+    if (!can.has('steady-quorum-checks')) return true;
     const known = this.leaderships[id];
     if (known?.configuration !== core.configuration) return true;
     const from = Math.max(known.since, ownTicks - core.options.electionTimeoutTicksMin);
@@ -141,9 +151,8 @@ export class LeadershipWatch implements Listener {
     return !hasMajority(core.configuration, (other) => other === id || answeredAt[other] > from);
   }
 
-  /** Whether a leader that gives no reason may have missed answers, even by a short lease. */
+  /** Whether a leader may have missed answers, even by a short lease. */
   private mayLackQuorum({ id, ownTicks, options }: Server, { configuration }: NodeView): boolean {
-    if (!options.checkQuorum) return false;
     const { world } = this;
     const timeout = options.electionTimeoutTicksMin;
     // It has just waited for its disk, so it may have decided earlier.
@@ -332,6 +341,14 @@ function mayHaveAppended({ nodes }: World, index: LogIndex, term: Term): boolean
   return nodes
     .filter(isRunning)
     .some(({ core: { log } }) => index < log.baseIndex || log.holds(index, term));
+}
+
+/** Whether a node's disk may have held up a write for an election timeout. */
+function mayHaveStalled(world: World, { disk, options }: Server): boolean {
+  const timeout = options.electionTimeoutTicksMin;
+  const isSlow = 2 * (disk.latency ?? world.settings.diskLatency).max >= timeout;
+  const mayHaveBeenSlow = world.lastFaultAt > 0 && world.lastFaultAt > world.now - 2 * timeout;
+  return disk.pending.length > 0 && (disk.fullSince >= 0 || isSlow || mayHaveBeenSlow);
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */

@@ -1,5 +1,5 @@
 // What a node may wait for before it answers a request, and how that is known of a node that does not
-// show its inner state.
+// promise `prompt-answers`.
 
 import type { MemberChange } from '../../client/index.ts';
 import type { Configuration, LogIndex, Term } from '../../core/index.ts';
@@ -55,6 +55,8 @@ export interface Open {
 }
 
 export const UNKNOWN: Wait = { for: 'unknown' };
+/** Of a request that was reported, in a run that goes on. */
+export const REPORTED: Wait = { for: 'unknown' };
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
 export function endOfClearLinks(
@@ -95,7 +97,7 @@ export function endOfClearLinks(
  */
 export function locate(server: Server, node: NodeView, open: Open): void {
   const { packet, wait, ledTerm, lastIndex } = open;
-  if (wait === UNKNOWN || (wait.for === 'nothing' && wait.after === 'commit')) return;
+  if (wait.for === 'unknown' || (wait.for === 'nothing' && wait.after === 'commit')) return;
   const proposal = server.proposals.findLast((each) => each.packet === packet);
   if (proposal !== undefined) {
     open.wait = { for: 'commit', index: proposal.index, term: proposal.term };

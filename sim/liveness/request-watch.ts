@@ -4,8 +4,8 @@
 // from them. Source: thesis sections 6.2 and 6.4.
 
 import { type Ask, isDone } from '../../client/index.ts';
-import type { RequestId, Term } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { NO_REQUEST, type RequestId, type Term } from '../../core/index.ts';
+import type { NodeView } from '../common/node-view.ts';
 import {
   clientEndpoint,
   type Endpoint,
@@ -13,6 +13,7 @@ import {
   isClient,
   requestName,
 } from '../common/endpoint.ts';
+import { checkGap } from '../common/gaps.ts';
 import { NEVER } from '../common/latency.ts';
 import { hasMajority, isJoint } from '../common/majority.ts';
 import { isSameRequest, type Packet } from '../common/packet.ts';
@@ -20,9 +21,17 @@ import { UNPLACED } from '../common/raft.ts';
 import type { Listener, PeerResponse, Request } from '../listener.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { INTERVAL } from './clear-link.ts';
+import { clearTicks, INTERVAL } from './clear-link.ts';
 import { waitsForDisk } from './pace.ts';
-import { endOfClearLinks, leads, locate, type Open, UNKNOWN, type Wait } from './request-waits.ts';
+import {
+  endOfClearLinks,
+  leads,
+  locate,
+  type Open,
+  REPORTED,
+  UNKNOWN,
+  type Wait,
+} from './request-waits.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
@@ -38,8 +47,12 @@ export class RequestWatch implements Listener {
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
 
+  /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
+  private readonly isPrompt: boolean;
+
   constructor(world: World) {
     this.world = world;
+    this.isPrompt = world.raft.about.can.has('prompt-answers');
   }
 
   requested({ ownTicks: since }: Server, core: NodeView, packet: Request): void {
@@ -47,9 +60,8 @@ export class RequestWatch implements Listener {
     const { role, currentTerm: term, configuration, log } = core;
     const kind = kindOf(packet);
     let wait: Wait;
-    if (kind === 'read' && insideOf(core) === undefined) {
-      // Its messages do not say which read they are about.
-      if (packet.kind === 'read-request') return;
+    if (packet.kind === 'read-request' && isUnnamed(packet)) return;
+    if (kind === 'read' && !this.isPrompt) {
       wait =
         role.kind === 'leader'
           ? { for: 'clear-links', term, configuration, since: now, sent: after }
@@ -94,7 +106,12 @@ export class RequestWatch implements Listener {
   sent(packet: Packet): void {
     const { kind } = packet;
     if (kind === 'client-response' || kind === 'read-response') this.close(packet);
-    else if (kind === 'read-request') {
+    else if (kind === 'read-request' && isUnnamed(packet)) {
+      for (const open of [...(this.open[packet.from]?.values() ?? [])].flat()) {
+        const isFresh = open.wait.for === 'nothing' && open.wait.after === 'arrival';
+        if (isFresh && kindOf(open.packet) === 'read') open.wait = UNKNOWN;
+      }
+    } else if (kind === 'read-request') {
       for (const open of this.readsOf(packet.from, packet.request)) {
         if (open.wait.for !== 'commit') open.wait = FOR_LEADER;
       }
@@ -150,14 +167,14 @@ export class RequestWatch implements Listener {
   }
 
   private check(server: Server, core: NodeView, open: Open): void {
-    if (insideOf(core) === undefined && kindOf(open.packet) === 'command')
-      locate(server, core, open);
+    if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
     const { wait, packet, arrivedAt } = open;
     const { id, name, ownTicks } = server;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
       if (because !== undefined)
         open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
+      else if (wait === UNKNOWN || wait.for === 'clear-links') this.noteUnseen(server, open);
       return;
     }
     const isApplying = server.disk.pending.length > 0 && core.lastApplied < core.commitIndex;
@@ -168,7 +185,7 @@ export class RequestWatch implements Listener {
     const bound = core.options.electionTimeoutTicksMin;
     if (ownTicks - wait.since <= bound || this.world.halted) return;
     const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
-    open.wait = UNKNOWN;
+    open.wait = REPORTED;
     this.world.reportViolation({
       property: 'responsiveness',
       rule: `unanswered-${kindOf(packet)}`,
@@ -179,6 +196,13 @@ export class RequestWatch implements Listener {
       observed: `none after ${ownTicks - wait.since} ticks`,
       request: packet.request,
     });
+  }
+
+  /** Counts a request that stays open for so long that its node might deserve the blame. */
+  private noteUnseen(server: Server, { arrivedAt }: Open): void {
+    const { world } = this;
+    const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
+    if (world.now - arrivedAt > 2 * bound) world.noteGap(checkGap('slow-answers', 'unseen-wait'));
   }
 
   /** Why a node has nothing to wait for any more; undefined while it has. */
@@ -225,6 +249,11 @@ export class RequestWatch implements Listener {
     copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
     return copy;
   }
+}
+
+/** Whether a forwarded read does not say which one it is. */
+function isUnnamed({ request }: { readonly request: RequestId }): boolean {
+  return isSameRequest(request, NO_REQUEST);
 }
 
 function kindOf(packet: Request): Ask['kind'] {

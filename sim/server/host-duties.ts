@@ -2,6 +2,7 @@
 // leave it to their hosts. None of it may hide what a library does wrong.
 
 import { awaitsAddition, membersOf, type Message, type Node } from '../../core/index.ts';
+import { checkGap } from '../common/gaps.ts';
 import { isMember, mayVote } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
@@ -31,6 +32,7 @@ export function afterOutput(world: World, server: Server, core: Node): void {
 function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (server.core !== core || core.role.kind !== 'leader') return;
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
+  world.noteGap(checkGap('removed-leader', 'left-to-host'));
   crashNode(world, server, 'it led, and applied its own removal');
   server.restartAt = world.now + 1;
 }

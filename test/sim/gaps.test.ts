@@ -3,9 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter, type Call, connectionTo } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
 import { CORE, SITUATIONS, situationsOn, uncheckedOn } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
+import { runText } from '../designs/run-text.ts';
 import { run } from '../dsl/helpers.ts';
 import { createAdapter } from '../protocol/javascript-adapter.ts';
 
@@ -117,5 +118,61 @@ describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %
   test('a leader whose entries are lost while its heartbeats arrive is not blamed', () => {
     const text = `plan\n${LED}drop all append-request with entries\nclient a\ntick 150`;
     expect(run(text, { raft: design(name) }).verdict).toBe('passed');
+  });
+});
+
+describe('a stricter check', () => {
+  type Change = (call: Call) => Call | undefined;
+  const dropsReads: Change = (call) => (call.call === 'read' ? undefined : call);
+  const dropsEntries: Change = (call) =>
+    call.call === 'step' && JSON.stringify(call.body).includes('stuck')
+      ? { ...call, body: { ...(call.body as object), entries: [] } }
+      : call;
+
+  test.each([
+    [
+      'prompt-answers',
+      dropsReads,
+      'lose 20%\nclient 1 reads x from 1',
+      'unanswered-read',
+      'slow-answers/unseen-wait',
+    ],
+    [
+      'probing-heartbeats',
+      dropsEntries,
+      'lose 20%\nclient stuck',
+      'quorum-is-ready',
+      'slow-commits/unseen-wait',
+    ],
+    [
+      'stalled-disks',
+      (call: Call) => call,
+      'disk 0 full\nhold all append-request with entries\nclient a',
+      'full-disk',
+      'full-disk/not-promised',
+    ],
+  ])(
+    'is made if an adapter lists %s, and counted if not',
+    (capability, change, lines, rule, gap) => {
+      const runWith = (...can: string[]) =>
+        runText(() => {
+          const answer = createDesign('paper');
+          return (call) => {
+            const changed = change(call);
+            const output = changed === undefined ? {} : answer(changed);
+            if (call.call !== 'hello') return output;
+            return { ...output, can: [...(output as HelloAnswer).can, ...can] };
+          };
+        }, `cluster of 3\nno convergence\nelect 0\ntick 10\n${lines}\ntick 200`);
+      expect(runWith(capability).failure?.finding).toMatchObject({ rule });
+      const result = runWith();
+      expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+      expect(codesOf(result)).toContain(`unchecked ${gap}`);
+    },
+  );
+
+  test('of a removed leader is counted if the host stops that leader', () => {
+    const result = run(`${LED}remove 0\ntick 50`, { raft: design('keeps-leading') });
+    expect(codesOf(result)).toContain('unchecked removed-leader/left-to-host');
   });
 });

@@ -294,6 +294,9 @@ export type Capability =
   | 'exact-leader'
   | 'exact-snapshots'
   | 'stalled-disks'
+  | 'probing-heartbeats'
+  | 'prompt-answers'
+  | 'steady-quorum-checks'
   | 'lost-messages';
 
 export type Setting =

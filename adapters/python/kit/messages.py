@@ -281,6 +281,9 @@ Capability = Literal[
     "exact-leader",
     "exact-snapshots",
     "stalled-disks",
+    "probing-heartbeats",
+    "prompt-answers",
+    "steady-quorum-checks",
     "lost-messages",
 ]
 
