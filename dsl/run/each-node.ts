@@ -1,7 +1,14 @@
 // Carries something out on every node that a selector matches, and explains why not.
 
 import type { NodeId } from '../../core/index.ts';
-import { whyNoLeader, endpointName, whyNode, type Server, type World } from '../../sim/index.ts';
+import {
+  clause,
+  whyNoLeader,
+  endpointName,
+  whyNode,
+  type Server,
+  type World,
+} from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { noMatchSentence } from '../conditions/paths.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
@@ -94,7 +101,7 @@ export function noMatch(selector: Operand, scope: Scope): Problem {
     message: `this needs a node, but ${observed}`,
     expected: isLeader ? 'a leader, or a node by its name' : 'at least one node',
     observed,
-    why: world.now === 0 ? ['no tick has passed yet'] : reasons,
+    why: world.now === 0 ? [[clause('no-time', [])]] : reasons,
   };
 }
 

@@ -3,12 +3,13 @@
 // it would explain nothing.
 
 import type { TestResult } from '../../dsl/index.ts';
+import { OBSTACLES, PENDING } from '../../sim/index.ts';
 
 /** What must stay the same when the test gets smaller. */
 export interface FailedCheck {
   /** The statement and what was observed instead, without node numbers and other numbers. */
   readonly words: string;
-  /** Faults that prevent it, most important first, such as `is down`. */
+  /** The codes of the faults that prevent it, most important first, such as `down`. */
   readonly causes: readonly string[];
   /** What has not happened yet. */
   readonly missing: readonly string[];
@@ -20,16 +21,14 @@ export interface FailedCheck {
 export function failedCheckOf(result: TestResult, statement: string): FailedCheck | null {
   const { failure, verdict, trace = [] } = result;
   if (verdict !== 'failed' || failure === undefined) return null;
-  const why = failure.why.map(withoutNumbers).join('\n');
+  const codes = [...new Set(failure.reasons?.flat().map(({ code }) => code))];
   // Output that differs from a golden line has as many lines as the cluster has nodes, so its text
   // says nothing.
   const observed = failure.difference === undefined ? withZeros(failure.observed) : '';
   return {
     words: `${sorts(withoutNumbers(statement))}: ${sorts(observed)}`,
-    // Explanations date every fault, as in `n1 is down since tick 40`, or say `only 1 of 3 voters
-    // run`.
-    causes: [...new Set(why.match(/(?:only|no voter) [^;:,()\n]*|[a-z][^;:,()\n]* since tick/g))],
-    missing: [...new Set(why.match(/[^;:,()\n]*\byet\b/g))],
+    causes: codes.filter((code) => OBSTACLES.has(code)),
+    missing: codes.filter((code) => PENDING.has(code)),
     hasLed: trace.some(({ change }) => change?.kind === 'role' && change.to === 'leader'),
   };
 }

@@ -14,3 +14,4 @@ export {
   type ToldClause,
 } from './reason.ts';
 export { whyStalled } from './stall.ts';
+export { OBSTACLES, PENDING } from './wording.ts';

@@ -297,6 +297,38 @@ const REQUESTS = {
 
 export const WORDING = { ...NODES, ...LINKS, ...ELECTIONS, ...REPLICATION, ...REQUESTS };
 
+/** Clauses about what is in the way, and lasts until a statement ends it. */
+export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
+  'no-quorum',
+  'wiped',
+  'fenced',
+  'corrupt',
+  'down',
+  'paused',
+  'disk-full',
+  'cut',
+  'client-cut',
+  'waiting',
+]);
+
+/** Clauses about what has not happened yet. */
+export const PENDING: ReadonlySet<string> = new Set<keyof typeof WORDING>([
+  'no-time',
+  'writing',
+  'unasked',
+  'silent',
+  'no-campaign',
+  'few-copies',
+  'no-own-entry',
+  'own-entry-open',
+  'not-durable',
+  'unacknowledged',
+  'catch-up',
+  'proposed',
+  'no-effect',
+  'unwritten',
+]);
+
 /** The entry after the commitIndex of the leader of term `own`. Another leader may have committed it. */
 type Open = Place & { readonly own: number; readonly isCommitted: boolean };
 

@@ -81,7 +81,7 @@ describe('the state of a cluster', () => {
 
   test('is a sentence about each node where a table does not fit', () => {
     for (const width of [12, 20, 36]) {
-      const lines = renderState(rows, '', undefined, width);
+      const lines = renderState(rows, { statement: '' }, undefined, width);
       expect(widest(lines)).toBeLessThanOrEqual(width);
       const facts = 'term 11, log 310@11, commit 309';
       const each = (node: string): string => `${node} pre-candidate: ${facts}`.replaceAll(' ', '');
@@ -92,10 +92,10 @@ describe('the state of a cluster', () => {
   });
 
   test('is the same table in a pipe and in a terminal with room', () => {
-    const table = renderState(rows, '');
+    const table = renderState(rows, { statement: '' });
     expect(table[0]).toMatch(/^node {2}state/);
-    expect(renderState(rows, '', undefined, widest(table))).toEqual(table);
-    expect(renderState(rows, '', undefined, widest(table) - 1)).not.toEqual(table);
+    expect(renderState(rows, { statement: '' }, undefined, widest(table))).toEqual(table);
+    expect(renderState(rows, { statement: '' }, undefined, widest(table) - 1)).not.toEqual(table);
   });
 });
 

@@ -44,20 +44,26 @@ describe('tables', () => {
 
   test('highlighting does not change the columns', () => {
     const style = { ...PLAIN, strong: (text: string) => `<${text}>` };
-    const lines = renderState([row({ state: 'leader' }), row({ node: 'n1' })], '', style);
+    const lines = renderState(
+      [row({ state: 'leader' }), row({ node: 'n1' })],
+      { statement: '' },
+      style,
+    );
     expect(lines[1]).toContain('<leader  >');
     expect(lines[1].replace(/[<>]/g, '').indexOf('3@1')).toBe(lines[2].indexOf('3@1'));
   });
 
   test('the state of a cluster has the columns that bear on the failure', () => {
-    const titles = (about: string): string => renderState([row({})], about)[0].replace(/ +/g, ' ');
-    expect(titles('one leader')).toBe('node state term log commit');
-    expect(titles('its vote is not on its disk')).toBe('node state term vote log commit disk');
+    const titles = (topic: Parameters<typeof renderState>[1]): string =>
+      renderState([row({})], topic)[0].replace(/ +/g, ' ');
+    expect(titles({ statement: 'check one leader' })).toBe('node state term log commit');
+    expect(titles({ statement: 'check 0.votedFor is 1' })).toBe('node state term vote log commit');
+    expect(titles({ property: 'durable promises' })).toBe('node state term vote log commit disk');
   });
 
   test('of 1,001 nodes, the first are shown and the rest is counted', () => {
     const rows = Array.from({ length: 1_001 }, (_, id) => row({ node: `n${id}` }));
-    expect(renderState(rows, '').at(-1)).toBe('… 989 more nodes …');
+    expect(renderState(rows, { statement: '' }).at(-1)).toBe('… 989 more nodes …');
   });
 });
 

@@ -89,13 +89,14 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
   const steps = way.flatMap(({ tick, text }, at) =>
     [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
   );
-  const { state, request, message, expected, observed } = failure;
+  const { state, request, property, statement } = failure;
+  const topic = property === undefined ? { statement } : { property: property.name };
   // A wrong answer is found at the end, when the nodes have long moved on.
   const isTelling = state.length > 0 && request === undefined;
   const sections = [
     renderFacts(factsOf(failure), columns, style, width),
     renderFacts(steps, columns, style, width),
-    isTelling ? renderState(state, `${message} ${expected} ${observed}`, style, width) : [],
+    isTelling ? renderState(state, topic, style, width) : [],
     isTelling ? renderFacts(lastWords(failure.events, logs.flat()), columns, style, width) : [],
   ];
   return sections.filter((section) => section.length > 0);

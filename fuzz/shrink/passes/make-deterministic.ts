@@ -45,8 +45,8 @@ function* replaceLines(
 }
 
 function dropsIn(trace: readonly TraceEvent[]): readonly Insertion[] {
-  return trace.flatMap(({ kind, tick, text, message }) => {
-    if (kind !== 'lose' || message === null || !text.endsWith('is lost by chance')) return [];
+  return trace.flatMap(({ kind, tick, fate, message }) => {
+    if (kind !== 'lose' || message === null || fate !== 'lost') return [];
     // A `drop` affects messages on arrival, and those sent in this tick arrive later.
     const link = `from ${nameOf(message.from)} to ${nameOf(message.to)}`;
     return [{ tick, text: `drop next ${message.kind} ${link}` }];
