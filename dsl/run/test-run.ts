@@ -24,7 +24,8 @@ import { Outcome } from './outcome.ts';
 import { type Recording, withValues } from './recording.ts';
 import type { Problem, TestResult } from './result.ts';
 import type { Invariant, RunOptions } from './run-options.ts';
-import type { Run, RunState } from './run.ts';
+import type { RunState } from './run.ts';
+import { RunAtPlace, type RunParts } from './run-at-place.ts';
 import { type Scope, textOf } from './scope.ts';
 import { showsTrace, waitsForCoverage } from './shows.ts';
 import type { Wait } from './waits.ts';
@@ -75,6 +76,7 @@ export class TestRun {
   private readonly state: RunState;
   private readonly outcome: Outcome;
   private readonly watcher: Watcher;
+  private readonly parts: RunParts;
   /** What the last statement waits for, and its place. */
   private waiting: { readonly wait: Wait; readonly place: Place } | null = null;
   /** The final recovery; null until all statements are carried out. */
@@ -94,6 +96,16 @@ export class TestRun {
     this.state = copied === undefined ? stateOf(test, options, this.seed) : copyOf(copied.state);
     this.outcome = copied?.outcome.copyFor(this.state) ?? new Outcome(this.state);
     this.watcher = new Watcher(this.state, this.outcome, (place) => this.execute(place, 'inside'));
+    this.parts = {
+      state: this.state,
+      outcome: this.outcome,
+      watcher: this.watcher,
+      trial: (place) => this.trial(place),
+      wait: (wait, place) => {
+        this.waiting = { wait, place };
+      },
+      perform: (statement, place) => this.perform(statement, place),
+    };
     if (copied !== undefined) return;
     const { raft, startFailure } = this.state.world;
     const lack = lacksFor(test, raft.about, this.state.isPlan).next().value;
@@ -352,21 +364,7 @@ export class TestRun {
   /** Carries out a statement at a place. Returns the client that gets the answer, or a problem. */
   private perform({ action }: Statement, place: Place): number | Problem | undefined {
     const { state, outcome, watcher } = this;
-    const run: Run = {
-      world: state.world,
-      variables: place.variables,
-      place,
-      state,
-      outcome,
-      watcher,
-      trial: () => this.trial(place),
-      parse: parseStatement,
-      wait: (wait) => {
-        this.waiting = { wait, place };
-      },
-      fail: (problem, verdict = 'failed') => outcome.fail(verdict, place, problem),
-      perform: (statement, allowed = []) => this.perform(statement, { ...place, allowed }),
-    };
+    const run = new RunAtPlace(this.parts, place);
     const kind = kinds.get(action.kind);
     if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
@@ -377,7 +375,8 @@ export class TestRun {
     if (lack !== undefined) return void outcome.lack(place, lack);
     if (kind?.changes !== undefined) {
       const duration = 'duration' in action ? action.duration : null;
-      watcher.schedule.note(() => kind.changes?.(action, run) ?? [], duration, run);
+      if (duration !== null || !watcher.schedule.isEmpty)
+        watcher.schedule.note(kind.changes.bind(kind, action, run), duration, run);
     }
     try {
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;

@@ -51,11 +51,11 @@ export class Dice {
   /** One item by weight. Weights are whole numbers with a sum of at least 1. */
   weighted<T>(items: readonly (readonly [T, number])[]): T {
     let total = 0;
-    for (const [, weight] of items) total += weight;
+    for (const item of items) total += item[1];
     let rest = this.between(0, total - 1);
-    for (const [item, weight] of items) {
-      rest -= weight;
-      if (rest < 0) return item;
+    for (const item of items) {
+      rest -= item[1];
+      if (rest < 0) return item[0];
     }
     throw new Error('a weighted draw needs a positive weight');
   }
@@ -67,12 +67,11 @@ export class Dice {
 
   /** `count` items, in the order of the list. */
   take<T>(items: readonly T[], count: number): T[] {
-    const left = [...items.keys()];
-    const taken = new Set<number>();
-    while (taken.size < count && left.length > 0) {
-      for (const place of left.splice(this.between(0, left.length - 1), 1)) taken.add(place);
+    const left = items.map((_, place) => place);
+    for (let taken = 0; taken < count && left.length > 0; taken++) {
+      left.splice(this.between(0, left.length - 1), 1);
     }
-    return items.filter((_, place) => taken.has(place));
+    return items.filter((_, place) => !left.includes(place));
   }
 }
 

@@ -1,7 +1,7 @@
 // The generator of random runs. It chooses one step after another, with the current state of the
 // cluster in view. It never learns whether a bug is planted, or which.
 
-import { lackForStatement, parseStatement, type RandomFault } from '../../dsl/index.ts';
+import { lackForStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import {
   CAPABILITIES,
@@ -11,7 +11,6 @@ import {
   SITUATIONS,
   type World,
 } from '../../sim/index.ts';
-import { NOWHERE } from '../language.ts';
 import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
@@ -19,6 +18,7 @@ import { busyPhases } from './fault-sequences/index.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
+import { statementOf, tickTo } from './statements.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const TRIES = 4;
@@ -210,24 +210,6 @@ function isCarriedOut({ raft: { about } }: World, fault: RandomFault, steps: Ste
   return (
     typeof steps !== 'string' || lackForStatement(statementOf(steps).action, about) === undefined
   );
-}
-
-/** `tick to TIME`. It is a third of all statements, and rarely the same twice in a long run. */
-function tickTo(value: number): Statement {
-  const span = NOWHERE;
-  const time = { kind: 'number', value, text: `${value}`, span } as const;
-  return { action: { time, kind: 'tickTo' }, span };
-}
-
-/** A write differs from an earlier one only in its value, so it is not parsed again. */
-function statementOf(line: string): Statement {
-  const write = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/.exec(line);
-  if (write === null) return parseStatement(line);
-  const { action, span } = parseStatement(`${write[1]}v${write[3]}`);
-  const value = { kind: 'word', text: write[2], span } as const;
-  if (action.kind === 'clientWrites') return { action: { ...action, value }, span };
-  if (action.kind === 'clientSends') return { action: { ...action, command: value }, span };
-  return parseStatement(line);
 }
 
 /** Adds to the report how many situations `run random until covered` has covered. */

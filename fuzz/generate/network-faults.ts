@@ -34,6 +34,7 @@ export const MESSAGE_WEIGHTS = {
   'client-request': 1,
   'client-response': 2,
 };
+const WEIGHTED_MESSAGES = Object.entries(MESSAGE_WEIGHTS);
 
 /** Affects a share of the messages, on all links or on one. */
 export function messageFaults(verb: 'lose' | 'duplicate' | 'reorder' | 'replay'): Fault {
@@ -173,7 +174,7 @@ function filter(
   receiverPercent: number,
 ): { readonly kind: string | null; readonly ends: string } {
   const { dice } = context;
-  const drawn = dice.weighted(Object.entries(MESSAGE_WEIGHTS));
+  const drawn = dice.weighted(WEIGHTED_MESSAGES);
   const ends = pair(context);
   const isOfClient = drawn.startsWith('client');
   const hasFrom = dice.chance(55) && drawn !== 'client-request';

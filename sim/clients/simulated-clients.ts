@@ -17,6 +17,9 @@ const PAUSE = 2;
 const PROBE_RETRY = 20;
 const REQUEST_TRIPS = 4;
 
+/** By count: the ids of so many nodes. */
+const FIRST_NODES: (readonly NodeId[] | undefined)[] = [];
+
 /** The client with a number; made on first use. */
 export function clientOf(world: World, number: number): Client {
   let client = world.clients.get(number);
@@ -103,14 +106,19 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
  * left out. Probes also skip stopped nodes, because waiting for each would use up the check's time.
  */
 function nodesOf({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
+  if (generation === 0 && !isProbe(number) && nodes.every(isPresent)) {
+    return (FIRST_NODES[nodes.length] ??= nodes.map(({ id }) => id));
+  }
   const mayAsk = (server: Server): boolean => {
     const isCurrent = server.generation === generation;
     if (isProbe(number)) return isCurrent && server.isLive;
-    return server.condition !== 'absent' && (isCurrent || number < OPERATORS_FIRST);
+    return isPresent(server) && (isCurrent || number < OPERATORS_FIRST);
   };
-  const ids: NodeId[] = [];
-  for (const server of nodes) if (mayAsk(server)) ids.push(server.id);
-  return ids;
+  return nodes.filter(mayAsk).map(({ id }) => id);
+}
+
+function isPresent({ condition }: Server): boolean {
+  return condition !== 'absent';
 }
 
 /** A probe never gives up, because its check has a deadline of its own. */

@@ -38,9 +38,17 @@ export function isPlainValue(text: string): boolean {
   return text === '' || text[0] !== SEPARATOR;
 }
 
+/** The last command that was split. All nodes apply a command at about the same time. */
+let last: { readonly text: string; readonly command: Command } | undefined;
+
 /** The inverse of `encodeCommand`. */
 export function decodeCommand(text: string): Command {
   if (isPlainValue(text)) return { kind: 'value', value: text };
+  if (last?.text !== text) last = { text, command: splitCommand(text) };
+  return last.command;
+}
+
+function splitCommand(text: string): Command {
   const [, , kind, key, first, second] = text.split(SEPARATOR);
   if (kind === 'delete') return { kind, key };
   return kind === 'cas'

@@ -4,6 +4,7 @@
 
 import { type Endpoint, endpointNames, isClient } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
+import { withLatest } from '../common/latest.ts';
 import { Clogs } from './clogs.ts';
 import { drawLatency, type Latency, type Range } from '../common/latency.ts';
 import { drawBetween, drawChance, saltOf, type Salt } from '../common/random.ts';
@@ -338,19 +339,18 @@ export class Network {
 
   /** The rule that catches an arriving packet, which counts it; undefined when none does. */
   catchBy(packet: Packet): Rule | undefined {
-    if (this.rules.length === 0) return undefined;
-    const rule = this.rules.find(
-      ({ filter, remaining }) => remaining > 0 && matches(filter, packet),
-    );
-    if (rule === undefined) return undefined;
-    rule.remaining -= 1;
-    rule.caught += 1;
-    if (rule.remaining === 0) this.rules = this.rules.filter((other) => other !== rule);
-    return rule;
+    for (const rule of this.rules) {
+      if (rule.remaining <= 0 || !matches(rule.filter, packet)) continue;
+      rule.remaining -= 1;
+      rule.caught += 1;
+      if (rule.remaining === 0) this.rules = this.rules.toSpliced(this.rules.indexOf(rule), 1);
+      return rule;
+    }
+    return undefined;
   }
 
   isCut(from: Endpoint, to: Endpoint): boolean {
-    return this.cuts.has(linkKey(from, to));
+    return this.cuts.size > 0 && this.cuts.has(linkKey(from, to));
   }
 
   /** The tick a link was cut in; undefined when it is whole. */
@@ -410,7 +410,7 @@ export class Network {
     const { count, periods } = this.pastCutsOf(from, to);
     this.pastCuts.set(key, {
       count: count + 1,
-      periods: [...periods.slice(1 - PERIODS_KEPT), { min: since, max: now }],
+      periods: withLatest(periods, { min: since, max: now }, PERIODS_KEPT),
     });
   }
 

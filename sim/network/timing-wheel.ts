@@ -6,6 +6,8 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 
 const SIZE = 64;
+/** A tick's slot is `tick & LAST_SLOT`. `% SIZE` would be a division, because bundles have no constants. */
+const LAST_SLOT = SIZE - 1;
 /** Ticks ahead that have a slot of their own: one less, since what is left of the last tick is still in its slot. */
 const NEAR = SIZE - 1;
 
@@ -102,7 +104,7 @@ export class Wheel {
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
-    if (due - now < NEAR) this.slots[due % SIZE].push(packet, cause);
+    if (due - now < NEAR) this.slots[due & LAST_SLOT].push(packet, cause);
     else this.putFar(packet, cause, due);
   }
 
@@ -113,41 +115,41 @@ export class Wheel {
   /** Takes the next packet that is due in tick `now`; undefined when there is none (left). */
   takeDue(now: number): Packet | undefined {
     if (this.far.length > 0) this.bringNear(now);
-    const slot = this.slots[now % SIZE];
+    const slot = this.slots[now & LAST_SLOT];
     return slot.count === 0 ? undefined : this.take(slot, slot.head);
   }
 
   /** How many packets are due in tick `now` and not taken yet. */
   countDue(now: number): number {
     if (this.far.length > 0) this.bringNear(now);
-    const slot = this.slots[now % SIZE];
+    const slot = this.slots[now & LAST_SLOT];
     return slot.count - slot.head;
   }
 
   /** The packets due in tick `now` that are not taken yet, in order. */
   dueIn(now: number): readonly Packet[] {
-    const { packets, head, count } = this.slots[now % SIZE];
+    const { packets, head, count } = this.slots[now & LAST_SLOT];
     return packets.slice(head, count);
   }
 
   /** The packets that are due next, all in one tick. Empty if that is after the tick `last`. */
   dueNext(now: number, last: number): readonly Packet[] {
     for (let due = now; this.count > 0 && due <= last; due++) {
-      if (this.slots[due % SIZE].count > 0) return this.dueIn(due);
+      if (this.slots[due & LAST_SLOT].count > 0) return this.dueIn(due);
     }
     return [];
   }
 
   /** Lets another of the packets due in tick `now` be the next: the one so many places later. */
   bringForward(now: number, places: number): void {
-    const slot = this.slots[now % SIZE];
+    const slot = this.slots[now & LAST_SLOT];
     slot.bringForward(slot.head + places);
   }
 
   /** Puts packets on the way that arrive before anything else of tick `due`, which is near. */
   putFirst(list: readonly Travelling[], due: number): void {
     if (list.length === 0) return;
-    const slot = this.slots[due % SIZE];
+    const slot = this.slots[due & LAST_SLOT];
     slot.fill([...list, ...slot.list()]);
     this.count += list.length;
   }
@@ -156,7 +158,7 @@ export class Wheel {
   countBetween(from: Endpoint, to: Endpoint, now: number): number {
     let count = 0;
     for (let due = now + SIZE - 1, left = this.count - this.far.length; left > 0; due++) {
-      const slot = this.slots[due % SIZE];
+      const slot = this.slots[due & LAST_SLOT];
       count += slot.countBetween(from, to);
       left -= slot.count - slot.head;
     }
@@ -170,7 +172,7 @@ export class Wheel {
   takeFirst(now: number, accepts?: (packet: Packet) => boolean): Packet | undefined {
     if (this.count === 0) return undefined;
     for (let due = now; due < now + SIZE; due++) {
-      const slot = this.slots[due % SIZE];
+      const slot = this.slots[due & LAST_SLOT];
       if (slot.count === 0) continue;
       const offset = accepts === undefined ? slot.head : slot.find(accepts);
       if (offset >= 0) return this.take(slot, offset);
@@ -182,7 +184,7 @@ export class Wheel {
   list(now: number): Due[] {
     const list: Due[] = [];
     for (let due = now; due < now + SIZE; due++) {
-      for (const travelling of this.slots[due % SIZE].list()) list.push({ due, travelling });
+      for (const travelling of this.slots[due & LAST_SLOT].list()) list.push({ due, travelling });
     }
     return [...list, ...this.far];
   }
@@ -237,7 +239,7 @@ export class Wheel {
       byTick.set(due, list);
     }
     for (const [due, list] of byTick) {
-      const slot = this.slots[due % SIZE];
+      const slot = this.slots[due & LAST_SLOT];
       slot.fill([...list, ...slot.list()]);
     }
   }

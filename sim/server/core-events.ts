@@ -2,6 +2,7 @@
 // not happen.
 
 import type { CoreEvent, Node } from '../../core/index.ts';
+import { withLatest } from '../common/latest.ts';
 import type { Server, VoteRefused } from './server.ts';
 
 /** Campaigns of a node that are remembered; each round of pre-votes counts as one. */
@@ -19,7 +20,7 @@ export function rememberEvent(server: Server, event: CoreEvent, now: number): vo
   } else if (kind === 'stepped-down') {
     server.steppedDown = { tick: now, reason: event.reason };
   } else if (kind === 'campaign-started') {
-    server.campaigns = [...server.campaigns.slice(1 - CAMPAIGNS_KEPT), now];
+    server.campaigns = withLatest(server.campaigns, now, CAMPAIGNS_KEPT);
     server.campaigned = { tick: now, term: event.term, pre: event.pre, isOrdered: false };
   }
   server.eventCounts.set(kind, (server.eventCounts.get(kind) ?? 0) + 1);

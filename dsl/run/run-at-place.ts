@@ -1,0 +1,56 @@
+// What a statement gets of its test. It is a class, because closures for every statement cost time.
+
+import type { Trial } from '../../explore/index.ts';
+import type { Statement } from '../syntax/ast.ts';
+import { parseStatement } from '../syntax/parse-file.ts';
+import type { Place } from './frames.ts';
+import type { Problem } from './result.ts';
+import type { Run } from './run.ts';
+import type { Wait } from './waits.ts';
+
+/** What is the same for all statements of a run. */
+export interface RunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {
+  trial(place: Place): Trial;
+  wait(what: Wait, place: Place): void;
+  perform(statement: Statement, place: Place): number | Problem | undefined;
+}
+
+export class RunAtPlace implements Run {
+  readonly world: Run['world'];
+  readonly variables: Run['variables'];
+  readonly place: Place;
+  readonly state: Run['state'];
+  readonly outcome: Run['outcome'];
+  readonly watcher: Run['watcher'];
+  private readonly parts: RunParts;
+
+  constructor(parts: RunParts, place: Place) {
+    this.world = parts.state.world;
+    this.variables = place.variables;
+    this.place = place;
+    this.state = parts.state;
+    this.outcome = parts.outcome;
+    this.watcher = parts.watcher;
+    this.parts = parts;
+  }
+
+  trial(): Trial {
+    return this.parts.trial(this.place);
+  }
+
+  parse(line: string): Statement {
+    return parseStatement(line);
+  }
+
+  wait(what: Wait): void {
+    this.parts.wait(what, this.place);
+  }
+
+  fail(problem: Problem, verdict: 'failed' | 'broken' = 'failed'): void {
+    this.outcome.fail(verdict, this.place, problem);
+  }
+
+  perform(statement: Statement, allowed: readonly string[] = []): number | Problem | undefined {
+    return this.parts.perform(statement, { ...this.place, allowed });
+  }
+}

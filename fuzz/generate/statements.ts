@@ -1,0 +1,64 @@
+// The statements for the lines that the generator writes. Parsing a line costs as much as a few
+// ticks, so lines that differ only in their numbers or values are parsed once. Their spans mean nothing.
+
+import { parseStatement, type Statement } from '../../dsl/index.ts';
+import { NOWHERE } from '../language.ts';
+
+const NUMBERS = /\d+/g;
+const WRITE = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/;
+const REMEMBERED_MAX = 4_000;
+
+const remembered = new Map<string, Statement>();
+
+/** The statement in a line. Errors: the line is not a statement. */
+export function statementOf(line: string): Statement {
+  return remembered.get(line) ?? writeOf(line) ?? remember(line);
+}
+
+/** `tick to TIME`. It is a third of all statements, and rarely the same twice in a long run. */
+export function tickTo(value: number): Statement {
+  const span = NOWHERE;
+  const time = { kind: 'number', value, text: `${value}`, span } as const;
+  return { action: { time, kind: 'tickTo' }, span };
+}
+
+/** Each write has a new value, so it is remembered without that. */
+function writeOf(line: string): Statement | undefined {
+  const write = WRITE.exec(line);
+  if (write === null) return undefined;
+  const { action, span } = statementOf(`${write[1]}x${write[3]}`);
+  const value = { kind: 'word', text: write[2], span } as const;
+  if (action.kind === 'clientWrites') return { action: { ...action, value }, span };
+  return action.kind === 'clientSends'
+    ? { action: { ...action, command: value }, span }
+    : undefined;
+}
+
+function remember(line: string): Statement {
+  const statement = line.includes('"') ? parseStatement(line) : fromPattern(line);
+  // The common lines are soon back.
+  if (remembered.size >= REMEMBERED_MAX) remembered.clear();
+  remembered.set(line, statement);
+  return statement;
+}
+
+/** Parses `clog 3 -> 0 for 15` as `clog 1 -> 2 for 3`, and puts its own numbers back. */
+function fromPattern(line: string): Statement {
+  const numbers: string[] = [];
+  const { action, span } = parseStatement(line.replace(NUMBERS, (one) => `${numbers.push(one)}`));
+  return { action: withNumbers(action, numbers), span };
+}
+
+function withNumbers<Part>(part: Part, numbers: readonly string[]): Part {
+  if (typeof part !== 'object' || part === null) return part;
+  if (Array.isArray(part)) return part.map((item: unknown) => withNumbers(item, numbers)) as Part;
+  const copy = { ...part } as Record<string, unknown>;
+  if (typeof copy['text'] === 'string') {
+    copy['text'] = copy['text'].replace(NUMBERS, (place) => numbers[Number(place) - 1]);
+    // Without `|| 0`, V8 would box this field; see the parser.
+    if (copy['kind'] === 'number') copy['value'] = Number(copy['text']) || 0;
+  } else {
+    for (const name in copy) if (name !== 'span') copy[name] = withNumbers(copy[name], numbers);
+  }
+  return copy as Part;
+}

@@ -1,0 +1,36 @@
+// The generator parses few of its lines, but each means what the parser says.
+
+import { expect, it, vi } from 'vitest';
+import { parseStatement } from '../../dsl/index.ts';
+import { statementOf } from '../../fuzz/generate/statements.ts';
+import { RandomRun } from '../../fuzz/index.ts';
+
+vi.mock('../../fuzz/generate/statements.ts', { spy: true });
+
+const withoutSpans = (data: unknown) =>
+  JSON.stringify(data, (key, value: unknown) => (key === 'span' ? undefined : value));
+
+function expectParsed(line: string) {
+  expect(withoutSpans(statementOf(line)), line).toBe(withoutSpans(parseStatement(line)));
+}
+
+it.each([
+  'clog 3 <-> {0 12} for 15',
+  'delay 10..12 on 2 -> 0',
+  'cut c2 -> n0',
+  'client 2 cas x from v0 to v17-3 to 1',
+  'client 2 cas x from "2 words" to v3',
+  'client 1 writes y = v8 to 0 without redirects',
+  'client 3 sends v9',
+])('reads `%s` as the parser does', expectParsed);
+
+it('reads every line of random runs as the parser does', () => {
+  for (let seed = 0; seed < 60; seed++) {
+    const spec = { seed: `lines.${seed}`, profile: 'everything', overrides: {} } as const;
+    const run = new RandomRun({ ...spec, edition: '0.6' });
+    while (!run.advance(10_000)) continue;
+  }
+  const lines = new Set(vi.mocked(statementOf).mock.calls.map(([line]) => line));
+  expect(lines.size).toBeGreaterThan(1000);
+  for (const line of lines) expectParsed(line);
+});
