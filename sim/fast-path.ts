@@ -95,6 +95,14 @@ export function takeResponse(
   else listeners.checker.progressed(server, core, before, from);
 }
 
+/** What follows any other call that took no answer of a peer, on whichever path can do it. */
+export function endCall(world: World, server: Server, core: Node): void {
+  const isOrdinary =
+    world.isFast && world.eventOrdinal <= world.eventsMax && world.before.hasSameRole(core);
+  if (isOrdinary) finish(world, server, core, -1);
+  else afterCall(world, server, core, -1);
+}
+
 /** The checks at the end of a tick. */
 export function endTick(world: World): void {
   const { disruption, leadership, promotions, snapshots, requests, commits } = world.listeners;

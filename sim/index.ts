@@ -169,7 +169,8 @@ export {
 } from './common/implementation.ts';
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
-export { callNode, firstChange, positionOf } from './server/output-handler.ts';
+export { callNode } from './call.ts';
+export { firstChange, positionOf } from './server/output-handler.ts';
 export type { Condition, Server } from './server/server.ts';
 export { type ApplyResult, StateMachine } from './server/state-machine.ts';
 export { type StateRow, stateRows } from './explain/state-rows.ts';

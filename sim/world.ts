@@ -15,6 +15,7 @@ import {
   Output,
 } from '../core/index.ts';
 import { checkOutput, eventsAllowed } from './bounds.ts';
+import { callNode } from './call.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { designOf } from './common/design.ts';
@@ -39,7 +40,6 @@ import { Network } from './network/network.ts';
 import type { SafetyChecker } from './safety/checker.ts';
 import { Before } from './server/before.ts';
 import { formatDisks } from './server/initial-logs.ts';
-import { callNode } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
@@ -333,15 +333,20 @@ export class World implements WorldView {
     for (const listener of this.on.remarked) listener.remarked(kind, text);
   }
 
-  /** Takes note of a property that does not hold, unless it is not checked. */
-  readonly reportViolation: ReportViolation = (reported) => {
+  /**
+   * Takes note of a property that does not hold, unless it is not checked. It is no arrow function,
+   * because V8 would take that for long-lived, and it would keep every world until a full collection.
+   */
+  readonly reportViolation: ReportViolation = this.takeViolation.bind(this);
+
+  private takeViolation(reported: Parameters<ReportViolation>[0]): void {
     if (!this.checker.checks(reported.property)) return;
     const violation = { ...reported, tick: this.now };
     if (tolerates(this, violation)) return;
     this.violations.push(violation);
     this.hash.addText(violation.property);
     for (const listener of this.on.violated) listener.violated(violation);
-  };
+  }
 
   /** Stops checking a property and says why, once. */
   suspend(property: PropertyId, why: string, reason: GapReason = 'turned-off'): void {

@@ -20,7 +20,7 @@ import {
   OPERATORS_MAX,
 } from '../common/endpoint.ts';
 import { isMember } from '../common/majority.ts';
-import { callNode } from '../server/output-handler.ts';
+import { callNode } from '../call.ts';
 import { startNode } from '../server/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import type { Server } from '../server/server.ts';

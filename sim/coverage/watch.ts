@@ -56,12 +56,15 @@ export class CoverageWatch implements Listener, Watched {
   private message: Message | null = null;
   private request: ClientRequest | null = null;
   private call: Changing<Call> | null = null;
-  readonly reach = (id: SituationId): void => this.coverage.reach(id);
 
   constructor(world: World, coverage = new Coverage(1), memory = new Memory()) {
     this.world = world;
     this.coverage = coverage;
     this.memory = memory;
+  }
+
+  reach(id: SituationId): void {
+    this.coverage.reach(id);
   }
 
   faulted(_endpoint: Endpoint, code: string): void {
@@ -157,7 +160,8 @@ export class CoverageWatch implements Listener, Watched {
   private callOf(server: Server, core: NodeView): Changing<Call> {
     const { call } = this;
     if (call === null) {
-      const { world, memory, reach } = this;
+      const { world, memory } = this;
+      const reach = (id: SituationId): void => this.reach(id);
       const { before, out } = world;
       const none = { message: null, request: null };
       return (this.call = { world, server, core, before, out, ...none, memory, reach });

@@ -10,7 +10,7 @@ import {
   optionProblems,
   type Options,
 } from '../../core/index.ts';
-import { callNode } from '../server/output-handler.ts';
+import { callNode } from '../call.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';

@@ -7,7 +7,6 @@ import {
   type LogIndex,
   type Node,
   type NodeId,
-  type Output,
   type RoleKind,
   type Snapshot,
   type WritePosition,
@@ -41,19 +40,6 @@ function roleCode(kind: RoleKind): number {
     case 'read-only':
       return 5;
   }
-}
-
-/** Calls a node, and does what follows. Messages and timers do the same without a closure, since they are so many. */
-export function callNode<Result>(
-  world: World,
-  server: Server,
-  core: Node,
-  call: (out: Output) => Result,
-): Result {
-  world.before.capture(core, -1);
-  const result = call(world.out);
-  afterCall(world, server, core, -1);
-  return result;
 }
 
 /** What follows a call. `world.before` must have been captured; `peer` is whose answer the call took, -1 for none. */
