@@ -1,6 +1,7 @@
 // The files of the kits that follow from the protocol's schema. `npm run docs` writes them.
 
 import { format, resolveConfig } from 'prettier';
+import { javaTypes } from './java.ts';
 import { samples } from './samples.ts';
 import { pythonTypes, typescriptTypes } from './types.ts';
 
@@ -8,6 +9,7 @@ export async function kitFiles(): Promise<[path: string, text: string][]> {
   const filepath = 'adapters/javascript/kit/messages.d.mts';
   return [
     ['adapters/samples.jsonl', samples()],
+    ['adapters/java/kit/whitewater/Protocol.java', javaTypes()],
     ['adapters/python/kit/messages.py', pythonTypes()],
     [filepath, await format(typescriptTypes(), { ...(await resolveConfig(filepath)), filepath })],
   ];

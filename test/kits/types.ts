@@ -3,7 +3,7 @@
 import { wrapped } from '../../view/index.ts';
 import { ANSWER_SCHEMAS, CALL_SCHEMAS, type Schema } from './schema.ts';
 
-interface Field {
+export interface Field {
   readonly name: string;
   readonly type: string;
   readonly isRequired: boolean;
@@ -18,7 +18,7 @@ interface Syntax {
   object(name: string, description: string, fields: readonly Field[]): string;
 }
 
-const HEADER = "The protocol's calls and answers. Generated from its schema: do not edit.";
+export const HEADER = "The protocol's calls and answers. Generated from its schema: do not edit.";
 
 /** A type is named after the first field that has it, unless that is listed here. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -84,7 +84,7 @@ export function pythonTypes(): string {
 }
 
 /** Each type comes before the first that uses it. */
-function declarations(syntax: Syntax): string[] {
+export function declarations(syntax: Syntax): string[] {
   const parts: string[] = [];
   const names = new Map<object, string>();
   const typeOf = (schema: Schema, owner: string, field: string): string => {
@@ -123,6 +123,6 @@ function callName(name: string): string {
   return `${capital(name)}Call`;
 }
 
-function capital(name: string): string {
+export function capital(name: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
 }

@@ -1,0 +1,109 @@
+package whitewater;
+
+import com.google.gson.JsonElement;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import whitewater.Protocol.Members;
+import whitewater.Protocol.Message;
+import whitewater.Protocol.Options;
+import whitewater.Protocol.Progress;
+import whitewater.Protocol.Snapshot;
+import whitewater.Protocol.Status;
+
+/**
+ * One node of your library. Implement {@link #status}, {@link #propose}, either {@link #step} or
+ * {@link #serve}, and the methods for what your adapter lists in {@code can}.
+ *
+ * <p>Each call is a task of its own, so it may wait with the methods of {@link Host}. To refuse a
+ * call, throw a {@link Refusal}, or fail the returned future with one at any later time. If the
+ * outcome is unknown, complete the future normally.
+ */
+public interface Node {
+  /** What the node is and knows. Asked after each call, also while a task waits. */
+  Status status();
+
+  /** Of a leader, if {@code can} has {@code progress}: all peers. Otherwise null. */
+  default List<Progress> progress() {
+    return null;
+  }
+
+  /** The state in the library's own words, or null. Asked only in traced runs. */
+  default String view() {
+    return null;
+  }
+
+  /** A client sends a command. */
+  CompletionStage<?> propose(String data);
+
+  /** A message of {@link Host#send} arrives. It may be late, arrive twice, or overtake others. */
+  default void step(JsonElement body) {
+    throw missing("step");
+  }
+
+  /** A request of {@link Host#call} arrives, at most once. Returns the response, or null. */
+  default Message serve(JsonElement body) {
+    throw missing("serve");
+  }
+
+  /** For a library that counts ticks. Timers of {@link Host#newExecutor} need no call. */
+  default void tick() {}
+
+  /** Completes with the index from which the read may be answered. */
+  default CompletionStage<Long> read(boolean byLease) {
+    throw missing("read");
+  }
+
+  /** Changes the members to these. */
+  default CompletionStage<?> change(Members members) {
+    throw missing("change");
+  }
+
+  /** Hands leadership over. */
+  default CompletionStage<?> transfer(int to) {
+    throw missing("transfer");
+  }
+
+  /** Starts an election now. */
+  default void campaign(boolean force) {
+    throw missing("campaign");
+  }
+
+  /** Makes a leader a follower in its term. */
+  default void stepDown() {
+    throw missing("stepDown");
+  }
+
+  /** Makes a follower forget its leader. */
+  default void forgetLeader() {
+    throw missing("forgetLeader");
+  }
+
+  /** Changes the settings while the node runs. */
+  default void configure(Options options) {
+    throw missing("configure");
+  }
+
+  /** Sets the election timeout that is running. */
+  default void timeout(int ticks) {
+    throw missing("timeout");
+  }
+
+  /** Offers a snapshot of what the node has applied, unless {@link Host#snapshotAt} waits for it. */
+  default void snapshot(Snapshot snapshot) {
+    throw missing("snapshot");
+  }
+
+  /** Offers to remove the log up to this index. */
+  default void compact(long index) {}
+
+  /** What became of a snapshot that this node sent. */
+  default void delivered(int to, boolean arrived) {}
+
+  /** The network has lost a message of {@link Host#send}. */
+  default void lost(JsonElement body) {}
+
+  private RuntimeException missing(String method) {
+    return new UnsupportedOperationException(
+        getClass().getName() + " lacks `" + method + "`: implement it, or correct `can`");
+  }
+}

@@ -1,0 +1,209 @@
+package whitewater;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import whitewater.Protocol.Call;
+import whitewater.Protocol.Failed;
+import whitewater.Protocol.Output;
+import whitewater.Protocol.Progress;
+import whitewater.Protocol.Read;
+import whitewater.Protocol.Status;
+
+/** A node from its start to its crash. Turns calls into tasks, and what follows into answers. */
+final class Running {
+  private static final int TASKS_PER_CALL_MAX = 1_000_000;
+
+  final Host host;
+  private final BiFunction<Host, Call, Node> starter;
+  private final Set<String> reading = new HashSet<>();
+  private Node node;
+
+  /** The call that is being answered. */
+  private Call current;
+
+  private String refusal;
+  private int taskCount;
+
+  // What was last reported.
+  private Status status;
+  private List<Progress> progress;
+  private String view;
+
+  Running(Host host, BiFunction<Host, Call, Node> starter) {
+    this.host = host;
+    this.starter = starter;
+  }
+
+  void begin(Call call) {
+    current = call;
+    refusal = null;
+    taskCount = 0;
+    if (call.call == Call.Name.STOP) {
+      host.scheduler.stop();
+    } else if (node != null || call.call == Call.Name.START) {
+      host.scheduler.post(() -> make(call));
+    }
+  }
+
+  /** Null when the call can be answered. */
+  Runnable nextTask() {
+    if (++taskCount == TASKS_PER_CALL_MAX) {
+      host.panic("its tasks start each other without end, although no time passes");
+    }
+    Runnable task = host.scheduler.next();
+    return task == null ? null : () -> guard(task);
+  }
+
+  /** Null if the node wants nothing. */
+  Output answer() {
+    if (node != null && !host.scheduler.isStopped()) {
+      guard(this::report);
+    } else if (refusal != null) {
+      host.out().refused = refusal;
+    } else if (current.call == Call.Name.START) {
+      host.panic("the function that starts it waits: move that part into a task of an executor");
+    }
+    return host.takeOutput();
+  }
+
+  private void make(Call call) {
+    try {
+      dispatch(call);
+    } catch (Refusal e) {
+      settle(call, e);
+    }
+  }
+
+  private void dispatch(Call call) {
+    switch (call.call) {
+      case START -> node = starter.apply(host, call);
+      case TICK -> {
+        host.scheduler.advance(host.ticks(1).toNanos());
+        node.tick();
+      }
+      case STEP -> {
+        if (Rpc.carries(call.body)) {
+          host.rpc.receive(call.body.getAsJsonObject(), node);
+        } else {
+          node.step(call.body);
+        }
+      }
+      case LOST -> {
+        if (Rpc.carries(call.body)) {
+          host.rpc.lose(call.body.getAsJsonObject());
+        } else {
+          node.lost(call.body);
+        }
+      }
+      case WRITTEN -> host.written();
+      case PROPOSE -> watch(call, node.propose(call.data));
+      case READ -> read(call);
+      case CHANGE -> watch(call, node.change(call.members));
+      case TRANSFER -> watch(call, node.transfer(call.to));
+      case CAMPAIGN -> node.campaign(Boolean.TRUE.equals(call.force));
+      case STEP_DOWN -> node.stepDown();
+      case FORGET_LEADER -> node.forgetLeader();
+      case CONFIGURE -> node.configure(call.options);
+      case TIMEOUT -> node.timeout(call.ticks);
+      case SNAPSHOT -> {
+        if (!host.offer(call.snapshot)) {
+          node.snapshot(call.snapshot);
+        }
+      }
+      case COMPACT -> node.compact(call.index);
+      case DELIVERED -> node.delivered(call.to, call.arrived);
+      default -> throw new IllegalArgumentException("no node takes the call " + call.call);
+    }
+  }
+
+  /** The call may be repeated while the library is working on it. */
+  private void read(Call call) {
+    if (reading.add(call.request)) {
+      CompletionStage<Long> confirmation = node.read(Boolean.TRUE.equals(call.lease));
+      watch(call, confirmation.thenAccept(index -> confirm(new Read(call.request, index))));
+    }
+  }
+
+  private void confirm(Read read) {
+    host.out().reads = Host.with(host.out().reads, read);
+  }
+
+  private void watch(Call call, CompletionStage<?> outcome) {
+    outcome.whenComplete(
+        (result, failure) ->
+            settle(call, failure instanceof CompletionException ? failure.getCause() : failure));
+  }
+
+  private void settle(Call call, Throwable failure) {
+    if (call.call == Call.Name.READ) {
+      reading.remove(call.request);
+    }
+    if (failure instanceof Refusal && call == current) {
+      refusal = failure.getMessage();
+    } else if (failure instanceof Refusal) {
+      reportFailed(call, failure.getMessage());
+    } else if (failure != null) {
+      panic(failure);
+    }
+  }
+
+  private void reportFailed(Call call, String why) {
+    Failed failed =
+        switch (call.call) {
+          case PROPOSE -> new Failed(Failed.Name.PROPOSE, call.data, why);
+          case READ -> new Failed(Failed.Name.READ, call.request, why);
+          case CHANGE -> new Failed(Failed.Name.CHANGE, call.request, why);
+          default -> null;
+        };
+    if (failed != null) {
+      host.out().failed = Host.with(host.out().failed, failed);
+    }
+  }
+
+  private void report() {
+    Status newStatus = node.status();
+    if (host.hasOutput() && host.out().statusAfterWrite != null) {
+      status = host.out().statusAfterWrite;
+    } else if (!newStatus.equals(status)) {
+      status = newStatus;
+      host.out().status = status;
+      // A new leader may begin with the numbers of its last term.
+      progress = null;
+    }
+    List<Progress> newProgress = node.progress();
+    if (newProgress != null && !newProgress.equals(progress)) {
+      progress = List.copyOf(newProgress);
+      host.out().progress = progress;
+    }
+    // `refused` promises that nothing has changed.
+    if (refusal != null && host.hasOutput()) {
+      reportFailed(current, refusal);
+    } else if (refusal != null) {
+      host.out().refused = refusal;
+    }
+    String newView = host.isVerbose() ? node.view() : null;
+    if (newView != null && !newView.equals(view)) {
+      view = newView;
+      host.out().view = view;
+    }
+  }
+
+  private void guard(Runnable task) {
+    try {
+      task.run();
+    } catch (Throwable failure) {
+      panic(failure);
+    }
+  }
+
+  private void panic(Throwable failure) {
+    if (!host.scheduler.isStopped()) {
+      failure.printStackTrace();
+      host.panic(failure.toString());
+    }
+  }
+}

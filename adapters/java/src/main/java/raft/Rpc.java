@@ -1,0 +1,28 @@
+package raft;
+
+import java.util.List;
+import raft.Raft.LogEntry;
+
+/** The messages of Figure 2. */
+sealed interface Rpc {
+  int from();
+
+  long term();
+
+  record VoteRequest(int from, long term, int lastLogIndex, long lastLogTerm) implements Rpc {}
+
+  record VoteResponse(int from, long term, boolean granted) implements Rpc {}
+
+  record AppendRequest(
+      int from,
+      long term,
+      int prevLogIndex,
+      long prevLogTerm,
+      List<LogEntry> entries,
+      int leaderCommit)
+      implements Rpc {}
+
+  /** The index is the last one that equals the leader's, or the one that was refused. */
+  record AppendResponse(int from, long term, boolean success, int index, int commitIndex)
+      implements Rpc {}
+}
