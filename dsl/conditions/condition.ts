@@ -19,6 +19,7 @@ import { event } from './event.ts';
 import { follows } from './follows.ts';
 import { has, quorum } from './has.ts';
 import { match } from './match.ts';
+import { message } from './message.ts';
 import type { TermKind } from './term-kind.ts';
 import { client } from './client.ts';
 import { hears } from './hears.ts';
@@ -32,6 +33,7 @@ const kinds = {
   event,
   quorum,
   client,
+  message,
   namedLink,
   match,
   compare,

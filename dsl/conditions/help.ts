@@ -18,5 +18,6 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   'client 1 is answered': 'its last request has an answer; also `is waiting`',
   'client 1 got ok': 'its last request has ended with `ok`, an error, or a value that it read',
   '0 -> 1 is cut': 'a link is cut now; `was cut` includes earlier cuts',
+  'message vote-request to 1 is on its way': 'such a message is in flight or held',
   'event stepped-down on 2': 'an event has happened',
 };

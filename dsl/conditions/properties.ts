@@ -4,6 +4,7 @@
 import {
   type Configuration,
   type Entry,
+  isJoint,
   NOBODY,
   type Options,
   staleTicks,
@@ -150,6 +151,17 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     help: 'the voters in the newest configuration it knows to be committed',
     topic: 'members',
     read: (server) => committedConfigurationOf(server)?.voters,
+  },
+  {
+    name: 'settledConfig',
+    reads: 'nodes',
+    help: 'the voters once no change is in progress, as far as the node knows; otherwise `{}`',
+    topic: 'members',
+    read: ({ core }) => {
+      if (core === null) return undefined;
+      const { configuration, configurationIndex, commitIndex } = core;
+      return isJoint(configuration) || configurationIndex > commitIndex ? [] : configuration.voters;
+    },
   },
   {
     name: 'firstIndex',

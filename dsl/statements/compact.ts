@@ -1,24 +1,24 @@
 import { faults } from '../../sim/index.ts';
 import { eachMember, refusal } from '../run/members.ts';
 import { numberOf } from '../run/scope.ts';
-import { count, node, statement } from '../syntax/index.ts';
+import { after, count, node, optional, statement } from '../syntax/index.ts';
 
 export const compact = statement({
   family: 'snapshots',
   syntax: [
     'compact',
     { node },
-    'to',
-    { to: count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX') },
+    { to: optional(after('to', count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX'))) },
   ],
-  help: 'Takes a snapshot and drops the log up to an index.',
+  help: 'Takes a snapshot and drops the log that it covers.',
+  options: { 'to INDEX': 'drops the log only up to this entry' },
   example: 'compact 0 to 10',
   needs: () => ['snapshots'],
   act: ({ node, to }, run) =>
     eachMember(node, run, (id) => {
-      const index = numberOf(to, run);
-      if (faults.compact(run.world, id, index)) return undefined;
       const { core, state } = run.world.node(id);
+      const index = to === null ? Math.max(1, core?.lastApplied ?? 0) : numberOf(to, run);
+      if (faults.compact(run.world, id, index)) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;
       return refusal(id, `to have applied entry ${index}`, observed);

@@ -36,5 +36,5 @@ export {
   startCampaign,
   stepDown,
 } from './node-commands.ts';
-export { addRule, deliverByHand, dropInFlight, endRule, release } from './messages.ts';
+export { addRule, deliverByHand, dropInFlight, endRule, isOnItsWay, release } from './messages.ts';
 export { electionRound, endFavour, favour, isAhead } from './election.ts';

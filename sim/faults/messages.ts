@@ -78,6 +78,14 @@ function takeByHand({ network, now }: World, filter: PacketFilter): Travelling |
   return packet === undefined ? undefined : { packet, cause: network.wheel.cause };
 }
 
+/** Whether a packet that matches is held, clogged or in flight. */
+export function isOnItsWay({ network, now }: World, filter: PacketFilter): boolean {
+  const moving = [...network.wheel.list(now), ...network.clogs.list()];
+  return [...network.held, ...moving.map(({ travelling }) => travelling)].some(({ packet }) =>
+    matches(filter, packet),
+  );
+}
+
 /** Drops everything that matches and is held or in flight now. Returns how many. */
 export function dropInFlight(world: World, filter: PacketFilter): number {
   const { network } = world;

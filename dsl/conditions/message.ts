@@ -1,0 +1,17 @@
+// `message snapshot-request to 2 is on its way`
+
+import { faults } from '../../sim/index.ts';
+import { packetFilter } from '../run/links.ts';
+import { filter } from '../syntax/filter.ts';
+import { term } from './term-kind.ts';
+
+export const message = term({
+  syntax: ['message', { filter }, 'is on its way'],
+  holds: ({ filter }, { scope }) => faults.isOnItsWay(scope.world, packetFilter(filter, scope)),
+  observe({ filter }, scope) {
+    const packets = packetFilter(filter, scope);
+    const some = faults.isOnItsWay(scope.world, packets) ? 'a message' : 'nothing';
+    return [`${some} that fits is held or in flight`];
+  },
+  explain: () => ({ facts: [], cause: null }),
+});
