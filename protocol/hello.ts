@@ -74,7 +74,7 @@ function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation
 }
 
 function capabilitiesOf(
-  { can, contract = {} }: HelloAnswer,
+  { can, options, contract = {} }: HelloAnswer,
   fixed: Implementation['fixed'],
 ): ReadonlySet<Capability> {
   const all = new Set<Capability>(can.filter((capability) => capability !== 'lost-messages'));
@@ -83,7 +83,8 @@ function capabilitiesOf(
   // A library that cannot choose for each read uses its lease for all of them.
   if (all.has('lease-reads')) all.add('reads-beside-leases');
   if (fixed.leaseReads !== false && all.has('reads')) all.add('lease-reads');
-  if (fixed.jointConsensus !== true && all.has('changes')) all.add('single-changes');
+  const isLimited = !all.has('joint-consensus') || options.includes('jointConsensus');
+  if (isLimited && all.has('changes')) all.add('single-changes');
   if (fixed.noOp !== false) all.add('no-op');
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
