@@ -13,17 +13,15 @@ interface Clog {
 /** The clogged links, by key. Plain data; copied with the network. */
 export class Clogs {
   private clogs = new Map<number, Clog>();
-
-  /** How many links are clogged. */
-  get count(): number {
-    return this.clogs.size;
-  }
+  /** How many links are clogged. A field, because every delivery asks. */
+  count = 0;
 
   /** Clogs a link until tick `until`; one that is clogged longer stays so. */
   add(link: number, until: number): void {
     const clog = this.clogs.get(link);
     if (clog === undefined) this.clogs.set(link, { until, waiting: [] });
     else if (clog.until < until) clog.until = until;
+    this.count = this.clogs.size;
   }
 
   /** Tick in which a link is free again; undefined when it is free. */
@@ -46,6 +44,7 @@ export class Clogs {
       this.clogs.delete(link);
       freed.push(...waiting);
     }
+    this.count = this.clogs.size;
     return freed;
   }
 
@@ -75,6 +74,7 @@ export class Clogs {
     for (const [link, { until, waiting }] of this.clogs) {
       copy.clogs.set(link, { until, waiting: waiting.slice() });
     }
+    copy.count = this.count;
     return copy;
   }
 }

@@ -14,25 +14,28 @@ const NEAR = SIZE - 1;
 /** The packets of one tick: `packets[head..count)` are still to come. */
 class Slot {
   packets: Packet[] = [];
-  causes: number[] = [];
+  /** Empty without a trace. */
+  private causes: (number | undefined)[] = [];
   head = 0;
   count = 0;
 
   push(packet: Packet, cause: number): void {
-    this.packets[this.count] = packet;
-    this.causes[this.count] = cause;
-    this.count += 1;
+    const offset = this.count++;
+    this.packets[offset] = packet;
+    if (cause !== -1 || offset < this.causes.length) this.causes[offset] = cause;
+  }
+
+  causeAt(offset: number): number {
+    return offset < this.causes.length ? (this.causes[offset] ?? -1) : -1;
   }
 
   /** Lets the packet at `offset` be the next. */
   bringForward(offset: number): void {
     const { packets, causes, head } = this;
     const packet = packets[offset];
-    const cause = causes[offset];
     packets[offset] = packets[head];
-    causes[offset] = causes[head];
     packets[head] = packet;
-    causes[head] = cause;
+    if (causes.length > 0) [causes[head], causes[offset]] = [causes[offset], causes[head]];
   }
 
   /** Moves past the first packet, which `head` pointed at. */
@@ -70,7 +73,7 @@ class Slot {
   list(): Travelling[] {
     const list: Travelling[] = [];
     for (let offset = this.head; offset < this.count; offset++) {
-      list.push({ packet: this.packets[offset], cause: this.causes[offset] });
+      list.push({ packet: this.packets[offset], cause: this.causeAt(offset) });
     }
     return list;
   }
@@ -81,6 +84,9 @@ class Slot {
     for (const { packet, cause } of list) this.push(packet, cause);
   }
 }
+
+/** Stands for all ticks without packets, and stays empty. */
+const NO_SLOT = new Slot();
 
 /** A packet with the tick it is due in. */
 export interface Due {
@@ -95,17 +101,23 @@ export class Wheel {
   /** Trace event that sent the packet taken last; -1 without a trace. */
   cause = -1;
   /** By due tick modulo the size. */
-  private slots: Slot[] = Array<null>(SIZE)
-    .fill(null)
-    .map(() => new Slot());
+  private readonly slots = Array<Slot>(SIZE).fill(NO_SLOT);
+  /** Slots that were emptied. A few serve all ticks, so they stay in the processor's cache. */
+  private readonly spare: Slot[] = [];
   /** What is due later than that: by due tick, and then in the order in which it was sent. */
   private far: Due[] = [];
 
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
-    if (due - now < NEAR) this.slots[due & LAST_SLOT].push(packet, cause);
+    if (due - now < NEAR) this.slotFor(due).push(packet, cause);
     else this.putFar(packet, cause, due);
+  }
+
+  /** The slot of a tick, to put packets into. */
+  private slotFor(due: number): Slot {
+    const own = this.slots[due & LAST_SLOT];
+    return own === NO_SLOT ? (this.slots[due & LAST_SLOT] = this.spare.pop() ?? new Slot()) : own;
   }
 
   private putFar(packet: Packet, cause: number, due: number): void {
@@ -116,7 +128,7 @@ export class Wheel {
   takeDue(now: number): Packet | undefined {
     if (this.far.length > 0) this.bringNear(now);
     const slot = this.slots[now & LAST_SLOT];
-    return slot.count === 0 ? undefined : this.take(slot, slot.head);
+    return slot.count === 0 ? undefined : this.take(now, slot, slot.head);
   }
 
   /** How many packets are due in tick `now` and not taken yet. */
@@ -149,7 +161,7 @@ export class Wheel {
   /** Puts packets on the way that arrive before anything else of tick `due`, which is near. */
   putFirst(list: readonly Travelling[], due: number): void {
     if (list.length === 0) return;
-    const slot = this.slots[due & LAST_SLOT];
+    const slot = this.slotFor(due);
     slot.fill([...list, ...slot.list()]);
     this.count += list.length;
   }
@@ -175,7 +187,7 @@ export class Wheel {
       const slot = this.slots[due & LAST_SLOT];
       if (slot.count === 0) continue;
       const offset = accepts === undefined ? slot.head : slot.find(accepts);
-      if (offset >= 0) return this.take(slot, offset);
+      if (offset >= 0) return this.take(due, slot, offset);
     }
     return this.takeFar(accepts);
   }
@@ -193,18 +205,22 @@ export class Wheel {
     const copy = new Wheel();
     copy.count = this.count;
     for (const [offset, slot] of this.slots.entries()) {
-      if (slot.count > 0) copy.slots[offset].fill(slot.list());
+      if (slot.count > 0) copy.slotFor(offset).fill(slot.list());
     }
     copy.far = this.far.slice();
     return copy;
   }
 
-  private take(slot: Slot, offset: number): Packet {
+  private take(due: number, slot: Slot, offset: number): Packet {
     const packet = slot.packets[offset];
-    this.cause = slot.causes[offset];
+    this.cause = slot.causeAt(offset);
     this.count -= 1;
     if (offset === slot.head) slot.advance();
     else slot.remove(offset);
+    if (slot.count === 0) {
+      this.slots[due & LAST_SLOT] = NO_SLOT;
+      this.spare.push(slot);
+    }
     return packet;
   }
 
@@ -239,7 +255,7 @@ export class Wheel {
       byTick.set(due, list);
     }
     for (const [due, list] of byTick) {
-      const slot = this.slots[due & LAST_SLOT];
+      const slot = this.slotFor(due);
       slot.fill([...list, ...slot.list()]);
     }
   }
