@@ -156,7 +156,17 @@ Examples:
   whitewater fuzz
   whitewater fuzz --minutes 10 --seed random
   whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
-  whitewater fuzz --coverage --runs 10000`;
+  whitewater fuzz --coverage --runs 10000
+  whitewater fuzz --runs 80000 --shard 2/8 --out shard-2`;
+
+const MERGE_HELP = `
+The totals, hash, findings and exit status are those of the same campaign on one
+machine. If the shards had --adapter, --bug or --known, give the same here to see
+the steps and the cause of each bug.
+
+Examples:
+  whitewater merge shard-1 shard-2 --out merged
+  whitewater merge downloads --adapter ./my-adapter --reporter markdown`;
 
 const EXPLORE_HELP = `
 The search starts at the file's \`explore\` line, or else after its last line. A
@@ -369,6 +379,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
     .addOption(htmlOption())
+    .option('--shard <part>', 'make only a part of the runs, such as 2/8, for `merge`')
     .option('--fresh', 'start again instead of continuing')
     .option('--bail', 'stop at the first run that fails')
     .option('--no-shrink', 'save complete runs only')
@@ -409,6 +420,25 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .action(async (typed) => {
       const { fuzzCommand } = await import('./fuzz/fuzz.ts');
       onStatus(await fuzzCommand(typed, host));
+    });
+  program
+    .command('merge')
+    .description('add up the shards of a campaign')
+    .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
+    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .addOption(htmlOption())
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(CAMPAIGN_REPORTERS))
+    .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption())
+    .addHelpText('after', MERGE_HELP)
+    .action(async (folders, typed) => {
+      const { mergeCommand } = await import('./shards/merge.ts');
+      onStatus(await mergeCommand(folders, typed, host));
     });
   program
     .command('replay')

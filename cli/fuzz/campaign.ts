@@ -10,6 +10,7 @@ import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { sealed } from '../run/seal.ts';
+import type { Shard } from '../shards/share.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
 import { checksumOf, type Progress, progressText, readProgress } from './progress-file.ts';
@@ -54,6 +55,9 @@ export function ticketIn(campaign: Campaign, index: number): string {
 /** What tells campaigns in one folder apart. A campaign keeps its file when Whitewater is upgraded. */
 type Settings = Omit<Campaign, 'version' | 'edition'>;
 
+/** A shard of a campaign with so many runs. */
+type Share = Shard & { readonly runs: number };
+
 const PROGRESS = '.progress.json';
 /** Where version 0.1.0 kept its progress. */
 const JOURNAL = 'campaign.jsonl';
@@ -69,20 +73,25 @@ const SCENARIO = '.raft';
 export class CampaignFolder {
   /** As it was typed. */
   readonly shown: string;
+  /** How the files begin that belong to this campaign alone. */
+  readonly stem: string;
   private readonly path: string;
   private readonly progressFile: string;
 
   /** Makes the folder if there is none. `current`: the folder from which `shown` is meant. */
-  constructor(shown: string, current: string, settings: Settings) {
+  constructor(shown: string, current: string, settings: Settings, share?: Share) {
     this.shown = shown;
     this.path = resolve(current, shown);
     // Campaigns with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-    const key = { seed, profile, overrides, coverage, audit, bug, implementation, known };
-    const [name, older] = [key, { version: '0.5.0', ...key }].map(
-      (each) => `${profile}-${seed}-${checksumOf(each)}${PROGRESS}`,
+    const key = { seed, profile, overrides, coverage, audit, bug, implementation, known, share };
+    const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
+    const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
+      (each) => `${profile}-${seed}${part}-${checksumOf(each)}`,
     );
+    const [name, older] = [`${stem}${PROGRESS}`, `${oldStem}${PROGRESS}`];
+    this.stem = stem;
     this.progressFile = this.has(older) && !this.has(name) ? older : name;
     try {
       makeFolder(this.path);
@@ -147,6 +156,11 @@ export class CampaignFolder {
     return existsSync(join(this.path, name));
   }
 
+  /** Null if there is no such file: another campaign in the folder may have removed it. */
+  textOf(file: string | null): string | null {
+    return file !== null && this.has(basename(file)) ? this.read(basename(file)) : null;
+  }
+
   /** Writes a scenario, unless there is one of that name. */
   keep(name: string, text: string): void {
     if (!this.has(name)) this.write(name, sealed(text));
@@ -184,7 +198,7 @@ export class CampaignFolder {
     }
   }
 
-  private write(name: string, text: string): void {
+  write(name: string, text: string): void {
     replaceFile(join(this.path, name), text, this.shownFile(name));
   }
 }

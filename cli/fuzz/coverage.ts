@@ -19,24 +19,34 @@ export interface MissingCoverage {
   readonly reason: string | null;
 }
 
+/** What an implementation can show and do. */
+export interface Reach {
+  readonly situations: readonly SituationId[];
+  readonly faults: readonly RandomFault[];
+}
+
+export function reachOf(about = CORE.about): Reach {
+  return {
+    situations: situationsOn(about),
+    faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault)),
+  };
+}
+
 /**
  * A campaign must see all situations, faults and operations that its implementation can show, if it uses the profile
  * `everything`, no option restricts its runs, and there are enough of them.
  * A planted bug may make some of it impossible.
  */
-export function missingIn(campaign: Campaign, totals: Totals, about = CORE.about): MissingCoverage {
+export function missingIn(campaign: Campaign, totals: Totals, reach = reachOf()): MissingCoverage {
   const { coverage, faults, runs } = totals;
-  const possible = situationsOn(about);
   return {
     missing:
       coverage === null
         ? []
         : Coverage.fromJSON(coverage)
             .missing()
-            .filter((id) => possible.includes(id)),
-    missingFaults: RANDOM_FAULTS.filter(
-      (fault) => faults[fault] === undefined && canDoFault(about, fault),
-    ),
+            .filter((id) => reach.situations.includes(id)),
+    missingFaults: reach.faults.filter((fault) => faults[fault] === undefined),
     reason: reasonOf(campaign, runs),
   };
 }

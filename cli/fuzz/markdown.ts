@@ -43,11 +43,24 @@ export function markdownReporter(_engine: unknown, { out }: Host): CampaignRepor
       out.write(
         markdown([
           `### ${title}`,
-          ...(first?.outcome ? storyOf(first.outcome) : []),
+          ...(first === undefined ? [] : linesOf(first)),
           ...alsoLine([...new Set([...names, ...failing])]),
           ...accountSection(summary),
         ]),
       );
     },
   };
+}
+
+/** Without an outcome, because its run did not come back or a merge cannot repeat it, a bug has only its message. */
+function linesOf({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
+  if (outcome !== null) return storyOf(outcome);
+  const { property, message, ticket } = smallest;
+  const file = shrunk ?? plan ?? known;
+  return [
+    '',
+    `**${escaped(property)}**: ${escaped(message)}`,
+    ...(file === null ? [] : [`- scenario: ${escaped(file)}`]),
+    `- ticket: ${escaped(ticket)}`,
+  ];
 }

@@ -13,6 +13,8 @@ import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { CampaignReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
+import { rangeOf, readShard, type Shard } from '../shards/share.ts';
+import type { Range } from './summary.ts';
 
 /** Options as they come from the command line. */
 export interface TypedFuzzOptions extends TypedOverrides, EngineOptions {
@@ -33,6 +35,7 @@ export interface TypedFuzzOptions extends TypedOverrides, EngineOptions {
   readonly bail?: boolean | undefined;
   readonly fresh?: boolean | undefined;
   readonly checkDeterminism?: boolean | undefined;
+  readonly shard?: string | undefined;
 }
 
 type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined } & {
@@ -41,13 +44,16 @@ type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined }
 };
 
 /** The options, with values for those that were left out. */
-export interface FuzzOptions extends TypedFuzzOptions {
+export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard'> {
   /** Whether `seed` was drawn for this campaign. */
   readonly isDrawn: boolean;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
   /** Infinity if only time ends the campaign. */
   readonly runs: number;
+  readonly shard: Shard | undefined;
+  /** The runs that this command counts: all, or those of its shard. */
+  readonly range: Range;
   /** Milliseconds for the runs. Infinity if only their number ends the campaign. */
   readonly timeMs: number;
   readonly jobs: number;
@@ -59,12 +65,16 @@ const SEED_LENGTH_MAX = 50;
 /** Adds what was left out, and draws the seed for `random`. Throws a `UsageError`. */
 export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
+  const runs = typed.runs ?? (seconds === Infinity ? RUNS_DEFAULT : Infinity);
+  const shard = readShard(typed, runs);
   return {
     ...typed,
     ...campaignSeed(typed.seed),
     profile: profileOf(typed.profile),
     overrides: overridesOf(typed),
-    runs: typed.runs ?? (seconds === Infinity ? RUNS_DEFAULT : Infinity),
+    runs,
+    shard,
+    range: shard === undefined ? { from: 0, to: runs } : rangeOf(shard, runs),
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),
   };

@@ -77,7 +77,7 @@ export function checksumOf(value: unknown, replacer?: typeof sorted): string {
 }
 
 /** A tool that rewrites JSON may change the order of keys. */
-function sorted(_key: string, value: unknown): unknown {
+export function sorted(_key: string, value: unknown): unknown {
   if (!fits(value, {}) || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

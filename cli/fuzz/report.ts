@@ -1,7 +1,7 @@
 // What a campaign reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
 // bugs, the coverage, and the end. As text for people, or as JSON lines for programs.
 
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import type { ExitStatus } from '../../system/exit.ts';
@@ -25,6 +25,7 @@ import {
 import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
+import { shardText } from '../shards/share.ts';
 import type { Campaign } from './campaign.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import { OLD_FIELDS } from './old-fields.ts';
@@ -40,6 +41,8 @@ export interface CampaignHead extends FuzzOptions {
   readonly resumed: number;
   /** Why it does not continue a similar campaign. */
   readonly warnings: readonly string[];
+  /** For `merge`: how many shards the campaign has. */
+  readonly merged?: number;
 }
 
 /** A bug, and where to find it. */
@@ -73,6 +76,8 @@ export interface CampaignSummary extends Account {
   readonly runsHere: number;
   readonly milliseconds: number;
   readonly status: ExitStatus;
+  /** The file of a shard that has ended. */
+  readonly shardFile?: string | undefined;
 }
 
 /** Writes a campaign down. */
@@ -100,7 +105,9 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         ...campaign,
         runs,
         milliseconds: timeMs,
-        jobs,
+        jobs: head.merged === undefined ? jobs : null,
+        shard: head.shard && { ...head.shard, ...head.range },
+        merged: head.merged,
         out: folder,
         resumed,
         warnings,
@@ -167,10 +174,10 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
   let tested: Tested = {};
   return {
     begin: (head) => {
-      const { campaign, isDrawn, jobs, resumed } = head;
+      const { campaign, isDrawn, resumed } = head;
       tested = head;
       const seed = `seed ${campaign.seed}${isDrawn ? ', drawn for this campaign' : ''}`;
-      const facts = `profile ${campaign.profile}, ${seed}, ${counted(jobs, 'job')}`;
+      const facts = `profile ${campaign.profile}, ${seed}, ${placeText(head)}`;
       const what = `${budgetText(head)}${whatIsTested(campaign)}`;
       print(...wrapped(printable(`${what}: ${facts}; what fails is saved in ${head.out}`), width));
       if (resumed > 0)
@@ -245,6 +252,13 @@ export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
       const account = accountLines(summary).flatMap((line) => hanging(printable(line), width));
       if (account.length > 0) print('', ...account);
       print('', summaryLine(summary, style));
+      if (summary.shardFile !== undefined) {
+        const merge = `npx whitewater merge ${quoted(dirname(summary.shardFile))} OTHER_FOLDERS`;
+        print(
+          `saved ${summary.shardFile}; when all shards have ended:`,
+          `  ${style.strong(merge)}`,
+        );
+      }
       if (summary.interrupted) print('to go on:', `  ${style.strong(summary.command)}`);
     },
   };
@@ -289,7 +303,14 @@ function whatIsTested({ bug, implementation }: Campaign): string {
   return bug === null ? '' : ` with the bug ${printable(basename(bug))}`;
 }
 
-function budgetText({ runs, timeMs }: CampaignHead): string {
+/** Where the runs are made. */
+function placeText({ jobs, merged }: CampaignHead): string {
+  return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
+}
+
+function budgetText({ runs, timeMs, shard, range }: CampaignHead): string {
+  if (shard !== undefined)
+    return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, 'random run')}`;
   const time = timeMs === Infinity ? null : counted(timeMs / 1_000, 'second');
   if (runs === Infinity) return `random runs for ${time ?? 'ever'}`;
   return `${counted(runs, 'random run')}${time === null ? '' : ` in at most ${time}`}`;

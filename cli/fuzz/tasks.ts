@@ -9,16 +9,10 @@ import type { Pulse } from '../../system/workers/index.ts';
 import { countedGaps } from '../report/account.ts';
 import { type Campaign, specOf, ticketIn } from './campaign.ts';
 import { brokenBy, signatureIn } from './signature.ts';
+import type { Range, Search } from './summary.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
 
-/** Runs `from` up to, but not including, `to`. */
-export interface BatchOrder {
-  readonly campaign: Campaign;
-  readonly from: number;
-  readonly to: number;
-  /** Stop after the first run that fails. */
-  readonly bail: boolean;
-}
+export type BatchOrder = Search & Range;
 
 /** What a batch came to, and the hash of each run in order, to compare. */
 export interface Batch {

@@ -22,8 +22,8 @@ export interface PoolOptions {
 /** What became of an order. */
 export type Answered<Answer> =
   | { readonly kind: 'answer'; readonly answer: Answer }
-  /** The work threw, or its thread ended under it. */
-  | { readonly kind: 'lost'; readonly error: Error }
+  /** The work threw, or its thread ended under it, or else the `victim`. */
+  | { readonly kind: 'lost'; readonly error: Error; readonly victim?: 'process' | 'worker' }
   /** No beat for too long, or while so many megabytes were taken. */
   | { readonly kind: 'stuck'; readonly megabytes: number | null };
 

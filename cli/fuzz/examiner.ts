@@ -1,0 +1,61 @@
+// What a campaign asks the implementation besides its runs: what saved scenarios come to, and what is known.
+
+import { engineOf } from '../../system/engine-loader.ts';
+import type { Host } from '../../system/host.ts';
+import type { KnownSummary } from '../../system/known/list.ts';
+import { pageKeeper } from '../../system/page/keep.ts';
+import { isFailure } from '../report/reporter.ts';
+import type { Campaign } from './campaign.ts';
+import { type Reach, reachOf } from './coverage.ts';
+import type { FuzzOptions } from './options.ts';
+import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
+import { signatureIn } from './signature.ts';
+import type { Subject } from './subject.ts';
+import type { Bug, Totals } from './totals.ts';
+import { updateKnown } from './update-known.ts';
+import type { Workers } from './workers.ts';
+
+export interface Examiner {
+  readonly reach: Reach;
+  run(file: string): Promise<SavedRun>;
+  /** How the saved scenario of a bug fails. */
+  examine(file: string, bug: Bug): Promise<{ outcome: SavedOutcome | null; signature: string }>;
+  /** Writes the page of a failure, if pages are wanted. */
+  withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
+  /** With `--update-known`, lists these failures. Returns whether all are known now. */
+  list(failures: readonly (SavedOutcome | null)[]): boolean;
+  knownSummary(totals: Totals): KnownSummary | undefined;
+}
+
+/** Runs scenarios on this machine. Errors: a `UsageError` if pages cannot be written. */
+export async function localExaminer(
+  { modules }: Subject,
+  tools: { campaign: Campaign; options: FuzzOptions; workers: Workers; host: Host },
+): Promise<Examiner> {
+  const { campaign, options, workers, host } = tools;
+  const { known, raft } = modules;
+  const keepPage = await pageKeeper(options, engineOf(modules), host);
+  const run = (file: string): Promise<SavedRun> =>
+    runSaved(file, { modules, workers, host, tested: options });
+  return {
+    reach: reachOf(raft?.about),
+    run,
+    async examine(file, bug) {
+      const ran = await run(file);
+      const [signature = bug.signature] = signaturesOf(ran, campaign);
+      return { signature, outcome: ran.kind === 'ran' ? (ran.outcomes[0] ?? null) : null };
+    },
+    async withPage(outcome) {
+      if (!isFailure(outcome)) return outcome;
+      return { ...outcome, replay: (await keepPage?.(outcome)) ?? outcome.replay };
+    },
+    list: (failures) =>
+      known !== undefined && options.updateKnown === true && updateKnown(known, failures, host),
+    knownSummary: ({ seen }) => known?.summary(seen),
+  };
+}
+
+/** The ways in which the tests of a file fail. */
+export function signaturesOf(run: SavedRun, campaign: Campaign): string[] {
+  return failingIn(run).map(({ result }) => signatureIn(campaign, result));
+}

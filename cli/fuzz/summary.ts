@@ -1,0 +1,92 @@
+// What a range of runs came to. Threads, shards and workers on a queue all make summaries with `summaryOf`, and all
+// are added up with `joined`, so a campaign has the same result wherever its runs are made.
+
+import type { Answered } from '../../system/workers/index.ts';
+import { type Campaign, specOf, ticketIn } from './campaign.ts';
+import type { DifferentRun } from './progress-file.ts';
+import { bugOf } from './tasks.ts';
+import { digestOf, NOTHING, sumOf, type Totals } from './totals.ts';
+
+/** Runs `from` up to, but not including, `to`. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The runs of a campaign, and whether the first that fails ends it. */
+export interface Search {
+  readonly campaign: Campaign;
+  readonly bail: boolean;
+}
+
+/** Plain data. It has all runs of its range, unless it `isLast`. */
+export interface Summary {
+  readonly totals: Totals;
+  readonly different: readonly DifferentRun[];
+  /** Whether it gave up on an implementation that does not answer. */
+  readonly isSilent?: boolean | undefined;
+}
+
+/** The summary of two ranges, of which `second` follows `first`. */
+export function joined(first: Summary, second: Summary): Summary {
+  return {
+    totals: sumOf(first.totals, second.totals),
+    different: [...first.different, ...second.different],
+    ...(second.isSilent === true && { isSilent: true }),
+  };
+}
+
+/** Whether the runs after these do not count. */
+export function isLast({ totals, isSilent }: Summary, bail: boolean): boolean {
+  return isSilent === true || (bail && totals.failed > 0);
+}
+
+/** One try at a range. The answer is null if it was interrupted. */
+export type Attempt = (range: Range) => Promise<Answered<Summary | null>>;
+
+/**
+ * The summary of a range; null if it was interrupted. If a run ends or hangs what makes it, the halves are made again,
+ * apart, until only that run is left. It counts as failed.
+ */
+export async function summaryOf(
+  range: Range,
+  search: Search,
+  attempt: Attempt,
+): Promise<Summary | null> {
+  const { from, to } = range;
+  const answered = await attempt(range);
+  if (answered.kind === 'answer') return answered.answer;
+  if (to - from === 1) return { totals: lostRun(search.campaign, from, answered), different: [] };
+  const middle = (from + to) >> 1;
+  const first = await summaryOf({ from, to: middle }, search, attempt);
+  if (first === null || isLast(first, search.bail)) return first;
+  const second = await summaryOf({ from: middle, to }, search, attempt);
+  return second && joined(first, second);
+}
+
+type Lost = Exclude<Answered<unknown>, { readonly kind: 'answer' }>;
+
+/** What a run does of which nothing comes back. */
+export function reasonOf(answered: Lost): string {
+  if (answered.kind === 'stuck') return 'hangs';
+  return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;
+}
+
+function lostRun(campaign: Campaign, index: number, answered: Lost): Totals {
+  const reason = reasonOf(answered);
+  const hash = '-'.repeat(16);
+  const bug = bugOf({
+    index,
+    hash,
+    ticket: ticketIn(campaign, index),
+    verdict: 'broken',
+    property: 'broken',
+    level: 'harm',
+    message: `the run of seed ${specOf(campaign, index).seed} ${reason}`,
+    signature: `broken: a run ${reason}`,
+    ticks: 0,
+    statements: 0,
+    plan: null,
+  });
+  return { ...NOTHING, runs: 1, failed: 1, digest: digestOf(index, hash), bugs: [bug] };
+}

@@ -1,0 +1,146 @@
+// Shards add up to the campaign that one machine makes.
+
+import { cpSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { rangeOf } from '../../../cli/shards/share.ts';
+import { loadModules } from '../../../system/engine-loader.ts';
+import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { folderWith, hostIn } from '../surroundings.ts';
+import { filesIn, merge, resultOf, shards } from './sharded.ts';
+
+const bug = resolve('fixtures/bugs/quorum-too-small');
+const FINDS = { runs: 14, ticks: '60', shrinkRuns: 8, bug, cause: false };
+const SAME = { bug, cause: false };
+const CLEAN = { runs: 7, ticks: '30' };
+
+const withoutTests = (lines: Record<string, unknown>[]) =>
+  lines.filter(({ type }) => type !== 'test');
+
+test.each([
+  [1, 1],
+  [7, 3],
+  [8, 8],
+  [1_000_000_000, 9_999],
+])('%i runs in %i shards are each in one shard', (runs, count) => {
+  const ranges = Array.from({ length: count }, (_, at) => rangeOf({ index: at + 1, count }, runs));
+  expect(ranges.map(({ from }) => from)).toEqual([0, ...ranges.slice(0, -1).map(({ to }) => to)]);
+  expect(ranges.at(-1)?.to).toBe(runs);
+  expect(ranges.every(({ from, to }) => to > from)).toBe(true);
+});
+
+test('a merge reports and saves what one machine does, with every reporter', async () => {
+  const options = { ...FINDS, coverage: true };
+  const parts = folderWith({});
+  const names = (await shards(parts, 3, options)).reverse();
+  for (const reporter of ['json', 'markdown', 'text'] as const) {
+    const [one, out] = [folderWith({}), reporter];
+    const alone = await campaign(hostIn(one), { ...options, reporter, out });
+    const tasks = new Set<string>();
+    const setup = localSetup((task) => void tasks.add(task));
+    const merged = await merge(parts, names, { ...SAME, reporter, out }, setup);
+    expect([alone.status, merged.status]).toEqual([1, 1]);
+    // The shards have made the runs and shrunk the plans.
+    expect([...tasks]).toEqual(['test']);
+    expect(filesIn(parts, out)).toEqual(filesIn(one, out));
+    if (reporter === 'json') expect(resultOf(merged)).toEqual(resultOf(alone));
+    else expect(merged.out.replace('merged from 3 shards', '2 jobs')).toBe(alone.out);
+  }
+});
+
+test('without the implementation, a merge lacks only the steps of each bug', async () => {
+  const [one, parts] = [folderWith({}), folderWith({})];
+  const options = { ...FINDS, coverage: true, json: true };
+  const alone = await campaign(hostIn(one), options);
+  const names = await shards(parts, 3, options);
+  const merged = await merge(parts, names, { json: true });
+  expect(resultOf(merged)).toEqual(withoutTests(resultOf(alone)));
+  expect(merged.err).toBe('note: for the steps and the cause of each bug, add --bug FOLDER\n');
+  expect(filesIn(parts, 'found')).toEqual(filesIn(one, 'found'));
+  const again = await merge(parts, names, { reporter: 'markdown' });
+  expect(again.status).toBe(1);
+  expect(again.out).toMatch(/\*\*elected-by-quorum\*\*: .*\n- scenario: found\/.*\n- ticket: /);
+
+  writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');
+  expect(await merge(parts, names)).toMatchObject({
+    status: 2,
+    err: expect.stringMatching(/older.raft was saved before.*\nhint: add .*--bug FOLDER/),
+  });
+});
+
+test('with --bail, a merge ends at the first failed run, and needs no later shard', async () => {
+  const options = { ...FINDS, bail: true, json: true };
+  const alone = await campaign(hostIn(folderWith({})), options);
+  const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
+  expect([failed, runs < 13]).toEqual([1, true]);
+  const parts = folderWith({});
+  const names = await shards(parts, 7, options);
+  for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
+    expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
+});
+
+test('known findings are counted over all shards, and the list must be the same', async () => {
+  const setup = { ...localSetup(undefined, true), loadModules };
+  const [one, parts] = [folderWith({}), folderWith({})];
+  const known = { ...SAME, known: 'known.json', json: true };
+  const options = { ...FINDS, ...known, shrink: false };
+  await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
+  cpSync(one, parts, { recursive: true });
+  const alone = await campaign(hostIn(one), options, setup);
+  expect(resultOf(alone).at(-1)).toMatchObject({
+    knownFindings: { seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) },
+  });
+  const names = await shards(parts, 2, options, setup);
+  expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
+  expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
+    withoutTests(resultOf(alone)),
+  );
+  expect((await merge(parts, names, SAME)).err).toContain('the shards had other known findings');
+});
+
+test('shards and their merge can share a folder', async () => {
+  const alone = await campaign(hostIn(folderWith({})), { ...FINDS, json: true });
+  const parts = folderWith({});
+  await shards(parts, 2, { ...FINDS, out: 'found' });
+  const merged = await merge(parts, ['found'], { ...SAME, json: true });
+  expect(resultOf(merged)).toEqual(resultOf(alone));
+});
+
+test('a merge runs the scenarios that its folder had before', async () => {
+  const parts = folderWith({ 'found/old.raft': 'cluster of 1\ntick 100\ncheck no leader\n' });
+  await shards(parts, 2, CLEAN);
+  const merged = await merge(parts, ['.']);
+  expect(merged.out).toMatch(/saved before: found\/old.raft still fails[^]*7 of 7 runs held/);
+  expect(merged.status).toBe(1);
+});
+
+test('an interrupted shard is named, and continues where it was', async () => {
+  const parts = folderWith({});
+  const options = { ...CLEAN, runs: 16, jobs: 1, json: true };
+  const names = await shards(parts, 2, options);
+  const whole = resultOf(await merge(parts, names, { json: true }));
+  const host = hostIn(parts);
+  const second = { ...options, shard: '2/2', out: 's2' };
+  const setup = localSetup((_task, order) => {
+    if ('from' in order && order.from >= 12) host.interrupt();
+  });
+  expect((await campaign(host, second, setup)).status).toBe(130);
+  expect((await merge(parts, names)).err).toMatch(
+    /shard 2\/2 is missing\n.*\nthe shard of s2\/\S+ was cut off; repeat its command/,
+  );
+  const [head] = objectsIn(await campaign(hostIn(parts), second));
+  expect(head).toMatchObject({ shard: { index: 2, count: 2, from: 8, to: 16 } });
+  expect(head.resumed).toBeGreaterThanOrEqual(4);
+  expect(resultOf(await merge(parts, names, { json: true }))).toEqual(whole);
+});
+
+test('a shard that is given twice counts once', async () => {
+  const parts = folderWith({});
+  const names = await shards(parts, 2, CLEAN);
+  cpSync(join(parts, 's1'), join(parts, 'retry'), { recursive: true });
+  const { status, out, err } = await merge(parts, [...names, 'retry', 's2']);
+  expect(err).toMatch(
+    /^warning: shard 1\/2 counts once, although it is in s1\/.* and retry\/.*\n$/,
+  );
+  expect([status, out]).toEqual([0, expect.stringContaining('7 of 7 runs held')]);
+});
