@@ -14,7 +14,6 @@ import {
   type Options,
   Output,
   type ReadManner,
-  type ReadStart,
   type RequestId,
   sameConfiguration,
   type Snapshot,
@@ -178,13 +177,16 @@ export class AdapterRaft implements Raft {
     return { ok: true } as const;
   }
 
-  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output): ReadStart {
+  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output) {
     const { remote } = mirrored(node);
     const request = remote.beginRead(id);
     const call = readOf(mirrored(node), request, manner === 'lease');
-    if (act(node, call, out, id) === undefined) return { ok: true };
+    const why = act(node, call, out, id);
+    if (why === undefined) return { ok: true } as const;
     remote.endRead(request);
-    return { ok: false, reason: 'not-leader', leader: node.leaderId };
+    // A leader may refuse reads for a while, such as before its first commit.
+    if (node.role.kind === 'leader') return { ok: false, reason: 'refused', why } as const;
+    return { ok: false, reason: 'not-leader', leader: node.leaderId } as const;
   }
 
   campaign(node: Node, { force }: CampaignManner, out: Output): void {

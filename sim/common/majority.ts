@@ -10,6 +10,14 @@ export function hasMajority(
   return isMost(voters, counts) && (outgoing.length === 0 || isMost(outgoing, counts));
 }
 
+/** Whether half of the voters count, which meets every majority of them. */
+export function hasHalf(
+  { voters, outgoing }: Configuration,
+  counts: (id: NodeId) => boolean,
+): boolean {
+  return [voters, outgoing].every((part) => 2 * part.filter(counts).length >= part.length);
+}
+
 /** Whether a node is a voter of either half. */
 export function mayVote({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || outgoing.includes(id);

@@ -12,8 +12,9 @@ import type {
 } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { configurationText } from '../common/describe-requests.ts';
+import { designOf } from '../common/design.ts';
 import { endpointNames } from '../common/endpoint.ts';
-import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
+import { hasHalf, hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import type { Listener, Request } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
@@ -232,8 +233,11 @@ export class LeadershipWatch implements Listener {
     const span = 2 * timeout;
     const answeredAt = this.answeredAt.at(id) ?? [];
     const since = (tick: number) => (other: NodeId) => other === id || answeredAt[other] > tick;
+    // Nodes that are enough for a commit also keep any other from being elected.
+    const isQuorum =
+      designOf(this.world.raft.about).commitQuorum === 'half' ? hasHalf : hasMajority;
     // A quorum that answered within one timeout is good for another.
-    if (hasMajority(configuration, since(ownTicks - timeout))) {
+    if (isQuorum(configuration, since(ownTicks - timeout))) {
       this.leaderships[id] = {
         term,
         configuration,
@@ -244,7 +248,7 @@ export class LeadershipWatch implements Listener {
       return;
     }
     const isRecent = since(ownTicks - span);
-    if (hasMajority(configuration, isRecent)) return;
+    if (isQuorum(configuration, isRecent)) return;
     const others = this.world.nodes.filter((other) => other.id !== id && isRecent(other.id));
     this.leaderships[id] = undefined;
     const names = others.length === 0 ? 'no node' : endpointNames(others.map((other) => other.id));

@@ -11,7 +11,7 @@ import type {
 import { configurationText } from '../common/describe-requests.ts';
 import { designOf } from '../common/design.ts';
 import { endpointNames, positionName } from '../common/endpoint.ts';
-import { hasMajority, isJoint, isSoleVoter, mayVote } from '../common/majority.ts';
+import { hasHalf, hasMajority, isJoint, isSoleVoter, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { History } from './history.ts';
@@ -174,10 +174,6 @@ function wouldVote(
   if (options.memberAfterIndex > 0 && members.index <= options.memberAfterIndex) return false;
   const lead = candidate.disk.readableTerm - disk.readableTerm;
   return lead > 0 || (lead === 0 && candidate.disk.lastIndex >= disk.lastIndex);
-}
-
-function hasHalf({ voters, outgoing }: Configuration, counts: Counts): boolean {
-  return [voters, outgoing].every((part) => 2 * part.filter(counts).length >= part.length);
 }
 
 /** What may have misled a leader for which these nodes were enough. */

@@ -12,7 +12,7 @@ export function tickLeader(node: Node, leader: Leader): void {
   const since = now - options.electionTimeoutTicksMin;
   if (!options.checkQuorum || leader.membersAt >= since) return;
   const isHeard = (id: number) => id === node.id || (leader.peers.get(id)?.heardAt ?? 0) >= since;
-  if (!hasMajority(node.members, isHeard)) node.become({ kind: 'follower' });
+  if (!isCommitQuorum(node, leader, isHeard)) node.become({ kind: 'follower' });
 }
 
 /** Does all that has become possible. */

@@ -1,0 +1,31 @@
+// Leaders that ask for less, or offer less, than the one that ships.
+
+import { expect, test } from 'vitest';
+import { createDesign } from '../../tools/designs/designs.ts';
+import type { Answerer } from '../../tools/designs/raft/index.ts';
+import { runText } from './run-text.ts';
+
+test.each([
+  ['half of the voters', '0 1 | 2 3', 'is leader'],
+  ['fewer', '0 | 1 2 3', 'is not leader'],
+])('where half of the voters commit, a leader that reaches %s', (_, groups, state) => {
+  const text = `cluster of 4\nelect 0\ntick 20\npartition ${groups}\ntick 60\ncheck 0.state ${state}`;
+  const { verdict, failure } = runText(() => createDesign('half-commits'), text);
+  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
+
+/** Refuses reads until it has taken a command. */
+function readsLate(): Answerer {
+  const answer = createDesign('paper');
+  let isReady = false;
+  return (call) => {
+    isReady ||= call.call === 'propose';
+    return call.call === 'read' && !isReady ? { refused: 'not yet' } : answer(call);
+  };
+}
+
+test('a client waits before it asks a leader again that refuses its read', () => {
+  const text = `cluster of 3\nelect 0\nclient 1 reads x from 0\nsettle\nclient a\ntick 30`;
+  const { verdict, failure } = runText(readsLate, text);
+  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
