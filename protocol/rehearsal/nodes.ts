@@ -112,15 +112,18 @@ export const NODES: readonly Conversation[] = [
     required: 'nodes with different seeds wait for different times before they campaign',
     section: 'nodes',
     run(_, newCluster) {
-      const timeouts = new Set<number>();
+      const [firsts, series] = [new Set<number>(), new Set<string>()];
       for (let seed = 1; seed <= 20; seed++) {
         const cluster = newCluster();
         cluster.start(0, {}, { seed: seed * 7919 });
-        timeouts.add(ticksToCampaign(cluster, 0));
+        // Randomness of less than a tick shows only once it has added up.
+        const waits = Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
+        firsts.add(waits[0]);
+        series.add(waits.join(', '));
       }
-      const [always] = timeouts;
-      ensure(!timeouts.has(Infinity), 'it sent no `vote-request` or `pre-vote-request`');
-      ensure(timeouts.size > 1, `with each of 20 seeds, it campaigned after ${always} ticks`);
+      const [always] = series;
+      ensure(!firsts.has(Infinity), 'it sent no `vote-request` or `pre-vote-request`');
+      ensure(series.size > 1, `with each of 20 seeds, it campaigned after ${always} ticks`);
     },
   },
 ];

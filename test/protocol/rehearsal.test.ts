@@ -145,6 +145,17 @@ test('a correct adapter passes', () => {
   expect(failuresOf(createAdapter)).toEqual([]);
 });
 
+test('the seed need not show in the first timeout', () => {
+  const withFirstTimeout =
+    (answer: Answer): Answer =>
+    (call) => {
+      const output = answer(call);
+      if (call.call === 'start') answer({ call: 'timeout', node: call.node, ticks: 12 });
+      return output;
+    };
+  expect(failuresOf(() => withFirstTimeout(createAdapter()))).not.toContain('different seeds');
+});
+
 describe.each(Object.entries(MISTAKES))('%s', (name, [what, mistake]) => {
   test(`notices an adapter that ${what}`, () => {
     expect(failuresOf(() => mistake(createAdapter()))).toContain(name);
