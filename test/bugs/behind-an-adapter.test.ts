@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
 import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 
@@ -55,8 +56,10 @@ test.each(bugs)('$id', async (bug) => {
   const { seed } = runText(engine, text);
   const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
   expect([clean.verdict, clean.failure?.message]).toEqual(['passed', undefined]);
-  const { verdict } = runText(engine, text, { raft: coreAdapter(await plantInCore(bug), seed) });
+  const core = await plantInCore(bug);
+  const { verdict } = runText(engine, text, { raft: coreAdapter(core, seed) });
   expect(bug.id in MISSED ? ['passed'] : ['violated', 'stalled']).toContain(verdict);
+  expect(falseSentences(engine, text, (each) => coreAdapter(core, each))).toEqual([]);
 });
 
 test('at least 95% are found', () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
 import { findProperty } from '../../sim/index.ts';
+import { falseSentences } from '../explanations/planted-runs.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 
 const clean = await loadCleanEngine();
@@ -20,9 +21,11 @@ describe.each(bugIds)('%s', (id) => {
     expect(text).toContain(`expect violation of ${findProperty(bug.property)?.name ?? ''}`);
   });
 
-  it('is found by its scenario', async () => {
-    const result = runText(await plantBug(bug), text, { lenient: true });
+  it('is found by its scenario, and described truly', async () => {
+    const planted = await plantBug(bug);
+    const result = runText(planted, text, { lenient: true });
     expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+    expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
   });
 
   it('is not found in the clean core', () => {

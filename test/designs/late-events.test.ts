@@ -25,7 +25,9 @@ tick 5
 client 2 reads x from 2`;
 
 /** A library that keeps its first snapshot back until a client reads, and then writes it so. */
-function withOldSnapshot(write: (old: AdapterSnapshot) => AdapterOutput['write']): Answerer {
+function withOldSnapshot(
+  write: (old: AdapterSnapshot) => NonNullable<AdapterOutput['write']>,
+): Answerer {
   const answer = createDesign('own-snapshots+keeps-log');
   let old: AdapterSnapshot | undefined;
   let writing: number | undefined;

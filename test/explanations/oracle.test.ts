@@ -6,7 +6,7 @@ import { stepsTo } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { createAdapter } from '../protocol/javascript-adapter.ts';
 import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
-import { judgeReason, judgeStep } from './oracle.ts';
+import { judgeReason, judgeStep, judgeViolation } from './oracle.ts';
 
 const javascript = (): Adapter => new Adapter(() => connectionTo(createAdapter));
 
@@ -38,6 +38,17 @@ test.each([
   'n3 is reachable and only needs to catch up',
 ])('the oracle notices that this is false: %s', (sentence) => {
   expect(judgeReason(failed(MINORITY).witness, [sentence])[0].verdict).toBe('false');
+});
+
+test.each([
+  'n3 commits a different entry at index 1 than n0 did in tick 1',
+  'n3 follows n0 as the leader of term 1, but n0 was not elected in that term',
+  'n3 sends a message of term 1, which is not on its disk',
+  'n3 neither answers nor refuses the read c1.1, which it received in tick 5',
+  'n3 does something new in tick 5',
+])('the oracle notices that this violation is false: %s', (message) => {
+  const [{ verdict }] = judgeViolation(failed(MINORITY).witness, { message, observed: '' });
+  expect(verdict).toBe('false');
 });
 
 test('the oracle notices a timer that a library does not show', () => {

@@ -1,7 +1,8 @@
 // Judges the reasons, the steps and the table of a failure by its trace.
 
 import type { StateRow, Step, TraceEvent } from '../../sim/index.ts';
-import { CLAIMS } from './claims.ts';
+import { type Claim, CLAIMS } from './claims.ts';
+import { VIOLATIONS } from './violations.ts';
 import type { Witness } from './witness.ts';
 
 /** `unseen`: no event can show it. A sentence that the oracle does not understand is `false`. */
@@ -10,9 +11,12 @@ export interface Judgement {
   readonly verdict: 'true' | 'false' | 'unseen';
 }
 
-const PATTERNS = CLAIMS.map(
-  ([pattern, check]) => [new RegExp(`^${pattern.replaceAll('#', '(\\d+)')}$`), check] as const,
-);
+const compiled = (claims: readonly Claim[]) =>
+  claims.map(
+    ([pattern, check]) => [new RegExp(`^${pattern.replaceAll('#', '(\\d+)')}$`), check] as const,
+  );
+const PATTERNS = compiled(CLAIMS);
+const VIOLATION_PATTERNS = compiled(VIOLATIONS);
 
 function judged(text: string, isTrue: boolean): Judgement {
   return { text, verdict: isTrue ? 'true' : 'false' };
@@ -26,6 +30,23 @@ export function judgeReason(witness: Witness, clauses: readonly string[]): Judge
     const [pattern, check] = PATTERNS.find(([each]) => each.test(text)) ?? [];
     if (pattern === undefined) return judged(text, false);
     if (check === undefined) return { text, verdict: witness.showsInside ? 'unseen' : 'false' };
+    const words = pattern.exec(text)!.slice(1);
+    return judged(text, check(witness, words.map(Number), words, head));
+  });
+}
+
+/** The message of a violation, and each line of what was observed. Any that names a tick must be understood. */
+export function judgeViolation(
+  witness: Witness,
+  { message, observed }: { readonly message: string; readonly observed: string },
+): Judgement[] {
+  // A copy of the world has no trace.
+  if (message.includes(' in a copy of the world')) return [{ text: message, verdict: 'unseen' }];
+  const head = (message.match(/\d+/g) ?? []).map(Number);
+  return [message, ...observed.split('\n')].map((text) => {
+    const [pattern, check] = VIOLATION_PATTERNS.find(([each]) => each.test(text)) ?? [];
+    if (pattern === undefined && /\bticks?\b/.test(text)) return judged(text, false);
+    if (pattern === undefined || check === undefined) return { text, verdict: 'unseen' };
     const words = pattern.exec(text)!.slice(1);
     return judged(text, check(witness, words.map(Number), words, head));
   });

@@ -37,7 +37,16 @@ export class Witness {
   /** Whether nodes show their timers and flows. */
   readonly showsInside: boolean;
 
-  constructor(events: readonly TraceEvent[], members: Configuration, showsInside: boolean) {
+  /** The tick in which the run ended, which need not have an event. */
+  readonly now: number;
+
+  constructor(
+    events: readonly TraceEvent[],
+    members: Configuration,
+    showsInside: boolean,
+    now = events.at(-1)?.tick ?? 0,
+  ) {
+    this.now = now;
     this.events = events;
     this.showsInside = showsInside;
     this.memberships = [members];

@@ -154,7 +154,7 @@ describe('a stricter check', () => {
   ])(
     'is made if an adapter lists %s, and counted if not',
     (capability, change, lines, rule, gap) => {
-      const runWith = (...can: string[]) =>
+      const runWith = (...can: HelloAnswer['can']) =>
         runText(() => {
           const answer = createDesign('paper');
           return (call) => {

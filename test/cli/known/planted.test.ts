@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadModules } from '../../../system/engine-loader.ts';
 import type { KnownFile } from '../../../system/known/format.ts';
+import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 
@@ -37,6 +38,7 @@ test('with one stale read known, another seed passes, and a stale read of anothe
   );
   const folder = folderWith({
     'both/bug.json': JSON.stringify({ ...json<object>(EARLY_READ, 'bug.json'), id: 'both', edits }),
+    'early.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')),
     'both/scenario.raft': 'cluster of 1\n',
   });
   const first = await fuzz(folder, {
@@ -48,6 +50,10 @@ test('with one stale read known, another seed passes, and a stale read of anothe
   });
   expect(first.status).toBe(0);
   expect(first.bugs[0]).toMatchObject({ level: 'harm' });
+
+  // Those runs meet it at a sole voter, which is a case of its own.
+  const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
+  expect((await whitewater(folder, ['run', 'early.raft', ...update])).status).toBe(0);
 
   const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
   expect(same.bugs).toEqual([]);
