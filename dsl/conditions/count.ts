@@ -80,7 +80,8 @@ export const count = term({
 /** A number that counts, unlike the one in `2 has foo`. A misspelt noun is reported later, with a suggestion. */
 const leading: Part<Operand> = {
   ...amount,
-  isMeantBy: ({ image }) => image.length > 3 && nearest(image, NOUNS) !== undefined,
+  isMeantBy: ({ image }) =>
+    image.length > 3 && !/^follows?$/i.test(image) && nearest(image, NOUNS) !== undefined,
 };
 
 export const numbered = term({

@@ -187,7 +187,7 @@ export class Doubts {
     const remark =
       action.kind === 'check'
         ? repetition(place, condition, previous)
-        : 'within' in action
+        : 'within' in action && action.kind !== 'aim'
           ? this.alreadyTrue(place, condition)
           : undefined;
     const since =

@@ -206,7 +206,7 @@ describe('the list of commands', () => {
   it.each(commands.map((command) => [command.name, command] as const))(
     'has a valid example of `%s`',
     (_, { example }) => {
-      const isHeader = /^(test|seed|for|needs|use|define|cluster)\b/.test(example);
+      const isHeader = /^(test|seed|for|needs|source|use|define|cluster)\b/.test(example);
       const end = /^cluster/.test(example) ? 'tick\n' : 'cluster of 6\ntick\n';
       const text = isHeader ? `${example}\n${end}` : `cluster of 6\n${example}\n`;
       const found = problems(text).filter((message) => !message.includes('there is no file'));

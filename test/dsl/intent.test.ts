@@ -1,0 +1,173 @@
+// The words with which a test states its intent, on the core and on other designs.
+
+import { describe, expect, test } from 'vitest';
+import { runTest, type TestResult } from '../../dsl/index.ts';
+import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { parse, problems } from './helpers.ts';
+
+const LED = 'cluster of 3; elect 0; tick until all follow 0';
+const LIBRARIES = ['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'];
+
+function run(lines: string, design = 'core'): TestResult {
+  const { tests, diagnostics } = parse(lines.replaceAll('; ', '\n'));
+  expect(diagnostics).toEqual([]);
+  const raft =
+    design === 'core' ? undefined : new Adapter(() => connectionTo(() => createDesign(design)));
+  return runTest(tests[0], { raft });
+}
+
+function passes(lines: string, design?: string): TestResult {
+  const result = run(lines, design);
+  expect([result.verdict, result.failure?.statement]).toEqual(['passed', undefined]);
+  return result;
+}
+
+const codesOf = ({ gaps = [] }: TestResult) => gaps.map(({ code }) => code);
+
+describe('timeouts', () => {
+  test('are the longest election timeout', () => {
+    const text = 'cluster of 2; set 1.electionTimeout to 30..50; tick 3 timeouts; no convergence';
+    expect(passes(text).ticks).toBe(150);
+  });
+
+  test('can be a variable, and end a fault', () => {
+    passes(
+      'for $n in 2; cluster of 2; isolate 0 for $n timeouts; tick 39; check 0 -> 1 is cut; tick; check 0 -> 1 is not cut',
+    );
+  });
+
+  test.each([
+    ['paper', 20],
+    ['rpc', 40],
+  ])('of a bound allow for a lost RPC: %s', (design, ticks) => {
+    const text = 'cluster of 3; crash 1 2; eventually one leader within 1 timeout';
+    expect(run(text, design)).toMatchObject({ verdict: 'failed', ticks });
+  });
+});
+
+describe('follow', () => {
+  test.each(['core', 'no-no-op', ...LIBRARIES])('holds once nodes have caught up: %s', (design) => {
+    passes(
+      `${LED}; isolate 2; client a; tick until {0 1} has committed a; check {0 1} follow 0 and not 2 follows 0`,
+      design,
+    );
+  });
+
+  test.each([
+    ['check all follow 1', 'n1 is not a leader'],
+    ['crash 2; check all follow 0', 'n2 is down'],
+    ['client a; tick until 0 has a; check 1 follows 0', 'the logs of n1 and n0 end differently'],
+    ['client a; tick until 1 has a; check 1 follows 0', 'n1 has not committed entry 2'],
+  ])('says why not: %s', (lines, observed) => {
+    expect(run(`${LED}; ${lines}`).failure).toMatchObject({ observed });
+  });
+
+  test('does not mind compaction, unlike `match`', () => {
+    passes(`${LED}; compact 1; check 1.firstIndex is 2 and all follow 0 and not all.log match`);
+  });
+});
+
+describe('has', () => {
+  test('acknowledged is true only when the answer has arrived', () => {
+    passes(
+      `${LED}; client a; tick until 1 has a; check 1 has not acknowledged a; tick; check 1 has acknowledged a`,
+    );
+  });
+
+  test('committed counts a snapshot', () => {
+    passes(
+      `${LED}; client a; tick until all has applied a; compact 1; check 1 has not a and 1 has committed a and 1 has not committed b`,
+    );
+  });
+});
+
+describe('mark', () => {
+  test.each(['core', ...LIBRARIES])('keeps values until the next one: %s', (design) => {
+    passes(
+      `${LED}; mark 0; check all.term is marked.term; elect 1; check 1.term > marked.term; mark 1; check 1.term is marked.term`,
+      design,
+    );
+  });
+
+  test('is named in a failure', () => {
+    const { failure } = run(`${LED}; mark 0; check 1.term > marked.term`);
+    expect(failure?.observed).toBe('n1.term is 1; marked.term is 1');
+  });
+
+  test('must come before `marked`', () => {
+    expect(problems('cluster of 1\ncheck 0.term is marked.term\nmark 0\n')).toEqual([
+      '`marked` needs a `mark` line above it',
+    ]);
+  });
+});
+
+describe('time out and nominate', () => {
+  test('differ in the pre-vote, and let no time pass', () => {
+    const text = 'cluster of 3; time out 0; check 0.state is pre-candidate; nominate 1';
+    expect(passes(`${text}; check 1.state is candidate; no convergence`).ticks).toBe(0);
+  });
+
+  test.each(LIBRARIES)('need no order to the library: %s', (design) => {
+    passes('cluster of 3; nominate 1; check 1.state is candidate and 2.votedFor is not 1', design);
+  });
+
+  test('refuse a leader', () => {
+    expect(run(`${LED}; time out 0`).failure?.message).toContain('does not lead');
+  });
+});
+
+describe('aim for', () => {
+  const aim = 'aim for one leader within 5 timeouts else "No leader, alas"';
+
+  test('leaves no remark and no doubt if the state is there', () => {
+    const result = passes(`${LED}; ${aim}`);
+    expect([codesOf(result), result.doubts ?? []]).toEqual([[], []]);
+  });
+
+  test('goes on without the state, and says so', () => {
+    const { gaps } = passes(`cluster of 3; crash 1 2; ${aim}; check no leader`);
+    expect(gaps).toEqual([
+      { kind: 'unchecked', code: 'state/no-leader-alas', text: 'No leader, alas' },
+    ]);
+  });
+});
+
+describe('for the core only', () => {
+  test('a check fails there, and is a gap elsewhere, whatever it needs', () => {
+    const text = `${LED}; check 0.term is 7 and 0.staleness is 0 for core`;
+    expect(run(text).verdict).toBe('failed');
+    expect(codesOf(passes(text, 'mapped-terms'))).toContain('checks/for-core');
+  });
+
+  test('a test is skipped elsewhere', () => {
+    passes(`needs core; ${LED}`);
+    expect(run(`needs core; ${LED}`, 'paper').verdict).toBe('skipped');
+  });
+});
+
+test('a setting `if possible` holds where it can, and skips nothing', () => {
+  const lines = (setting: string, state: string): string =>
+    `cluster of 3 with ${setting}; time out 0; check 0.state is ${state}`;
+  passes(lines('preVote off if possible', 'candidate'), 'paper');
+  passes(lines('preVote off if possible', 'pre-candidate'), 'always-pre-vote');
+  expect(run(lines('preVote off', 'candidate'), 'always-pre-vote').verdict).toBe('skipped');
+});
+
+test('a message is on its way while it is in flight or held', () => {
+  const asked = 'message pre-vote-request to 1 is on its way';
+  passes(
+    `cluster of 3; check not ${asked}; hold pre-vote-request to 1; time out 0; check ${asked}; tick 3; check ${asked}; release; tick; check not ${asked}`,
+  );
+});
+
+test('settledConfig is empty during a change', () => {
+  passes(
+    `${LED}; add 3; tick until 3 in 0.config; check 0.settledConfig is {}; eventually 0.settledConfig is {0 1 2 3}`,
+  );
+});
+
+test('source belongs to one test', () => {
+  const { tests } = parse('source "paper 5.2"\ncluster of 1\ntick\ncluster of 1\ntick\n');
+  expect(tests.map(({ source }) => source)).toEqual(['paper 5.2', undefined]);
+});
