@@ -89,6 +89,7 @@ function capabilitiesOf(
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
   if (contract.terms !== 'mapped' && contract.firstEntry !== 'members') all.add('given-logs');
+  if (!contract.rpcTimeout) all.add('pipelining');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.removedNodes === 'told') all.add('telling-removed');
   if (contract.snapshots !== 'library' && all.has('snapshots')) all.add('exact-snapshots');

@@ -42,6 +42,7 @@ export const CAPABILITIES = {
   'no-op': 'begin each term with an empty entry',
   'plain-terms': 'count its terms one by one',
   'given-logs': 'start with an empty or a made-up log',
+  pipelining: 'send a peer another message while one is unanswered',
   'reused-ids': 'add a node again that was removed',
   'telling-removed': 'tell a node that it was removed',
   'exact-snapshots': 'take snapshots and compact its log exactly as told',

@@ -12,7 +12,7 @@ import type { DesignBug } from './bugs.ts';
 export async function planted({
   design,
   edit: [file, find, replacement],
-}: DesignBug): Promise<() => Answerer> {
+}: Pick<DesignBug, 'design' | 'edit'>): Promise<() => Answerer> {
   const parts = readFileSync(`tools/designs/raft/${file}`, 'utf8').split(find);
   if (parts.length !== 2) throw new Error(`${file} has \`${find}\` ${parts.length - 1} times`);
   const editing: Plugin = {

@@ -11,7 +11,7 @@ describe.each(scenarios)('$name', ({ text, tests, problems }) => {
     expect(claim.length).toBeLessThanOrEqual(120);
     expect(second).toMatch(/^(seed \d+)?$/);
     const paragraphs = text.trimEnd().split(/\n\n+/).slice(1);
-    for (const paragraph of paragraphs) expect(paragraph).toMatch(/^(# |test ")/);
+    for (const paragraph of paragraphs) expect(paragraph).toMatch(/^(# |test "|source ")/);
   });
 
   it('passes', () => {

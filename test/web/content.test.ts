@@ -19,8 +19,8 @@ const SOLUTIONS: Record<string, { caption?: number; clicks: readonly Click[] }> 
   election: { clicks: [[0, 'crash']] },
   'split-vote': {
     clicks: [
-      [1, 'crash'],
-      [0, 'campaign'],
+      [0, 'crash'],
+      [1, 'campaign'],
       [2, 'campaign'],
     ],
   },

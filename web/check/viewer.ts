@@ -41,7 +41,7 @@ check(
   'a recorded run opens at its violation, and offers a command instead of changes',
   async (page) => {
     const bug = 'fixtures/bugs/commit-old-term-by-count';
-    await visit(page, viewerOf('scenarios/commit/figure-8.raft', '--bug', bug));
+    await visit(page, viewerOf('scenarios/commit/figure-8-from-given-logs.raft', '--bug', bug));
     await sees(page, '.verdict', '✕');
     await assertAccessible(page);
     await press(page, 'n', 'Enter');
@@ -75,7 +75,10 @@ check('a library’s log lines and views are shown as text', async (page) => {
 });
 
 check('a trace file shows the same logs as its scenario', async (page) => {
-  const [scenario, trace] = ['scenarios/replication/figure-7.raft', scratchFile('trace.jsonl')];
+  const [scenario, trace] = [
+    'scenarios/replication/figure-7-from-given-logs.raft',
+    scratchFile('trace.jsonl'),
+  ];
   whitewater('run', scenario, '--trace-out', trace);
   const logs = async (): Promise<string> => {
     await press(page, 'End');

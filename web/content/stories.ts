@@ -17,12 +17,12 @@ export const STORIES: readonly Story[] = [
   {
     id: 'figure-7',
     title: 'Figure 7: repairing logs',
-    path: 'scenarios/replication/figure-7.raft',
+    path: 'scenarios/replication/figure-7-from-given-logs.raft',
   },
   {
     id: 'figure-8',
     title: 'Figure 8: a majority is not enough',
-    path: 'scenarios/commit/figure-8.raft',
+    path: 'scenarios/commit/figure-8-from-given-logs.raft',
   },
   { id: 'pre-vote', title: 'Pre-vote', path: 'scenarios/elections/pre-vote-keeps-the-term.raft' },
   {

@@ -48,7 +48,7 @@ const SWITCHES = {
   'other-messages': [],
   'no-timers': [],
   'derived-heartbeat': [],
-  'pre-vote-at-start': ['always-pre-vote'],
+  'pre-vote-at-start': ['always-pre-vote', 'no-timers'],
   'required-calls': ['blocking', 'never-pre-vote', 'never-check-quorum'],
 } as const;
 
