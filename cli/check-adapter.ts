@@ -154,7 +154,7 @@ function nextStep(
 ): string {
   const check = `check-adapter ${quoted(command)}`;
   let why = 'Now the adapter can run scenarios:';
-  let next = `run scenarios --adapter ${quoted(command)}`;
+  let next = `suite --adapter ${quoted(command)}`;
   if (failed !== undefined) {
     why =
       failed.failure === undefined

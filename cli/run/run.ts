@@ -27,7 +27,7 @@ import {
   type ShrunkFailure,
   type TestOutcome,
 } from '../report/reporter.ts';
-import { isInSuite, placeOf, Score } from '../suite/score.ts';
+import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
 import { checkDeterminism } from './determinism.ts';
 import { applyGolden } from './golden.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
@@ -159,7 +159,7 @@ class Run {
         ...counts,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
-        ...(this.options.isSuite && { suite: this.score.summary() }),
+        ...(this.options.isSuite && { suite: this.score.summary(), gaps: suiteGaps(counts.gaps) }),
         status,
         runTwice,
       });
@@ -391,6 +391,10 @@ class Run {
     if (this.passedOver.length > 0) {
       const mistake = `no test's name contains ${JSON.stringify(this.options.grep)}`;
       return new UsageError(mistake, 'the tests are:', ...listOf(this.passedOver));
+    }
+    if (this.options.isSuite) {
+      const hint = 'name other topics, or run these with whitewater run';
+      return new UsageError('these scenarios are only for the implementation that ships', hint);
     }
     return noTests(this.files.map(({ shown }) => shown));
   }

@@ -3,7 +3,7 @@
 import { resolve, sep } from 'node:path';
 import { lacksFor, type TestCase } from '../../dsl/index.ts';
 import type { Implementation, Lack } from '../../sim/index.ts';
-import { isWholeTest } from '../report/account.ts';
+import { type CountedGap, isWholeTest } from '../report/account.ts';
 import {
   isAccepted,
   isFailure,
@@ -16,6 +16,11 @@ import {
 /** Whether a scenario that ships holds for every implementation. */
 export function isInSuite({ needs }: TestCase): boolean {
   return needs.every(({ text }) => text.toLowerCase() !== 'core');
+}
+
+/** Lines that are `for core` are no part of the suite, so nothing is missing without them. */
+export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
+  return gaps.filter(({ code }) => !code.endsWith('/for-core'));
 }
 
 /** `folder` is the one that the test's path starts from. */

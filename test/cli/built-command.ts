@@ -34,7 +34,7 @@ function build(): string {
   mkdirSync(join(folder, 'dist/page'));
   writeFileSync(join(folder, 'dist/viewer.html'), viewerHtml(empty));
   writeFileSync(join(folder, 'dist/page/index.html'), playgroundHtml(empty));
-  cpSync('bin', join(folder, 'bin'), { recursive: true });
+  for (const name of ['bin', 'scenarios']) cpSync(name, join(folder, name), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'dir');
   // Root can read everything, so some tests run the command as another user.
   chmodSync(folder, 0o755);

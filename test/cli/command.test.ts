@@ -110,6 +110,7 @@ describe('exit statuses', () => {
 describe('help', () => {
   const commands = [
     'run',
+    'suite',
     'repl',
     'check',
     'fmt',
@@ -344,7 +345,7 @@ describe('watching and completing', () => {
       return lines.map((line) => line.split('\t')[0] ?? '');
     };
     expect(await proposals('')).toEqual([
-      ...['run', 'view', 'play'],
+      ...['run', 'suite', 'view', 'play'],
       ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'explore', 'diagram'],
       ...['check-adapter', 'complete', 'help'],
     ]);

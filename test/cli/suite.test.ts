@@ -1,0 +1,130 @@
+// `whitewater suite`, in an empty folder.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { describe, expect, test } from 'vitest';
+import { suiteLines } from '../../cli/report/suite.ts';
+import { PLAIN } from '../../view/index.ts';
+import { runProcess } from './built-command.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+const [{ text: DESIGNS }] = buildSync({
+  entryPoints: ['tools/designs/adapter.ts'],
+  bundle: true,
+  write: false,
+  platform: 'node',
+  format: 'esm',
+}).outputFiles;
+
+/** A folder with an adapter of a design, and a way to run the suite on it. */
+function library(design: string, source = DESIGNS) {
+  const folder = folderWith({ 'adapter.mjs': source });
+  const adapter = `"${process.execPath}" "${join(folder, 'adapter.mjs')}" ${design}`;
+  const suite = (...words: string[]) =>
+    whitewater(folder, ['suite', '--adapter', adapter, '--no-cause', ...words]);
+  return { folder, suite };
+}
+
+const withBug = () =>
+  library('no-no-op', DESIGNS.replace(/ \|\| log\w*\.termAt\(index\w*\) !== node\w*\.term/, ''));
+const FIGURE_8 = ['commit', '--grep', 'Figure 8:'];
+const objectsIn = (out: string) =>
+  out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Record<string, unknown>);
+
+test('an installed package has the suite', async () => {
+  const { status, out } = await runProcess(folderWith({}), ['suite', 'requirements']);
+  expect(out).toMatch(/^topic +passed +failed +skipped\nrequirements +3 +- +-$/m);
+  expect(status).toBe(0);
+});
+
+test('it takes the options of run', async () => {
+  const optionsOf = async (name: string) =>
+    (await whitewater(folderWith({}), ['help', name])).out.match(/^ {2}(-\w, )?--[\w-]+/gm);
+  expect(await optionsOf('suite')).toEqual(await optionsOf('run'));
+});
+
+test('it leaves out the tests of the core', async () => {
+  const { out } = await whitewater(folderWith({}), ['suite', 'commit', '--json']);
+  const names = objectsIn(out).map(({ scenario }) => scenario);
+  expect(names).toContain('commit/figure-8.raft');
+  expect(names).not.toContain('commit/figure-8-from-given-logs.raft');
+});
+
+test('it names what would unlock skipped tests, and a state that was not reached', async () => {
+  const { status, out } = await library('required-calls').suite('commit', 'requirements');
+  expect(out).toMatch(/would unlock the most skipped tests:\n {2}timeouts: 2 tests \(it cannot/);
+  expect(out).toContain('unchecked in 1 run: Figure 8 (c) was not reached');
+  expect(out).not.toContain('for core');
+  expect(status).toBe(0);
+});
+
+describe('a defect', () => {
+  test('has its topic, its section and its level', async () => {
+    const { status, out } = await withBug().suite(...FIGURE_8);
+    expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
+    expect(out).toMatch(
+      /did not pass:\n {2}commit: Figure 8: [^]*Figure 8;\s+(rule|expectation)\)/,
+    );
+    expect(status).toBe(1);
+  });
+
+  test.each([
+    ['json', /"topic":"commit","scenario":"commit\/figure-8.raft","source":"paper 5.4.2/],
+    ['tap', /^not ok 1 .*Figure 8/m],
+    ['junit', /<failure /],
+    ['markdown', /```text\ntopic +passed/],
+  ])('is in the report for %s', async (reporter, pattern) => {
+    const { status, out } = await withBug().suite(...FIGURE_8, '--reporter', reporter);
+    expect(out).toMatch(pattern);
+    expect(status).toBe(1);
+  });
+
+  test('can be known, wherever the package is', async () => {
+    const { folder, suite } = withBug();
+    await suite(...FIGURE_8, '--known', 'known.json', '--update-known');
+    expect(readFileSync(join(folder, 'known.json'), 'utf8')).toContain(
+      '"whitewater:scenarios/commit/figure-8.raft"',
+    );
+    const { status, out } = await suite(...FIGURE_8, '--known', 'known.json');
+    expect(out).toMatch(/^topic +passed +failed +known +skipped\ncommit +- +- +1 +-$/m);
+    expect(status).toBe(0);
+  });
+});
+
+test.each([
+  [['elektions'], /the suite has no topic elektions[^]*the topics are: clients, commit/],
+  [['commit', '--grep', 'logs of the paper'], /no test's name contains/],
+])('%s is a mistake', async (words, pattern) => {
+  const { status, err } = await whitewater(folderWith({}), ['suite', ...words]);
+  expect(err).toMatch(pattern);
+  expect(status).toBe(2);
+});
+
+test('the summary fits a screen even if everything fails', () => {
+  const names = Array.from({ length: 16 }, (_, at) => `topic-${at}`);
+  const lines = suiteLines(
+    {
+      topics: names.map((topic) => ({ topic, passed: 0, failed: 20, known: 0, skipped: 5 })),
+      failures: names.flatMap((topic) =>
+        Array.from({ length: 20 }, (_, at) => ({
+          topic,
+          scenario: `${topic}/${at}.raft`,
+          test: `test ${at}`,
+          source: `paper 5.${at % 5}`,
+          level: 'rule',
+        })),
+      ),
+      lacks: names.map((code) => ({ code, reason: 'it cannot', tests: 5, unlocks: 5 })),
+    },
+    PLAIN,
+    80,
+  );
+  expect(lines).toContain(
+    '  topic-3: 20 tests (paper 5.0; paper 5.1; paper 5.2; paper 5.3; paper 5.4)',
+  );
+  expect(lines.length).toBeLessThanOrEqual(44);
+});
