@@ -278,10 +278,17 @@ function normalise(name: string): string {
   return name.trim().toLowerCase().replaceAll('-', ' ').replace(/\s+/g, ' ');
 }
 
-/** Rules of convergence that are about one feature, while the cluster may work. */
-const EXPECTED_OF_FEATURES = ['transfer-fails', 'leads-without-quorum', 'no-promotion'];
+/** Rules that matter less than their property. */
+const LEVELS_OF_RULES = new Map<string, Level>([
+  // These are about one feature, while the cluster may work.
+  ['transfer-fails', 'expectation'],
+  ['leads-without-quorum', 'expectation'],
+  ['no-promotion', 'expectation'],
+  // An application notices only if the node crashes before the snapshot is stored.
+  ['compacted-beyond-snapshot', 'rule'],
+]);
 
 /** How much it matters that a rule of a property is broken. */
 export function levelOf(id: PropertyId, rule = ''): Level {
-  return EXPECTED_OF_FEATURES.includes(rule) ? 'expectation' : propertyOf(id).level;
+  return LEVELS_OF_RULES.get(rule) ?? propertyOf(id).level;
 }

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
+import { levelOf } from '../../sim/index.ts';
 import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { randomRun } from '../../tools/designs/trial.ts';
@@ -18,6 +19,11 @@ test.each(BUGS)('$design, if it $mistake, breaks $rule', async (bug) => {
   expect(shows, 'a run that breaks the rule').toBeDefined();
   const { verdict, failure } = shows!(() => createDesign(bug.design));
   expect(verdict, `without the bug: ${failure?.message ?? verdict}`).toBe('passed');
+});
+
+test('an early purge is a broken rule, so a run can go on to the harm', () => {
+  expect(levelOf('snapshot-integrity', 'compacted-beyond-snapshot')).toBe('rule');
+  expect(levelOf('snapshot-integrity')).toBe('harm');
 });
 
 test('each design has a bug', () => {
