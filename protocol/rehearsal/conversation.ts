@@ -120,7 +120,14 @@ export function propose(
   data: string,
   except: readonly number[] = [],
 ): void {
-  ensureTaken(host.call(leader.id, { call: 'propose', data }).refused);
+  // A leader may refuse commands until a quorum has answered it, for instance after a restart.
+  const offer = (): string | undefined => host.call(leader.id, { call: 'propose', data }).refused;
+  let refusal = offer();
+  for (let left = host.options.electionTimeoutTicksMin; refusal !== undefined && left > 0; left--) {
+    host.run(1);
+    refusal = offer();
+  }
+  ensureTaken(refusal);
   const missing = (): readonly string[] =>
     [...host.nodes.values()]
       .filter(({ id, commands }) => !except.includes(id) && !commands.includes(data))

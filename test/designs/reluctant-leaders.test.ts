@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
+import { failedConversations } from '../../tools/designs/trial.ts';
 import { runText } from './run-text.ts';
 
 test.each([
@@ -28,4 +29,19 @@ test('a client waits before it asks a leader again that refuses its read', () =>
   const text = `cluster of 3\nelect 0\nclient 1 reads x from 0\nsettle\nclient a\ntick 30`;
   const { verdict, failure } = runText(readsLate, text);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
+
+/** Resumes its term after a restart, and refuses commands until a message has arrived. */
+function waitsForContact(): Answerer {
+  const answer = createDesign('resumes');
+  const alone = new Set<number>();
+  return (call) => {
+    if (call.call === 'start' && call.members.voters.length > 1) alone.add(call.node);
+    if (call.call === 'step') alone.delete(call.node);
+    return call.call === 'propose' && alone.has(call.node) ? { refused: 'not yet' } : answer(call);
+  };
+}
+
+test('`check-adapter` lets a leader refuse commands until it has heard from its followers', () => {
+  expect(failedConversations(waitsForContact)).toEqual([]);
 });
