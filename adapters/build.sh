@@ -23,9 +23,12 @@ if has go 'https://go.dev/dl, 1.26' "etcd's raft and hashicorp/raft"; then
   go run -C hashicorp -trimpath whitewater/goroutines/simgo build -trimpath -o ../bin/hashicorp-1.8.0 ||
     { echo 'left out: hashicorp/raft' >&2 && [[ $all != --all ]]; }
 fi
-if has cargo 'https://rustup.rs, 1.95 or newer' raft-rs; then
-  cargo build --quiet --release --locked --manifest-path raft-rs/Cargo.toml
-  cp raft-rs/target/release/raft-rs-adapter bin/raft-rs-0.7.0
+if has cargo 'https://rustup.rs, 1.95 or newer' 'raft-rs and openraft'; then
+  # RUSTFLAGS would replace the flag in .cargo/config.toml.
+  env -u RUSTFLAGS cargo build --quiet --release --locked --target-dir target
+  cp target/release/raft-rs-adapter bin/raft-rs-0.7.0
+  cp target/release/openraft-0-9-adapter bin/openraft-0.9.26
+  cp target/release/openraft-0-10-adapter bin/openraft-0.10.0-alpha.37
 fi
 if has node 'https://nodejs.org, 20.19 or newer' coaty; then
   npm ci --prefix coaty --ignore-scripts --omit=peer --no-audit --no-fund --loglevel=error

@@ -5,7 +5,7 @@ use base64::{Engine, engine::general_purpose::STANDARD as BASE64};
 use protobuf::Message as _;
 use raft::eraftpb::{self, ConfState, EntryType, MessageType::*};
 use raft::{CAMPAIGN_TRANSFER, ReadState};
-use whitewater_adapter::*;
+use whitewater::*;
 
 pub fn members_from(state: &ConfState) -> Members {
     let ids = |lists: &[&[u64]]| {
@@ -67,6 +67,7 @@ pub fn snapshot_from(snapshot: &eraftpb::Snapshot) -> Snapshot {
         term: metadata.term,
         members: members_from(metadata.get_conf_state()),
         data: text(&snapshot.data),
+        extra: String::new(),
     }
 }
 
@@ -106,6 +107,7 @@ pub fn message_from(message: &eraftpb::Message) -> Message {
         refused: message.reject,
         forced: message.context == CAMPAIGN_TRANSFER,
         body: BASE64.encode(message.write_to_bytes().expect("a message can be encoded")),
+        ..Message::default()
     }
 }
 

@@ -8,11 +8,12 @@ use std::collections::VecDeque;
 
 use convert::*;
 use protobuf::Message as _;
-use raft::eraftpb::{self, ConfChangeSingle, ConfChangeType, ConfChangeV2, EntryType, HardState};
-use raft::{Config, RaftState, RawNode, Ready, SnapshotStatus, StateRole};
+use raft::eraftpb::{self, ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2};
+use raft::eraftpb::{EntryType, HardState, MessageType};
+use raft::{Config, RaftState, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 use rand::{Rng, SeedableRng, rngs::StdRng};
 use storage::Disk;
-use whitewater_adapter::*;
+use whitewater::*;
 
 struct RaftRs {
     node: RawNode<Disk>,
@@ -20,8 +21,10 @@ struct RaftRs {
     writes: VecDeque<u64>,
     /// See `replace_timeout`.
     random: StdRng,
-    longest_timeout: usize,
+    options: Options,
     timeout: usize,
+    /// The index and the term of the last change that this node proposed, and its request.
+    changing: Option<((u64, u64), String)>,
     /// For the next answer.
     failed: Vec<Failed>,
     logged: log::Lines,
@@ -46,13 +49,17 @@ impl Node for RaftRs {
         let options = start.options;
         let config = Config {
             id: start.id + 1,
-            election_tick: options.election_timeout_ticks_min,
+            election_tick: options.election_timeout_ticks_min as usize,
             max_election_tick: usize::MAX,
-            heartbeat_tick: options.heartbeat_ticks,
+            heartbeat_tick: options.heartbeat_ticks as usize,
             pre_vote: options.pre_vote,
             check_quorum: options.check_quorum,
             max_size_per_msg: options.batch_size_max,
-            max_inflight_msgs: options.inflight_max,
+            max_inflight_msgs: options.inflight_max as usize,
+            read_only_option: match options.lease_reads {
+                Some(true) => ReadOnlyOption::LeaseBased,
+                _ => ReadOnlyOption::Safe,
+            },
             applied: disk.base.0,
             ..Config::default()
         };
@@ -61,23 +68,23 @@ impl Node for RaftRs {
             node: RawNode::new(&config, disk, &logged.logger(start.verbose))?,
             writes: VecDeque::new(),
             random: StdRng::seed_from_u64(start.seed),
-            longest_timeout: options.election_timeout_ticks_max,
+            options,
             timeout: 0,
+            changing: None,
             failed: vec![],
             logged,
         })
     }
 
-    fn tick(&mut self) -> Outcome {
+    fn tick(&mut self) {
         self.node.tick();
-        Ok(())
     }
 
     fn step(&mut self, body: String) -> Outcome {
         Ok(self.node.step(message_to(&body)?)?)
     }
 
-    fn written(&mut self) -> Outcome {
+    fn written(&mut self) {
         if let Some(number) = self.writes.pop_front() {
             self.node.on_persist_ready(number);
         }
@@ -85,97 +92,39 @@ impl Node for RaftRs {
         if self.is_restoring() && self.node.raft.raft_log.persisted >= index {
             self.node.advance_apply_to(index);
         }
-        Ok(())
     }
 
-    fn propose(&mut self, data: String) -> Outcome {
-        self.must_lead()?;
-        Ok(self.node.propose(vec![], data.into_bytes())?)
-    }
-
-    fn campaign(&mut self) -> Outcome {
-        // raft-rs obeys this order on any node. Only its timer asks whether the node is a voter.
-        if !self.node.raft.promotable() {
-            return Err("it is not a voter".into());
-        }
-        Ok(self.node.campaign()?)
-    }
-
-    fn timeout(&mut self, ticks: u64) -> Outcome {
-        let raft = &mut self.node.raft;
-        let shortest = raft.election_timeout();
-        self.timeout = shortest.max(ticks as usize);
-        raft.set_randomized_election_timeout(self.timeout);
-        // raft-rs accepts no shorter timeout than that, but it can start earlier.
-        if raft.state != StateRole::Leader {
-            raft.election_elapsed += shortest.saturating_sub(ticks as usize);
-        }
-        Ok(())
-    }
-
-    fn named_change(&mut self, members: Members, request: String) -> Outcome {
-        self.must_lead()?;
-        // raft-rs would commit this change, and return an error only when it is applied.
-        if members.voters.is_empty() {
-            return Err("a cluster needs a voter".into());
-        }
-        let now = members_from(&self.node.raft.prs().conf().to_conf_state());
-        let mut change = ConfChangeV2::default();
-        let mut add = |kind, ids: &[u64], except: &[u64]| {
-            for id in ids.iter().filter(|id| !except.contains(id)) {
-                let mut single = ConfChangeSingle::default();
-                single.set_change_type(kind);
-                single.node_id = id + 1;
-                change.mut_changes().push(single);
+    fn call(&mut self, call: Call) -> Outcome {
+        match call {
+            Call::Propose { data, .. } => {
+                self.must_lead()?;
+                self.node.propose(vec![], data.into_bytes())?;
             }
-        };
-        let all = |members: &Members| [&members.voters[..], &members.learners].concat();
-        add(ConfChangeType::AddNode, &members.voters, &now.voters);
-        add(ConfChangeType::AddLearnerNode, &members.learners, &now.learners);
-        add(ConfChangeType::RemoveNode, &all(&now), &all(&members));
-        // To raft-rs, an empty change means the end of a joint one.
-        if change.changes.is_empty() {
-            return Err("these are the members already".into());
+            Call::Campaign { force: false, .. } => self.node.campaign()?,
+            // The library's only way to force an election is the message of a transfer.
+            Call::Campaign { force: true, .. } => self.node.step(eraftpb::Message {
+                msg_type: MessageType::MsgTimeoutNow,
+                ..eraftpb::Message::default()
+            })?,
+            Call::StepDown { .. } => {
+                self.must_lead()?;
+                let term = self.node.raft.term;
+                self.node.raft.become_follower(term, raft::INVALID_ID);
+            }
+            Call::Timeout { ticks, .. } => self.set_timeout(ticks),
+            Call::Change { members, request, .. } => self.change(members, request)?,
+            Call::Transfer { to, .. } => self.transfer(to)?,
+            Call::Read { request, .. } => self.read(request)?,
+            Call::Snapshot { snapshot, .. } => {
+                self.node.mut_store().snapshot = snapshot_to(snapshot)
+            }
+            Call::Compact { index, .. } => self.node.mut_store().compact(index)?,
+            Call::Delivered { to, arrived, .. } => {
+                let status = if arrived { SnapshotStatus::Finish } else { SnapshotStatus::Failure };
+                self.node.report_snapshot(to + 1, status);
+            }
+            _ => return unsupported(&call),
         }
-        let pending = self.node.raft.pending_conf_index;
-        self.node.propose_conf_change(vec![], change)?;
-        if self.node.raft.pending_conf_index == pending {
-            let why = "the library replaced it by an empty entry".into();
-            self.failed.push(Failed { call: "change", request, why });
-        }
-        Ok(())
-    }
-
-    fn transfer(&mut self, to: u64) -> Outcome {
-        self.must_lead()?;
-        self.node.transfer_leader(to + 1);
-        if self.node.raft.lead_transferee != Some(to + 1) {
-            return Err("this node cannot become leader".into());
-        }
-        Ok(())
-    }
-
-    fn read(&mut self, request: String) -> Outcome {
-        self.node.read_index(request.into_bytes());
-        let raft = &self.node.raft;
-        if raft.msgs.is_empty() && raft.read_states.is_empty() {
-            return Err("the library dropped it".into());
-        }
-        Ok(())
-    }
-
-    fn snapshot(&mut self, snapshot: Snapshot) -> Outcome {
-        self.node.mut_store().snapshot = snapshot_to(snapshot);
-        Ok(())
-    }
-
-    fn compact(&mut self, index: u64) -> Outcome {
-        Ok(self.node.mut_store().compact(index)?)
-    }
-
-    fn delivered(&mut self, to: u64, arrived: bool) -> Outcome {
-        let status = if arrived { SnapshotStatus::Finish } else { SnapshotStatus::Failure };
-        self.node.report_snapshot(to + 1, status);
         Ok(())
     }
 
@@ -236,6 +185,70 @@ impl Node for RaftRs {
 }
 
 impl RaftRs {
+    fn set_timeout(&mut self, ticks: u64) {
+        let raft = &mut self.node.raft;
+        let shortest = raft.election_timeout();
+        self.timeout = shortest.max(ticks as usize);
+        raft.set_randomized_election_timeout(self.timeout);
+        // raft-rs accepts no shorter timeout than that, but it can start earlier.
+        if raft.state != StateRole::Leader {
+            raft.election_elapsed += shortest.saturating_sub(ticks as usize);
+        }
+    }
+
+    fn change(&mut self, members: Members, request: String) -> Outcome {
+        self.must_lead()?;
+        let now = self.members();
+        let mut change = ConfChangeV2::default();
+        let mut add = |kind, ids: &[u64], except: &[u64]| {
+            for id in ids.iter().filter(|id| !except.contains(id)) {
+                let mut single = ConfChangeSingle::default();
+                single.set_change_type(kind);
+                single.node_id = id + 1;
+                change.mut_changes().push(single);
+            }
+        };
+        let all = |members: &Members| [&members.voters[..], &members.learners].concat();
+        add(ConfChangeType::AddNode, &members.voters, &now.voters);
+        add(ConfChangeType::AddLearnerNode, &members.learners, &now.learners);
+        add(ConfChangeType::RemoveNode, &all(&now), &all(&members));
+        // To raft-rs, an empty change means the end of a joint one.
+        if change.changes.is_empty() {
+            return Err("these are the members already".into());
+        }
+        if self.options.joint_consensus == Some(true) {
+            change.set_transition(ConfChangeTransition::Implicit);
+        }
+        let pending = self.node.raft.pending_conf_index;
+        self.node.propose_conf_change(vec![], change)?;
+        if self.node.raft.pending_conf_index == pending {
+            let why = "the library replaced it by an empty entry".into();
+            self.failed.push(Failed { call: FailedCall::Change, request, why });
+        } else {
+            let raft = &self.node.raft;
+            self.changing = Some(((raft.pending_conf_index, raft.term), request));
+        }
+        Ok(())
+    }
+
+    fn transfer(&mut self, to: u64) -> Outcome {
+        self.must_lead()?;
+        self.node.transfer_leader(to + 1);
+        if self.node.raft.lead_transferee != Some(to + 1) {
+            return Err("this node cannot become leader".into());
+        }
+        Ok(())
+    }
+
+    fn read(&mut self, request: String) -> Outcome {
+        self.node.read_index(request.into_bytes());
+        let raft = &self.node.raft;
+        if raft.msgs.is_empty() && raft.read_states.is_empty() {
+            return Err("the library dropped it".into());
+        }
+        Ok(())
+    }
+
     fn handle(&mut self, mut ready: Ready, output: &mut Output) {
         output.messages.extend(ready.take_messages().iter().map(message_from));
         let after_write = ready.take_persisted_messages();
@@ -262,7 +275,16 @@ impl RaftRs {
     fn apply(&mut self, entry: &eraftpb::Entry) -> Entry {
         let members = (entry.get_entry_type() != EntryType::EntryNormal).then(|| {
             let change = ConfChangeV2::parse_from_bytes(&entry.data).expect("a change");
-            members_from(&self.node.apply_conf_change(&change).expect("a possible change"))
+            let own = self.changing.take_if(|(at, _)| *at == (entry.index, entry.term));
+            // Only now does raft-rs refuse a change that leaves no voter. The members then stay.
+            if let (Err(why), Some((_, request))) = (self.node.apply_conf_change(&change), own) {
+                self.failed.push(Failed {
+                    call: FailedCall::Change,
+                    request,
+                    why: why.to_string(),
+                });
+            }
+            self.members()
         });
         Entry { members, ..entry_from(entry) }
     }
@@ -272,9 +294,14 @@ impl RaftRs {
     fn replace_timeout(&mut self) {
         let raft = &mut self.node.raft;
         if raft.randomized_election_timeout() != self.timeout {
-            self.timeout = self.random.gen_range(raft.election_timeout()..=self.longest_timeout);
+            let longest = self.options.election_timeout_ticks_max as usize;
+            self.timeout = self.random.gen_range(raft.election_timeout()..=longest);
             raft.set_randomized_election_timeout(self.timeout);
         }
+    }
+
+    fn members(&self) -> Members {
+        members_from(&self.node.raft.prs().conf().to_conf_state())
     }
 
     /// The peers of a leader, in the order of their numbers.
@@ -304,17 +331,35 @@ impl RaftRs {
 }
 
 fn main() -> std::io::Result<()> {
+    use {Can::*, Setting::*};
     serve::<RaftRs>(&Hello {
-        protocol: 2,
-        name: "raft-rs",
-        version: env!("CARGO_PKG_VERSION"),
-        can: &[
-            "campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
-            "snapshots", "progress",
+        can: vec![
+            Campaign,
+            Timeouts,
+            Changes,
+            Can::JointConsensus,
+            Learners,
+            Transfer,
+            Reads,
+            Can::Snapshots,
+            Can::Progress,
+            ForcedCampaigns,
+            StepDown,
+            ExactLeader,
         ],
-        options: &[
-            "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",
+        options: vec![
+            ElectionTimeoutTicksMax,
+            PreVote,
+            CheckQuorum,
+            BatchSizeMax,
+            InflightMax,
+            Setting::JointConsensus,
+            Setting::LeaseReads,
         ],
-        contract: Contract { removed_leader: Some("keeps-leading"), ..Contract::default() },
+        contract: Contract {
+            removed_leader: Some(RemovedLeader::KeepsLeading),
+            ..Contract::default()
+        },
+        ..Hello::new("raft-rs", env!("CARGO_PKG_VERSION"))
     })
 }

@@ -1,0 +1,10 @@
+//! Runs nodes of openraft 0.10 in Whitewater, through the library's public API.
+
+#[path = "../src/mod.rs"]
+mod shared;
+mod storage;
+mod version;
+
+fn main() -> std::io::Result<()> {
+    whitewater::serve::<whitewater::tasks::Tasks<shared::node::Node>>(&version::hello())
+}

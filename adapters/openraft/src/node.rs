@@ -1,0 +1,174 @@
+//! What an application asks of openraft. The library decides what to refuse.
+
+use std::sync::{Arc, LazyLock};
+use std::time::Duration;
+
+use openraft::{ChangeMembers, Config, ServerState, SnapshotPolicy};
+use whitewater::tasks::{Host, Library, random};
+use whitewater::{Call, Message, Options, Outcome, Read, Role, Start, Status};
+
+use super::members::{self, Step};
+use super::store::Store;
+use super::{network, translate::*};
+use crate::version::{self, Raft, Receiver, look, seeded};
+
+#[derive(Clone)]
+pub struct Node {
+    raft: Raft,
+    store: Store,
+    metrics: Receiver,
+    options: Options,
+    /// The manual asks for one `change_membership` at a time.
+    changing: Arc<tokio::sync::Mutex<()>>,
+}
+
+impl Library for Node {
+    async fn start(host: Host, start: Start) -> Outcome<Self> {
+        let options = start.options;
+        let config = Arc::new(config_of(&options, host.tick()).validate()?);
+        let store = Store::open(host, start);
+        let starting = Raft::new(store.id, config, store.clone(), store.clone(), store.clone());
+        // A refusal would skip the test.
+        let raft = seeded(starting).await.unwrap_or_else(|why| panic!("cannot start: {why}"));
+        let node = Self { metrics: raft.metrics(), raft, store, options, changing: Arc::default() };
+        tokio::spawn(seeded(node.clone().do_duties()));
+        Ok(node)
+    }
+
+    async fn call(&self, call: Call) -> Outcome {
+        seeded(Box::pin(self.make(call))).await
+    }
+
+    async fn serve(&self, body: String) -> Option<Message> {
+        seeded(network::serve(&self.raft, &self.store, &body)).await
+    }
+
+    fn status(&self) -> Status {
+        let metrics = look(&self.metrics);
+        if let Err(why) = &metrics.running_state {
+            panic!("has stopped: {why}");
+        }
+        let is_passive = matches!(metrics.state, ServerState::Follower | ServerState::Learner);
+        self.store.contents().given_up = is_passive.then_some(metrics.vote);
+        self.store.status()
+    }
+
+    fn view(&self) -> String {
+        let it = look(&self.metrics);
+        let [applied, snapshot, purged] =
+            [it.last_applied, it.snapshot, it.purged].map(|id| position(id).0);
+        let (state, vote, last) = (it.state, it.vote, it.last_log_index.unwrap_or(0));
+        let members = it.membership_config.membership().get_joint_config();
+        let mut text = format!("{state:?} vote={vote} last_log={last} last_applied={applied}");
+        text += &format!(" snapshot={snapshot} purged={purged} voters={members:?}");
+        for (id, matched) in it.replication.iter().flatten() {
+            text += &format!(" {id}:{}", position(*matched).0);
+        }
+        text
+    }
+}
+
+impl Node {
+    async fn make(&self, call: Call) -> Outcome {
+        match call {
+            Call::Propose { data, .. } => {
+                let writing = self.raft.client_write(data.clone());
+                self.unless_appended(Some(data), async { Ok(writing.await.map(drop)?) }).await?;
+            }
+            Call::Read { request, lease, .. } => {
+                let lease = lease && self.options.lease_reads == Some(true);
+                let index = version::read_index(&self.raft, lease).await?;
+                self.store.host.report(|out| out.reads.push(Read { request, index }));
+            }
+            Call::Change { members, .. } => {
+                let now = members_of(look(&self.metrics).membership_config.membership());
+                self.unless_appended(None, self.change(members::steps(&now, &members))).await?;
+            }
+            Call::Snapshot { snapshot, .. } => {
+                self.store.offer(snapshot);
+                self.build_snapshot().await?;
+            }
+            Call::Compact { index, .. } => {
+                // The offer comes while the snapshot is still being written.
+                let waiting = self.raft.wait(None);
+                waiting.metrics(|it| position(it.snapshot).0 >= index, "a snapshot").await?;
+                self.raft.trigger().purge_log(index).await?;
+            }
+            _ => version::call(&self.raft, &self.options, call).await?,
+        }
+        Ok(())
+    }
+
+    /// Once an entry is in the log, an error leaves open whether the next leader will commit it.
+    async fn unless_appended(
+        &self,
+        data: Option<String>,
+        call: impl Future<Output = Outcome>,
+    ) -> Outcome {
+        let before = self.store.times_appended(&data);
+        let outcome = call.await;
+        if self.store.times_appended(&data) == before { outcome } else { Ok(()) }
+    }
+
+    async fn change(&self, steps: Vec<Step>) -> Outcome {
+        let _alone = self.changing.try_lock().map_err(|_| "a change is under way")?;
+        if steps.is_empty() {
+            return Err("these are the members already".into());
+        }
+        for (change, retains) in steps {
+            self.raft.change_membership(change, retains).await?;
+        }
+        Ok(())
+    }
+
+    async fn build_snapshot(&self) -> Outcome {
+        if self.store.contents().offered.is_some() {
+            self.raft.trigger().snapshot().await?;
+        }
+        Ok(())
+    }
+
+    /// What openraft leaves to its application. README.md gives the reasons.
+    async fn do_duties(self) -> Outcome {
+        let period = self.store.host.tick() * self.options.heartbeat_ticks as u32;
+        loop {
+            tokio::time::sleep(period).await;
+            // openraft ignores the order while it builds an earlier snapshot.
+            self.build_snapshot().await?;
+            if self.store.status().role == Role::Leader {
+                self.raft.trigger().heartbeat().await?;
+                self.finish_joint_change();
+            }
+        }
+    }
+
+    fn finish_joint_change(&self) {
+        let metrics = look(&self.metrics);
+        let members = &metrics.membership_config;
+        if let [_, voters] = &members.membership().get_joint_config()[..]
+            && *members.log_id() <= metrics.last_applied
+        {
+            let steps = vec![(ChangeMembers::ReplaceAllVoters(voters.clone()), false)];
+            let node = self.clone();
+            tokio::spawn(seeded(async move { node.change(steps).await }));
+        }
+    }
+}
+
+/// Keeps the library's defaults where it can. README.md gives the reason for each change.
+fn config_of(options: &Options, tick: Duration) -> Config {
+    static DEFAULTS: LazyLock<Config> = LazyLock::new(Config::default);
+    let tick = tick.as_millis() as u64;
+    let shortest = options.election_timeout_ticks_min * tick;
+    let config = Config {
+        election_timeout_min: shortest,
+        election_timeout_max: (options.election_timeout_ticks_max * tick).max(shortest + 1),
+        // Up to half a tick less, so that the timers of the nodes drift apart as real ones do.
+        heartbeat_interval: shortest - 1 - random() % tick.div_ceil(2),
+        install_snapshot_timeout: 2 * shortest,
+        max_payload_entries: options.batch_entries_max.unwrap_or(DEFAULTS.max_payload_entries),
+        snapshot_policy: SnapshotPolicy::Never,
+        ..DEFAULTS.clone()
+    };
+    version::configure(config, options)
+}

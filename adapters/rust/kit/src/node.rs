@@ -1,0 +1,48 @@
+use std::error::Error;
+
+use crate::{Call, Output, Progress, Start, Status};
+
+/// An error is a refusal, which must not have changed anything.
+pub type Outcome<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
+
+/// A node of a cluster, run by your library. A panic in any method is reported as the node's.
+pub trait Node: Sized {
+    /// Starts a node with what its disk holds.
+    fn start(start: Start) -> Outcome<Self>;
+
+    /// Moves its clock by one tick.
+    fn tick(&mut self);
+
+    /// A message arrives: the `body` of a [`crate::Message`].
+    fn step(&mut self, body: String) -> Outcome;
+
+    /// The oldest [`crate::Write`] that was not confirmed yet is durable. Does nothing if there is
+    /// none.
+    fn written(&mut self);
+
+    /// [`Call::Propose`], and the calls of the capabilities in [`crate::Hello::can`]. Answer any
+    /// other with [`unsupported`].
+    fn call(&mut self, call: Call) -> Outcome;
+
+    /// Takes from the library all that it wants done. Follows every call that was not refused.
+    fn output(&mut self) -> Output;
+
+    /// What the node is and knows, after `output`. If the library holds new entries back while a
+    /// write is under way, return the status that belongs to the entries before.
+    fn status(&self) -> Status;
+
+    /// How far a leader has replicated to each of its peers, after `output`.
+    fn progress(&self) -> Vec<Progress> {
+        vec![]
+    }
+
+    /// The state of the node in the words of the library. Asked only if [`Start::verbose`] is set.
+    fn view(&self) -> String {
+        String::new()
+    }
+}
+
+/// The refusal of a call that the adapter does not have.
+pub fn unsupported(call: &Call) -> Outcome {
+    Err(format!("the adapter does not support {call:?}").into())
+}

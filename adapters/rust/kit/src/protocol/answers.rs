@@ -1,0 +1,165 @@
+//! What an adapter answers.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Entry, Write, is_default};
+
+/// What a node wants done.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Output {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub write: Option<Write>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub messages: Vec<Message>,
+    /// To send once this write, and all before it, are durable.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub messages_after_write: Vec<Message>,
+    /// To apply now, in order. Each entry once.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub committed: Vec<Entry>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub reads: Vec<Read>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub failed: Vec<Failed>,
+    /// Only if the library has gone on as if its writes were durable. This commit index and
+    /// `committed` then count once they are.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub status_after_write: Option<Status>,
+    /// The library asks for the call [`super::Call::Snapshot`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub wants_snapshot: bool,
+    /// Lines that the library logged.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub log: Vec<String>,
+    // The kit fills in the rest.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub status: Option<Status>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub progress: Vec<Progress>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub view: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub node: Option<u64>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub refused: Option<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub panic: Option<String>,
+}
+
+/// The answer to [`super::Call::Tick`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Ticked {
+    pub ticks: u64,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub outputs: Vec<Output>,
+}
+
+/// A message to another node. Everything but `to` and `body` is for checks and diagrams.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Message {
+    pub kind: MessageKind,
+    pub to: u64,
+    pub term: u64,
+    /// The end of a candidate's log or of a snapshot, the index before the entries of a request, or
+    /// the index that a response accepts or refuses.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub index: u64,
+    /// The term of the entry at `index`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub log_term: u64,
+    /// How many it carries.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub entries: usize,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub commit: u64,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub refused: bool,
+    /// Whether a transfer of leadership caused this request for a vote.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub forced: bool,
+    /// Whether this response only says where the log ends.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub log_end: bool,
+    /// What the library calls a message of the kind `Other`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub name: String,
+    /// The message itself, for instance as JSON or base64.
+    pub body: String,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MessageKind {
+    PreVoteRequest,
+    PreVoteResponse,
+    VoteRequest,
+    VoteResponse,
+    AppendRequest,
+    AppendResponse,
+    SnapshotRequest,
+    SnapshotResponse,
+    TimeoutNow,
+    ReadRequest,
+    ReadResponse,
+    #[default]
+    Other,
+}
+
+/// A read that is confirmed: it may be answered once the entry at `index` is applied.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Read {
+    pub request: String,
+    pub index: u64,
+}
+
+/// An earlier call that the library refuses only now. It never takes effect.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Failed {
+    pub call: FailedCall,
+    /// The data of a proposal, or the request of the other two.
+    pub request: String,
+    pub why: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FailedCall {
+    Propose,
+    Read,
+    Change,
+}
+
+/// How far a leader has replicated to one peer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Progress {
+    pub id: u64,
+    #[serde(rename = "match")]
+    pub matched: u64,
+    pub next: u64,
+}
+
+/// What a node is and knows. `vote` and `leader` are -1 if there is none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Status {
+    pub role: Role,
+    pub term: u64,
+    pub vote: i64,
+    pub leader: i64,
+    pub commit: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Role {
+    #[default]
+    Follower,
+    PreCandidate,
+    Candidate,
+    Leader,
+}

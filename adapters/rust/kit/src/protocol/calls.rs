@@ -1,0 +1,154 @@
+//! What Whitewater asks. `node` names a running node, and is new for each start.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Entry, Members, Snapshot, is_default};
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(tag = "call", rename_all = "camelCase")]
+pub enum Call {
+    Hello {
+        protocol: u32,
+    },
+    Start(Box<Start>),
+    Stop {
+        node: u64,
+    },
+    Tick {
+        nodes: Vec<u64>,
+        count: u64,
+    },
+    Step {
+        node: u64,
+        body: String,
+    },
+    Written {
+        node: u64,
+    },
+    /// A client sends a command.
+    Propose {
+        node: u64,
+        data: String,
+    },
+    /// From which index may this node answer a read? [`super::Read`] is the answer.
+    Read {
+        node: u64,
+        request: String,
+        /// A leader with a lease may confirm it at once.
+        #[serde(default, skip_serializing_if = "is_default")]
+        lease: bool,
+    },
+    /// Changes the members to these.
+    Change {
+        node: u64,
+        members: Members,
+        /// Names the change in [`super::Failed`].
+        #[serde(default, skip_serializing_if = "is_default")]
+        request: String,
+    },
+    /// Hands leadership over.
+    Transfer {
+        node: u64,
+        to: u64,
+    },
+    /// Starts an election now.
+    Campaign {
+        node: u64,
+        /// Without a pre-vote, and as after a transfer.
+        #[serde(default, skip_serializing_if = "is_default")]
+        force: bool,
+    },
+    /// Makes a leader a follower in its term.
+    StepDown {
+        node: u64,
+    },
+    /// Makes a follower forget its leader, so that it answers candidates at once.
+    ForgetLeader {
+        node: u64,
+    },
+    /// Changes the settings of a node while it runs.
+    Configure {
+        node: u64,
+        options: Options,
+    },
+    /// Sets the election timeout that is running. 0: expired.
+    Timeout {
+        node: u64,
+        ticks: u64,
+    },
+    /// A snapshot of what the node has applied, for followers that need it.
+    Snapshot {
+        node: u64,
+        snapshot: Snapshot,
+    },
+    /// Removes the start of the log, up to `index`. The snapshot covers it.
+    Compact {
+        node: u64,
+        index: u64,
+    },
+    /// Whether a snapshot that this node sent has arrived.
+    Delivered {
+        node: u64,
+        to: u64,
+        arrived: bool,
+    },
+    /// The network lost a message that this node sent.
+    Lost {
+        node: u64,
+        body: String,
+    },
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Start {
+    pub node: u64,
+    /// Its number in the cluster, by which members and messages name it. The first is 0.
+    pub id: u64,
+    /// All random choices of the node must follow from it.
+    pub seed: u64,
+    pub options: Options,
+    /// The members at the end of the snapshot or, without one, at the start of the cluster.
+    pub members: Members,
+    pub term: u64,
+    /// -1 if it has not voted.
+    pub vote: i64,
+    pub commit: u64,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub snapshot: Option<Snapshot>,
+    pub entries: Vec<Entry>,
+    /// The last [`super::Write::state`] that became durable.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub state: Option<String>,
+    /// It is not one of the nodes that the cluster began with, so it must not bootstrap.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub joins: bool,
+    /// Whether [`super::Output::log`] will be shown. It must change nothing else.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub verbose: bool,
+}
+
+/// The settings of a test. The optional ones come only if [`super::Hello::options`] lists them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Options {
+    pub election_timeout_ticks_min: u64,
+    pub election_timeout_ticks_max: u64,
+    pub heartbeat_ticks: u64,
+    pub pre_vote: bool,
+    pub check_quorum: bool,
+    pub batch_size_max: u64,
+    pub inflight_max: u64,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub no_op: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub joint_consensus: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub batch_entries_max: Option<u64>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub snapshot_chunk_size: Option<u64>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub lease_reads: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub lease_drift_percent: Option<u64>,
+}

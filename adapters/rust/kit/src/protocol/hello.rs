@@ -1,0 +1,202 @@
+//! What an adapter says about its library. `whitewater check-adapter` tells you what to declare.
+
+use serde::{Deserialize, Serialize};
+
+use super::is_default;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Hello {
+    pub protocol: u32,
+    pub name: String,
+    pub version: String,
+    /// Tests that need anything else are skipped.
+    pub can: Vec<Can>,
+    /// The settings that it follows, besides the shortest election timeout and the heartbeat.
+    pub options: Vec<Setting>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub fixed: Fixed,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub contract: Contract,
+}
+
+impl Hello {
+    /// A library that has only the required calls.
+    pub fn new(name: &str, version: &str) -> Self {
+        Self {
+            protocol: 2,
+            name: name.into(),
+            version: version.into(),
+            can: vec![],
+            options: vec![],
+            fixed: Fixed::default(),
+            contract: Contract::default(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Can {
+    Campaign,
+    Timeouts,
+    Changes,
+    JointConsensus,
+    Learners,
+    Transfer,
+    Reads,
+    Snapshots,
+    ConcurrentWrites,
+    Progress,
+    ForcedCampaigns,
+    StepDown,
+    ForgetLeader,
+    LeaseReads,
+    ChangingOptions,
+    ExactLeader,
+    ExactSnapshots,
+    StalledDisks,
+    LostMessages,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Setting {
+    ElectionTimeoutTicksMax,
+    PreVote,
+    CheckQuorum,
+    BatchSizeMax,
+    InflightMax,
+    NoOp,
+    JointConsensus,
+    BatchEntriesMax,
+    SnapshotChunkSize,
+    LeaseReads,
+    LeaseDriftPercent,
+}
+
+/// Settings that are always like this. By default, only `no_op` is on.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Fixed {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub pre_vote: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub check_quorum: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub no_op: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub joint_consensus: Option<bool>,
+}
+
+/// Choices that Raft leaves open. In each of their types, the first value is the default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Contract {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub configuration: Option<MembersCount>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub applies: Option<Applies>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub removed_leader: Option<RemovedLeader>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub removed_nodes: Option<RemovedNodes>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub ids: Option<Ids>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub commit_quorum: Option<CommitQuorum>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub joiners: Option<Joiners>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub first_entry: Option<FirstEntry>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub snapshots: Option<Snapshots>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub terms: Option<Terms>,
+    /// If a node waits for a response: the longest wait, in shortest election timeouts.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub rpc_timeout: Option<u32>,
+    /// If it ignores `heartbeat_ticks`: the fewest heartbeats in a shortest election timeout.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub heartbeats_per_timeout: Option<u32>,
+}
+
+/// When new members count.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MembersCount {
+    Apply,
+    Append,
+}
+
+/// When a node may hand out entries that it writes.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Applies {
+    AfterWrite,
+    DuringWrite,
+}
+
+/// What a leader does once its own removal is committed.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RemovedLeader {
+    StepsDown,
+    StepsDownLater,
+    KeepsLeading,
+}
+
+/// Whether a leader replicates to a removed node until that knows of its removal.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RemovedNodes {
+    NotTold,
+    Told,
+}
+
+/// Whether a removed node can be added again.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Ids {
+    Reusable,
+    NeverReused,
+}
+
+/// How many voters commit an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CommitQuorum {
+    Majority,
+    Half,
+}
+
+/// The members that a node starts with if it joins.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Joiners {
+    FirstMembers,
+    Empty,
+}
+
+/// What the first nodes write as they start.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FirstEntry {
+    None,
+    Members,
+}
+
+/// Who decides on snapshots and compaction.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Snapshots {
+    Host,
+    Library,
+}
+
+/// With `Mapped`, a term of the library can have several leaders.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Terms {
+    Plain,
+    Mapped,
+}

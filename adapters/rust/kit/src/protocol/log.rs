@@ -1,0 +1,85 @@
+//! What a node stores.
+
+use serde::{Deserialize, Serialize};
+
+use super::is_default;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Members {
+    pub voters: Vec<u64>,
+    /// During a joint change, the voters of the old configuration.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub outgoing: Vec<u64>,
+    /// Includes voters that are becoming learners, which are also in `outgoing`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub learners: Vec<u64>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Entry {
+    pub index: u64,
+    pub term: u64,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub kind: EntryKind,
+    /// Of a command, exactly the text that was proposed.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub data: String,
+    /// Of a configuration, the members that are in force once it counts.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub members: Option<Members>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EntryKind {
+    #[default]
+    Command,
+    NoOp,
+    Configuration,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Snapshot {
+    pub index: u64,
+    pub term: u64,
+    pub members: Members,
+    pub data: String,
+    /// Anything else that the library stores with it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub extra: String,
+}
+
+/// What to store, together with the term and the vote. The parts take effect in this order.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Write {
+    /// One that was received. It replaces the whole log, unless `keeps_log` is set.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub snapshot: Option<Snapshot>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub keeps_log: bool,
+    /// A snapshot that the library was offered.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub taken: Option<Snapshot>,
+    /// Removes the entries from this index on.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub truncate: Option<u64>,
+    /// They replace everything in the log from the first one's index on.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub entries: Vec<Entry>,
+    /// Removes the entries up to this index.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub compact: Option<u64>,
+    /// The term on the disk, if it differs from that of the status.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub term: Option<u64>,
+    /// The vote on the disk, if it differs from that of the status.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub vote: Option<i64>,
+    /// Anything else. It replaces the last one, and comes back in [`super::Start`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub state: Option<String>,
+}

@@ -1,0 +1,149 @@
+//! For a library with tokio tasks and timers of its own. Each node gets a runtime with one thread
+//! and a paused clock, and a call is answered once all its tasks wait. Implement [`Library`], and
+//! give [`Tasks`] of it to [`crate::serve`].
+
+#[cfg(not(tokio_unstable))]
+compile_error!(
+    "to seed tokio, put `build.rustflags = [\"--cfg\", \"tokio_unstable\"]` into .cargo/config.toml"
+);
+
+mod host;
+mod logs;
+mod network;
+mod sandbox;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use tokio::sync::oneshot;
+
+use crate::{Call, Failed, FailedCall, Message, Node, Outcome, Output, Start, Status};
+pub use host::Host;
+pub use network::Lost;
+use sandbox::Sandbox;
+pub use sandbox::random;
+
+/// A node of your library. The kit calls each of these functions inside the node's runtime.
+pub trait Library: Sized + Send + Sync + 'static {
+    /// Starts a node with what its disk holds. It must not wait for time, the disk or a peer.
+    fn start(host: Host, start: Start) -> impl Future<Output = Outcome<Self>> + Send;
+
+    /// Makes a call such as [`Call::Propose`], in a task of its own. An error means that the call
+    /// never takes effect, so return `Ok` if its outcome is unknown.
+    fn call(&self, call: Call) -> impl Future<Output = Outcome> + Send;
+
+    /// Answers the `body` of a [`Host::request`], in a task of its own. The kit fills in `to`.
+    fn serve(&self, body: String) -> impl Future<Output = Option<Message>> + Send;
+
+    /// What the node is and knows. Asked whenever all tasks wait.
+    fn status(&self) -> Status;
+
+    /// The state of the node in the words of the library.
+    fn view(&self) -> String {
+        String::new()
+    }
+}
+
+/// The [`Node`] that runs a [`Library`].
+pub struct Tasks<L> {
+    library: Arc<L>,
+    host: Host,
+    status: Status,
+    /// Whitewater repeats a read until it is confirmed. The library gets it once.
+    reading: Arc<std::sync::Mutex<BTreeSet<String>>>,
+    sandbox: Sandbox,
+}
+
+impl<L: Library> Node for Tasks<L> {
+    fn start(start: Start) -> Outcome<Self> {
+        let host = Host::new(&start);
+        let mut sandbox = Sandbox::new(start.seed, start.verbose);
+        let (result, mut started) = oneshot::channel();
+        let starting = L::start(host.clone(), start);
+        sandbox.spawn(async { drop(result.send(starting.await)) });
+        let library = started.try_recv().expect(
+            "the adapter's start waits: move what needs time, the disk or a peer into a task",
+        )?;
+        let status = library.status();
+        Ok(Self { library: Arc::new(library), host, status, reading: Arc::default(), sandbox })
+    }
+
+    fn tick(&mut self) {
+        self.sandbox.pass(self.host.tick());
+    }
+
+    fn step(&mut self, body: String) -> Outcome {
+        let (host, library) = (self.host.clone(), self.library.clone());
+        self.sandbox.spawn(async move { host.receive(&body, &*library).await });
+        Ok(())
+    }
+
+    fn written(&mut self) {
+        // Whitewater may guess that there is a write. A wrong guess must not use a random number.
+        if let Some(waiting) = self.host.take_oldest_write() {
+            self.sandbox.run(async { waiting.send(()).unwrap_or(()) });
+        }
+    }
+
+    fn call(&mut self, call: Call) -> Outcome {
+        match call {
+            // The sender of a snapshot gets a response.
+            Call::Delivered { .. } => Ok(()),
+            Call::Lost { body, .. } => {
+                self.sandbox.run(async { self.host.lose(&body) });
+                Ok(())
+            }
+            Call::Read { ref request, .. } if !lock(&self.reading).insert(request.clone()) => {
+                Ok(())
+            }
+            _ => self.begin(call),
+        }
+    }
+
+    fn output(&mut self) -> Output {
+        self.host.set_status(self.sandbox.look(|| self.library.status()));
+        let mut output = self.host.take_output();
+        self.status = output.status.take().unwrap_or(self.status);
+        output.log.append(&mut self.sandbox.take_lines());
+        output
+    }
+
+    fn status(&self) -> Status {
+        self.status
+    }
+
+    fn view(&self) -> String {
+        self.sandbox.look(|| self.library.view())
+    }
+}
+
+impl<L: Library> Tasks<L> {
+    /// An error is a refusal if it comes before all tasks wait, and a failure if it comes later.
+    fn begin(&mut self, call: Call) -> Outcome {
+        let name = match &call {
+            Call::Propose { data, .. } => Some((FailedCall::Propose, data.clone())),
+            Call::Read { request, .. } => Some((FailedCall::Read, request.clone())),
+            Call::Change { request, .. } => Some((FailedCall::Change, request.clone())),
+            _ => None,
+        };
+        let (host, library) = (self.host.clone(), self.library.clone());
+        let reading = self.reading.clone();
+        let (in_time, mut outcome) = oneshot::channel();
+        self.sandbox.spawn(async move {
+            let late = in_time.send(library.call(call).await);
+            let Some((call, request)) = name else { return };
+            if call == FailedCall::Read {
+                lock(&reading).remove(&request);
+            }
+            if let Err(Err(why)) = late {
+                host.report(|out| out.failed.push(Failed { call, request, why: why.to_string() }));
+            }
+        });
+        outcome.try_recv().unwrap_or(Ok(()))
+    }
+}
+
+/// A node has one thread, and its first panic ends it. So a poisoned lock is no news.
+pub fn lock<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+}

@@ -1,0 +1,166 @@
+//! The kit for tokio, with a library whose commands say what to do.
+#![cfg(feature = "tokio")]
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep};
+use whitewater::tasks::{Host, Library, Tasks, random};
+use whitewater::*;
+
+struct Puppet(Host);
+
+impl Puppet {
+    fn say(&self, text: impl ToString) {
+        self.0.report(|out| out.log.push(text.to_string()));
+    }
+
+    fn write(&self, state: &str) -> impl Future<Output = ()> + use<> {
+        self.0.write(Write { state: Some(state.into()), ..Write::default() }, Status::default())
+    }
+}
+
+impl Library for Puppet {
+    async fn start(host: Host, _: Start) -> Outcome<Self> {
+        Ok(Self(host))
+    }
+
+    async fn call(&self, call: Call) -> Outcome {
+        let Call::Propose { data, .. } = call else { return unsupported(&call) };
+        match data.as_str() {
+            "sleep" => {
+                let begin = Instant::now();
+                sleep(Duration::from_millis(250)).await;
+                self.say(begin.elapsed().as_millis());
+            }
+            "write twice" => {
+                let (first, second) = (self.write("first"), self.write("second"));
+                first.await;
+                self.say("first");
+                second.await;
+                self.say("second");
+            }
+            "ask" => {
+                let request = Message { to: 1, body: "a b".into(), ..Message::default() };
+                self.say(self.0.request(request).await?);
+            }
+            "draw" => self.say(random()),
+            "log" => tracing::info!(term = 3, "elected"),
+            "panic" => drop(tokio::spawn(async { panic!("in a task") })),
+            "spin" => loop {
+                tokio::task::yield_now().await;
+            },
+            _ => return Err("no".into()),
+        }
+        Ok(())
+    }
+
+    async fn serve(&self, body: String) -> Option<Message> {
+        Some(Message { body: body.to_uppercase(), ..Message::default() })
+    }
+
+    fn status(&self) -> Status {
+        Status::default()
+    }
+}
+
+fn start(id: u64, seed: u64) -> Tasks<Puppet> {
+    let options = Options { election_timeout_ticks_min: 10, ..Options::default() };
+    Tasks::start(Start { id, seed, options, verbose: true, ..Start::default() }).unwrap()
+}
+
+fn propose(node: &mut Tasks<Puppet>, data: &str) -> Output {
+    node.call(Call::Propose { node: 0, data: data.into() }).unwrap();
+    node.output()
+}
+
+fn step(node: &mut Tasks<Puppet>, message: &Message) -> Output {
+    node.step(message.body.clone()).unwrap();
+    node.output()
+}
+
+/// The answer to a proposal as a line, from a node that is not verbose.
+fn answer_to(data: &str) -> Value {
+    let start = serde_json::to_string(&Call::Start(Box::default())).unwrap();
+    let calls = format!("{start}\n{}\n", json!({"call": "propose", "node": 0, "data": data}));
+    let mut answers = vec![];
+    serve_lines::<Tasks<Puppet>>(&Hello::new("", ""), calls.as_bytes(), &mut answers).unwrap();
+    serde_json::from_str(str::from_utf8(&answers).unwrap().lines().nth(1).unwrap()).unwrap()
+}
+
+#[test]
+fn a_timer_fires_at_its_own_time_within_a_tick() {
+    let mut node = start(0, 1);
+    propose(&mut node, "sleep");
+    let logs = [(); 3].map(|()| {
+        node.tick();
+        node.output().log.concat()
+    });
+    assert_eq!(logs, ["", "", "250"]);
+}
+
+#[test]
+fn each_write_has_an_answer_of_its_own_and_blocks_until_it_is_durable() {
+    let mut node = start(0, 1);
+    node.written();
+    let mut outputs = vec![propose(&mut node, "write twice")];
+    for _ in 0..2 {
+        node.written();
+        outputs.push(node.output());
+    }
+    let seen = outputs.into_iter().map(|out| (out.write.and_then(|it| it.state), out.log.concat()));
+    let expected = [(Some("first"), ""), (Some("second"), "first"), (None, "second")];
+    assert!(seen.eq(expected.map(|(state, log)| (state.map(String::from), log.to_string()))));
+}
+
+#[test]
+fn a_request_is_served_once_and_answered_only_to_the_start_that_sent_it() {
+    let (mut caller, mut restarted, mut peer) = (start(4, 1), start(4, 2), start(1, 3));
+    let request = propose(&mut caller, "ask").messages.remove(0);
+    propose(&mut restarted, "ask");
+    let response = step(&mut peer, &request).messages.remove(0);
+    assert_eq!(response.to, 4);
+    assert!(step(&mut peer, &request).messages.is_empty());
+    assert!(step(&mut restarted, &response).log.is_empty());
+    assert_eq!(step(&mut caller, &response).log, ["A B"]);
+}
+
+#[test]
+fn an_error_is_a_refusal_at_once_and_a_failure_later() {
+    assert_eq!(answer_to("anything else"), json!({"refused": "no"}));
+    let mut node = start(0, 1);
+    let body = propose(&mut node, "ask").messages.remove(0).body;
+    node.call(Call::Lost { node: 0, body }).unwrap();
+    let why = "connection lost".into();
+    let failed = Failed { call: FailedCall::Propose, request: "ask".into(), why };
+    assert_eq!(node.output().failed, [failed]);
+}
+
+#[test]
+fn random_numbers_follow_from_the_seed_whatever_other_nodes_draw() {
+    let mut nodes = [start(0, 1), start(0, 2), start(0, 1)];
+    let [first, second] = [(); 2].map(|()| nodes.each_mut().map(|node| propose(node, "draw").log));
+    assert_eq!((&first[0], &second[0]), (&first[2], &second[2]));
+    assert_ne!(first[0], first[1]);
+    assert_ne!(first[0], second[0]);
+}
+
+#[test]
+fn only_a_verbose_node_logs() {
+    assert_eq!(propose(&mut start(0, 1), "log").log, ["INFO: elected term=3"]);
+    assert_eq!(answer_to("log"), json!({}));
+}
+
+#[test]
+fn a_task_that_panics_or_never_waits_ends_its_node() {
+    assert_eq!(answer_to("panic"), json!({"panic": "in a task"}));
+    let panic = "tasks keep running without waiting for anything";
+    assert_eq!(answer_to("spin"), json!({"panic": panic}));
+}
+
+#[test]
+fn a_line_that_is_no_call_is_named() {
+    let line = &b"{\"call\":\"evict\"}\n"[..];
+    let error = serve_lines::<Tasks<Puppet>>(&Hello::new("", ""), line, vec![]).unwrap_err();
+    assert!(error.to_string().ends_with("{\"call\":\"evict\"}"));
+}
