@@ -105,7 +105,8 @@ public final class Host {
   public void append(List<Entry> entries) {
     for (Entry entry : entries) {
       Write write = write();
-      if (write.entries != null && write.entries.get(write.entries.size() - 1).index >= entry.index) {
+      if (write.entries != null
+          && write.entries.get(write.entries.size() - 1).index >= entry.index) {
         write.entries.removeIf(earlier -> earlier.index >= entry.index);
       }
       write.entries = with(write.entries, entry);

@@ -88,7 +88,9 @@ public interface Node {
     throw missing("timeout");
   }
 
-  /** Offers a snapshot of what the node has applied, unless {@link Host#snapshotAt} waits for it. */
+  /**
+   * Offers a snapshot of what the node has applied, unless {@link Host#snapshotAt} waits for it.
+   */
   default void snapshot(Snapshot snapshot) {
     throw missing("snapshot");
   }

@@ -105,7 +105,9 @@ final class TaskExecutor extends AbstractExecutorService implements ScheduledExe
     return repeat(command, unit.toNanos(delay), late -> unit.toNanos(pause));
   }
 
-  /** Few callers read the future of a timer, so its exception is a panic, as in {@link #execute}. */
+  /**
+   * Few callers read the future of a timer, so its exception is a panic, as in {@link #execute}.
+   */
   private ScheduledFuture<?> repeat(Runnable command, long delay, LongUnaryOperator nextDelay) {
     requireOpen();
     Task<Void> task = new Task<>(null);

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs steps one after the other, and lets a step pause in the middle. Only one thread runs at a
- * time, so the order never depends on the operating system. A step that pauses keeps its thread, and
- * another thread goes on with the next step. Steps that do not pause cost no switch of threads.
+ * time, so the order never depends on the operating system. A step that pauses keeps its thread,
+ * and another thread goes on with the next step. Steps that do not pause cost no switch of threads.
  */
 final class Threads {
   private static final int PATIENCE_SECONDS = 10;

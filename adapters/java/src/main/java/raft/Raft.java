@@ -18,7 +18,8 @@ import raft.Rpc.VoteResponse;
 
 /**
  * A small Raft after Figure 2 of the paper (https://raft.github.io/raft.pdf), with its names and
- * section numbers. It knows nothing of Whitewater. Call it only on its executor, which has one thread.
+ * section numbers. It knows nothing of Whitewater. Call it only on its executor, which has one
+ * thread.
  */
 final class Raft {
   static final int NOBODY = -1;

@@ -42,7 +42,8 @@ final class Machine implements StateMachine, InternalCommitAware {
 
   @Override
   public void takeSnapshot(long index, Consumer<Object> chunks) {
-    Snapshot snapshot = offered != null && offered.index == index ? offered : host.snapshotAt(index);
+    Snapshot snapshot =
+        offered != null && offered.index == index ? offered : host.snapshotAt(index);
     store.beginTaking(snapshot.data).forEach(chunks);
   }
 

@@ -39,7 +39,9 @@ import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Status;
 import whitewater.Refusal;
 
-/** One node. It acts only through the library's public API, and the library decides what to refuse. */
+/**
+ * One node. It acts only through the library's public API, and the library decides what to refuse.
+ */
 final class Server implements Node, RaftNodeExecutor, Transport {
   private final Host host;
   private final ScheduledExecutorService executor;
@@ -99,8 +101,12 @@ final class Server implements Node, RaftNodeExecutor, Transport {
       return null;
     }
     List<Progress> all = new ArrayList<>();
-    state.leaderState().getFollowerStates()
-        .forEach((peer, its) -> all.add(new Progress(numberOf(peer), its.matchIndex(), its.nextIndex())));
+    state
+        .leaderState()
+        .getFollowerStates()
+        .forEach(
+            (peer, its) ->
+                all.add(new Progress(numberOf(peer), its.matchIndex(), its.nextIndex())));
     all.sort(Comparator.comparingInt(Progress::id));
     return all;
   }
@@ -108,8 +114,13 @@ final class Server implements Node, RaftNodeExecutor, Transport {
   @Override
   public String view() {
     return "%s %s lastLogIndex=%s snapshotIndex=%s members=%s voting=%s"
-        .formatted(state.role(), raft.getStatus(), state.log().lastLogOrSnapshotIndex(),
-            state.log().snapshotIndex(), state.members(), state.votingMembers());
+        .formatted(
+            state.role(),
+            raft.getStatus(),
+            state.log().lastLogOrSnapshotIndex(),
+            state.log().snapshotIndex(),
+            state.members(),
+            state.votingMembers());
   }
 
   @Override
@@ -143,8 +154,11 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     List<RaftEndpoint> changed =
         Stream.concat(have.getMembers().stream(), want.getMembers().stream())
             .distinct()
-            .filter(one -> have.getMembers().contains(one) != want.getMembers().contains(one)
-                || have.getVotingMembers().contains(one) != want.getVotingMembers().contains(one))
+            .filter(
+                one ->
+                    have.getMembers().contains(one) != want.getMembers().contains(one)
+                        || have.getVotingMembers().contains(one)
+                            != want.getVotingMembers().contains(one))
             .toList();
     if (changed.size() != 1) {
       throw new Refusal("the library has calls only for a change of one member");
@@ -169,7 +183,8 @@ final class Server implements Node, RaftNodeExecutor, Transport {
   private static <T> CompletionStage<T> outcomeOf(CompletionStage<T> future) {
     return future.exceptionally(
         failure ->
-            failure instanceof IndeterminateStateException || failure.getClass() == RaftException.class
+            failure instanceof IndeterminateStateException
+                    || failure.getClass() == RaftException.class
                 ? null
                 : refuse(failure));
   }

@@ -50,23 +50,32 @@ final class Store implements RaftStore {
     term = start.term;
     vote = start.vote;
     stored = Adapter.JSON.fromJson(start.state, State.class);
-    state = stored != null ? stored : new State(start.members.voters.contains(start.id), start.members);
+    state =
+        stored != null ? stored : new State(start.members.voters.contains(start.id), start.members);
   }
 
   RestoredRaftState restore(Call start) {
     return new RestoredRaftState(
-        FACTORY.createRaftEndpointPersistentStateBuilder()
-            .setLocalEndpoint(new Model.Endpoint(start.id)).setVoting(state.isVoting()).build(),
+        FACTORY
+            .createRaftEndpointPersistentStateBuilder()
+            .setLocalEndpoint(new Model.Endpoint(start.id))
+            .setVoting(state.isVoting())
+            .build(),
         Model.viewOf(state.firstMembers(), 0),
-        FACTORY.createRaftTermPersistentStateBuilder().setTerm(Math.toIntExact(term))
-            .setVotedFor(vote < 0 ? null : new Model.Endpoint(vote)).build(),
+        FACTORY
+            .createRaftTermPersistentStateBuilder()
+            .setTerm(Math.toIntExact(term))
+            .setVotedFor(vote < 0 ? null : new Model.Endpoint(vote))
+            .build(),
         start.snapshot == null ? null : snapshotEntryOf(start.snapshot),
         start.entries.stream().map(Model::logEntryOf).toList());
   }
 
   private SnapshotEntry snapshotEntryOf(Snapshot snapshot) {
     Extra extra =
-        snapshot.extra == null ? new Extra(0, chunkSize) : Adapter.JSON.fromJson(snapshot.extra, Extra.class);
+        snapshot.extra == null
+            ? new Extra(0, chunkSize)
+            : Adapter.JSON.fromJson(snapshot.extra, Extra.class);
     RaftGroupMembersView view = Model.viewOf(snapshot.members, extra.membersIndex());
     int lastTerm = Math.toIntExact(snapshot.term);
     List<String> pieces = split(snapshot.data, extra.chunkSize());
@@ -74,8 +83,13 @@ final class Store implements RaftStore {
     for (String piece : pieces) {
       all.add(Model.chunkOf(snapshot.index, lastTerm, view, all.size(), pieces.size(), piece));
     }
-    return FACTORY.createSnapshotEntryBuilder().setIndex(snapshot.index).setTerm(lastTerm)
-        .setGroupMembersView(view).setSnapshotChunks(all).build();
+    return FACTORY
+        .createSnapshotEntryBuilder()
+        .setIndex(snapshot.index)
+        .setTerm(lastTerm)
+        .setGroupMembersView(view)
+        .setSnapshotChunks(all)
+        .build();
   }
 
   /** The pieces of a snapshot that the library takes itself, and is about to store. */
@@ -151,12 +165,14 @@ final class Store implements RaftStore {
     if (all.size() < chunk.getSnapshotChunkCount()) {
       return;
     }
-    String data = all.values().stream().map(one -> (String) one.getOperation()).collect(Collectors.joining());
+    String data =
+        all.values().stream().map(one -> (String) one.getOperation()).collect(Collectors.joining());
     String first = (String) all.get(0).getOperation();
     RaftGroupMembersView view = chunk.getGroupMembersView();
     Extra extra = new Extra(view.getLogIndex(), first.codePointCount(0, first.length()));
     Snapshot snapshot =
-        new Snapshot(chunk.getIndex(), chunk.getTerm(), Model.membersOf(view), data).extra(Adapter.JSON.toJson(extra));
+        new Snapshot(chunk.getIndex(), chunk.getTerm(), Model.membersOf(view), data)
+            .extra(Adapter.JSON.toJson(extra));
     if (isTaking) {
       write().taken(snapshot);
     } else {

@@ -91,7 +91,11 @@ final class Wire {
   }
 
   private void fillSnapshot(InstallSnapshotRequest m) {
-    set(MessageKind.SNAPSHOT_REQUEST, m.getSnapshotIndex(), m.getSnapshotTerm(), m.isSenderLeader());
+    set(
+        MessageKind.SNAPSHOT_REQUEST,
+        m.getSnapshotIndex(),
+        m.getSnapshotTerm(),
+        m.isSenderLeader());
     number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
     chunkCount = m.getTotalSnapshotChunkCount();
     sources = m.getSnapshottedMembers().stream().map(Model::numberOf).toList();
@@ -145,51 +149,124 @@ final class Wire {
   }
 
   private RaftMessage appendRequest(RaftEndpoint sender) {
-    return FACTORY.createAppendEntriesRequestBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-        .setPreviousLogIndex(index).setPreviousLogTerm(logTerm).setCommitIndex(commit)
+    return FACTORY
+        .createAppendEntriesRequestBuilder()
+        .setGroupId(GROUP)
+        .setSender(sender)
+        .setTerm(term)
+        .setPreviousLogIndex(index)
+        .setPreviousLogTerm(logTerm)
+        .setCommitIndex(commit)
         .setLogEntries(entries.stream().map(Model::logEntryOf).toList())
-        .setQuerySequenceNumber(query).setFlowControlSequenceNumber(flow).build();
+        .setQuerySequenceNumber(query)
+        .setFlowControlSequenceNumber(flow)
+        .build();
   }
 
   private RaftMessage success(RaftEndpoint sender) {
-    return FACTORY.createAppendEntriesSuccessResponseBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-        .setLastLogIndex(index).setQuerySequenceNumber(query).setFlowControlSequenceNumber(flow).build();
+    return FACTORY
+        .createAppendEntriesSuccessResponseBuilder()
+        .setGroupId(GROUP)
+        .setSender(sender)
+        .setTerm(term)
+        .setLastLogIndex(index)
+        .setQuerySequenceNumber(query)
+        .setFlowControlSequenceNumber(flow)
+        .build();
   }
 
   private RaftMessage failure(RaftEndpoint sender) {
-    return FACTORY.createAppendEntriesFailureResponseBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-        .setExpectedNextIndex(index).setQuerySequenceNumber(query).setFlowControlSequenceNumber(flow).build();
+    return FACTORY
+        .createAppendEntriesFailureResponseBuilder()
+        .setGroupId(GROUP)
+        .setSender(sender)
+        .setTerm(term)
+        .setExpectedNextIndex(index)
+        .setQuerySequenceNumber(query)
+        .setFlowControlSequenceNumber(flow)
+        .build();
   }
 
   private RaftMessage snapshotRequest(RaftEndpoint sender) {
     RaftGroupMembersView view = Model.viewOf(members, membersIndex);
     SnapshotChunk sent =
         chunk == null ? null : Model.chunkOf(index, logTerm, view, chunk, chunkCount, piece);
-    return FACTORY.createInstallSnapshotRequestBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-        .setSenderLeader(yes).setSnapshotIndex(index).setSnapshotTerm(logTerm)
-        .setTotalSnapshotChunkCount(chunkCount).setSnapshotChunk(sent)
-        .setSnapshottedMembers(Model.endpointsOf(sources)).setGroupMembersView(view)
-        .setQuerySequenceNumber(query).setFlowControlSequenceNumber(flow).build();
+    return FACTORY
+        .createInstallSnapshotRequestBuilder()
+        .setGroupId(GROUP)
+        .setSender(sender)
+        .setTerm(term)
+        .setSenderLeader(yes)
+        .setSnapshotIndex(index)
+        .setSnapshotTerm(logTerm)
+        .setTotalSnapshotChunkCount(chunkCount)
+        .setSnapshotChunk(sent)
+        .setSnapshottedMembers(Model.endpointsOf(sources))
+        .setGroupMembersView(view)
+        .setQuerySequenceNumber(query)
+        .setFlowControlSequenceNumber(flow)
+        .build();
   }
 
   private RaftMessage snapshotResponse(RaftEndpoint sender) {
-    return FACTORY.createInstallSnapshotResponseBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-        .setSnapshotIndex(index).setRequestedSnapshotChunkIndex(chunk)
-        .setQuerySequenceNumber(query).setFlowControlSequenceNumber(flow).build();
+    return FACTORY
+        .createInstallSnapshotResponseBuilder()
+        .setGroupId(GROUP)
+        .setSender(sender)
+        .setTerm(term)
+        .setSnapshotIndex(index)
+        .setRequestedSnapshotChunkIndex(chunk)
+        .setQuerySequenceNumber(query)
+        .setFlowControlSequenceNumber(flow)
+        .build();
   }
 
   private RaftMessage election(RaftEndpoint sender) {
     return switch (kind) {
-      case PRE_VOTE_REQUEST -> FACTORY.createPreVoteRequestBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-          .setLastLogIndex(index).setLastLogTerm(logTerm).build();
-      case PRE_VOTE_RESPONSE -> FACTORY.createPreVoteResponseBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-          .setGranted(yes).build();
-      case VOTE_REQUEST -> FACTORY.createVoteRequestBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-          .setLastLogIndex(index).setLastLogTerm(logTerm).setSticky(yes).build();
-      case VOTE_RESPONSE -> FACTORY.createVoteResponseBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-          .setGranted(yes).build();
-      default -> FACTORY.createTriggerLeaderElectionRequestBuilder().setGroupId(GROUP).setSender(sender).setTerm(term)
-          .setLastLogIndex(index).setLastLogTerm(logTerm).build();
+      case PRE_VOTE_REQUEST ->
+          FACTORY
+              .createPreVoteRequestBuilder()
+              .setGroupId(GROUP)
+              .setSender(sender)
+              .setTerm(term)
+              .setLastLogIndex(index)
+              .setLastLogTerm(logTerm)
+              .build();
+      case PRE_VOTE_RESPONSE ->
+          FACTORY
+              .createPreVoteResponseBuilder()
+              .setGroupId(GROUP)
+              .setSender(sender)
+              .setTerm(term)
+              .setGranted(yes)
+              .build();
+      case VOTE_REQUEST ->
+          FACTORY
+              .createVoteRequestBuilder()
+              .setGroupId(GROUP)
+              .setSender(sender)
+              .setTerm(term)
+              .setLastLogIndex(index)
+              .setLastLogTerm(logTerm)
+              .setSticky(yes)
+              .build();
+      case VOTE_RESPONSE ->
+          FACTORY
+              .createVoteResponseBuilder()
+              .setGroupId(GROUP)
+              .setSender(sender)
+              .setTerm(term)
+              .setGranted(yes)
+              .build();
+      default ->
+          FACTORY
+              .createTriggerLeaderElectionRequestBuilder()
+              .setGroupId(GROUP)
+              .setSender(sender)
+              .setTerm(term)
+              .setLastLogIndex(index)
+              .setLastLogTerm(logTerm)
+              .build();
     };
   }
 }

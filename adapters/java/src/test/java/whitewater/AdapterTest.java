@@ -1,0 +1,292 @@
+package whitewater;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import whitewater.Protocol.About;
+import whitewater.Protocol.Entry;
+import whitewater.Protocol.Message;
+import whitewater.Protocol.MessageKind;
+import whitewater.Protocol.Role;
+import whitewater.Protocol.Status;
+
+/** Each test is a conversation with a node that runs a function when it gets a command. */
+class AdapterTest {
+  private static final String PROPOSE = "{'call':'propose','node':1,'data':'a'}";
+  private static final String WRITTEN = "{'call':'written','node':1}";
+  private static final String TICKS = "{'call':'tick','nodes':[1],'count':50}";
+  private static final String REQUEST = "{'whitewater.rpc':'0 1 0','request':'ping'}";
+  private static final String RESPONSE = "{'whitewater.rpc':'0 1 0','response':'pong'}";
+
+  private final CompletableFuture<Long> outcome = new CompletableFuture<>();
+  private int reads;
+  private int seed = 1;
+
+  private List<String> answers(Consumer<Host> onCommand, String... calls) {
+    String start =
+        "{'call':'start','node':1,'id':0,'seed':%d,'verbose':true,".formatted(seed)
+            + "'options':{'electionTimeoutTicksMin':10}}\n";
+    StringWriter output = new StringWriter();
+    Adapter.serve(
+        new About(2, "test", "1", List.of(), List.of()),
+        (host, call) -> new Scripted(host, onCommand),
+        new StringReader((start + String.join("\n", calls)).replace('\'', '"')),
+        output);
+    return output.toString().replace('"', '\'').lines().skip(1).toList();
+  }
+
+  private final class Scripted implements Node {
+    private final Host host;
+    private final Consumer<Host> onCommand;
+
+    Scripted(Host host, Consumer<Host> onCommand) {
+      this.host = host;
+      this.onCommand = onCommand;
+    }
+
+    @Override
+    public Status status() {
+      return new Status(Role.FOLLOWER, 0, -1, -1, 0);
+    }
+
+    @Override
+    public CompletionStage<?> propose(String data) {
+      onCommand.accept(host);
+      return outcome;
+    }
+
+    @Override
+    public CompletionStage<Long> read(boolean byLease) {
+      reads++;
+      return outcome;
+    }
+
+    @Override
+    public Message serve(JsonElement body) {
+      return message("pong");
+    }
+  }
+
+  private static Message message(String body) {
+    return new Message(MessageKind.OTHER, 9, 0, new JsonPrimitive(body));
+  }
+
+  private static String logAfter(int ticks, String line) {
+    return "{'ticks':%d,'outputs':[{'node':1,'log':['%s']}]}".formatted(ticks, line);
+  }
+
+  @Test
+  void flushHoldsUpItsExecutorButNoOther() {
+    Consumer<Host> writing =
+        host -> {
+          ScheduledExecutorService executor = host.newExecutor(1);
+          executor.execute(
+              () -> {
+                host.write().term(3);
+                host.flush();
+                host.log("durable");
+              });
+          executor.execute(() -> host.log("next"));
+          host.newExecutor(1).execute(() -> host.log("beside"));
+        };
+    assertEquals(
+        List.of(
+            "{'write':{'term':3},'log':['beside']}",
+            "{'ticks':50}",
+            "{'log':['durable','next']}",
+            "{}"),
+        answers(writing, PROPOSE, TICKS, WRITTEN, WRITTEN));
+  }
+
+  @Test
+  void laterEntriesOfOneWriteReplaceEarlierOnes() {
+    Consumer<Host> appending =
+        host -> {
+          host.append(List.of(new Entry(1, 1), new Entry(2, 1), new Entry(3, 1)));
+          host.append(List.of(new Entry(2, 2)));
+        };
+    assertEquals(
+        List.of("{'write':{'entries':[{'index':1,'term':1},{'index':2,'term':2}]}}"),
+        answers(appending, PROPOSE));
+  }
+
+  @Test
+  void fractionsOfTicksAddUp() {
+    Consumer<Host> timer =
+        host ->
+            host.newExecutor(1)
+                .scheduleWithFixedDelay(() -> host.log("due"), 250, 250, TimeUnit.MILLISECONDS);
+    assertEquals(
+        List.of("{}", logAfter(3, "due"), logAfter(2, "due"), logAfter(3, "due")),
+        answers(timer, PROPOSE, TICKS, TICKS, TICKS));
+  }
+
+  @Test
+  void cancelledTimerDoesNotRun() {
+    Consumer<Host> timer =
+        host ->
+            host.newExecutor(1).schedule(() -> host.log("due"), 1, TimeUnit.SECONDS).cancel(false);
+    assertEquals(List.of("{}", "{'ticks':50}"), answers(timer, PROPOSE, TICKS));
+  }
+
+  @Test
+  void futureOfAnExecutorWaitsInTheTimeOfTheNode() {
+    Consumer<Host> waiting =
+        host -> {
+          try {
+            host.newExecutor(1).schedule(() -> 1, 9, TimeUnit.HOURS).get(2, TimeUnit.SECONDS);
+          } catch (Exception e) {
+            host.log(e.getClass().getSimpleName());
+          }
+        };
+    assertEquals(List.of("{}", logAfter(20, "TimeoutException")), answers(waiting, PROPOSE, TICKS));
+  }
+
+  @Test
+  void crashUnwindsWhatWaits() {
+    List<String> seen = new ArrayList<>();
+    Consumer<Host> sleeping =
+        host -> {
+          try {
+            host.sleep(host.ticks(5));
+            seen.add("woke up");
+          } finally {
+            seen.add("unwound");
+          }
+        };
+    assertEquals(List.of("{}", "{}"), answers(sleeping, PROPOSE, "{'call':'stop','node':1}"));
+    assertEquals(List.of("unwound"), seen);
+  }
+
+  @Test
+  void refusalComesAtOnceOrLater() {
+    Consumer<Host> atOnce =
+        host -> {
+          throw new Refusal("no");
+        };
+    assertEquals(List.of("{'refused':'no'}"), answers(atOnce, PROPOSE));
+    Consumer<Host> later =
+        host -> {
+          host.sleep(host.ticks(2));
+          atOnce.accept(host);
+        };
+    assertEquals(
+        "{'ticks':2,'outputs':[{'node':1,'failed':[{'call':'propose','request':'a','why':'no'}]}]}",
+        answers(later, PROPOSE, TICKS).get(1));
+  }
+
+  @Test
+  void repeatedReadReachesTheLibraryOnce() {
+    String read = "{'call':'read','node':1,'request':'r'}";
+    assertEquals(
+        List.of("{}", "{}", "{'reads':[{'request':'r','index':7}]}"),
+        answers(host -> outcome.complete(7L), read, read, PROPOSE));
+    assertEquals(1, reads);
+  }
+
+  @Test
+  void exceptionBecomesPanicWithoutIdentityHashes() {
+    Runnable task =
+        () -> {
+          throw new IllegalStateException("bad " + new Object());
+        };
+    assertEquals(
+        List.of("{'panic':'java.lang.IllegalStateException: bad java.lang.Object'}"),
+        answers(host -> host.newExecutor(1).execute(task), PROPOSE));
+  }
+
+  @Test
+  void endlessTasksPanic() {
+    assertTrue(answers(host -> spin(host.newExecutor(1)), PROPOSE).get(0).contains("without end"));
+  }
+
+  private static void spin(ScheduledExecutorService executor) {
+    executor.execute(() -> spin(executor));
+  }
+
+  @Test
+  void realThreadIsNamed() {
+    Consumer<Host> escaping =
+        host -> CompletableFuture.runAsync(host::write, task -> new Thread(task).start()).join();
+    assertTrue(answers(escaping, PROPOSE).get(0).contains("a real thread uses the node"));
+  }
+
+  @Test
+  void requestEndsWithItsResponseItsLossOrItsTimeout() {
+    Consumer<Host> calling =
+        host ->
+            host.call(message("ping"), host.ticks(4))
+                .whenComplete(
+                    (body, why) -> host.log(why == null ? body.getAsString() : why.getMessage()));
+    String response = "{'call':'step','node':1,'body':" + RESPONSE + "}";
+    List<String> answered = answers(calling, PROPOSE, response, response, TICKS);
+    assertTrue(answered.get(0).contains(REQUEST));
+    assertEquals(List.of("{'log':['pong']}", "{}", "{'ticks':50}"), answered.subList(1, 4));
+    String lost = "{'call':'lost','node':1,'body':" + REQUEST + "}";
+    assertEquals("{'log':['connection lost']}", answers(calling, PROPOSE, lost).get(1));
+    assertEquals(logAfter(4, "no response"), answers(calling, PROPOSE, TICKS).get(1));
+    seed = 2;
+    assertEquals("{}", answers(calling, PROPOSE, response).get(1), "it is for an earlier start");
+  }
+
+  @Test
+  void requestIsServedOnce() {
+    String step = "{'call':'step','node':1,'body':" + REQUEST + "}";
+    assertEquals(
+        List.of("{'messages':[{'kind':'other','to':0,'term':0,'body':" + RESPONSE + "}]}", "{}"),
+        answers(null, step, step));
+  }
+
+  @Test
+  void snapshotIsAskedForUntilItHasTheIndex() {
+    String offer = "{'call':'snapshot','node':1,'snapshot':{'index':%d,'data':'state'}}";
+    assertEquals(
+        List.of("{'wantsSnapshot':true}", "{'wantsSnapshot':true}", "{'log':['state']}"),
+        answers(
+            host -> host.log(host.snapshotAt(5).data),
+            PROPOSE,
+            offer.formatted(4),
+            offer.formatted(5)));
+  }
+
+  @Test
+  void numbersFollowFromTheSeed() {
+    Consumer<Host> drawing = host -> host.log("" + host.random().nextInt(1000));
+    List<String> first = answers(drawing, PROPOSE);
+    assertEquals(first, answers(drawing, PROPOSE));
+    seed = 2;
+    assertNotEquals(first, answers(drawing, PROPOSE));
+  }
+
+  @Test
+  void slf4jLogsIntoTheAnswer() {
+    Logs.install();
+    assertEquals(
+        List.of("{'log':['INFO term 3']}"),
+        answers(host -> LoggerFactory.getLogger("raft").info("term\n{}", 3), PROPOSE));
+  }
+
+  @Test
+  void badInputIsNamed() {
+    for (String line : List.of("hello", "{'call':'dance'}", "{'call':'written','node':5}")) {
+      Exception e = assertThrows(CompletionException.class, () -> answers(null, line));
+      assertTrue(e.getMessage().matches(".*(no call of Whitewater|node 5 was not).*"), line);
+    }
+  }
+}
