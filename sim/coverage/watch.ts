@@ -56,15 +56,14 @@ export class CoverageWatch implements Listener, Watched {
   private message: Message | null = null;
   private request: ClientRequest | null = null;
   private call: Changing<Call> | null = null;
+  /** Bound, for the same reason as `World.reportViolation`. */
+  readonly reach: (id: SituationId) => void;
 
   constructor(world: World, coverage = new Coverage(1), memory = new Memory()) {
     this.world = world;
     this.coverage = coverage;
+    this.reach = coverage.reach.bind(coverage);
     this.memory = memory;
-  }
-
-  reach(id: SituationId): void {
-    this.coverage.reach(id);
   }
 
   faulted(_endpoint: Endpoint, code: string): void {
@@ -160,8 +159,7 @@ export class CoverageWatch implements Listener, Watched {
   private callOf(server: Server, core: NodeView): Changing<Call> {
     const { call } = this;
     if (call === null) {
-      const { world, memory } = this;
-      const reach = (id: SituationId): void => this.reach(id);
+      const { world, memory, reach } = this;
       const { before, out } = world;
       const none = { message: null, request: null };
       return (this.call = { world, server, core, before, out, ...none, memory, reach });

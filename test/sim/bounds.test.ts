@@ -151,10 +151,10 @@ describe('in edition 0.6', () => {
   it('a node may catch up on a long log entry by entry, within one tick', () => {
     const lines = [
       'set network.latency to 0',
-      'set batchEntriesMax to 1',
+      'set all.batchEntriesMax to 1',
       'elect 0',
       'crash 2',
-      'repeat 12000',
+      'repeat 12000 times',
       'client a',
       'tick 1',
       'end',
