@@ -80,7 +80,7 @@ export async function checkAdapterCommand(
 function* allResults(open: () => Connection, grep: string): Generator<ConversationResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
-  for (const result of rehearse(connection, grep)) {
+  for (const result of rehearse(connection, grep, pause)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
     if (failure !== undefined) failure.lastOutput = connection.end();
@@ -89,6 +89,10 @@ function* allResults(open: () => Connection, grep: string): Generator<Conversati
   }
   connection.end();
   if (isSound) yield checkPlantedFault(open);
+}
+
+function pause(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
 function pageOf({ section }: ConversationResult): string {

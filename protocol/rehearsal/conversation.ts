@@ -5,6 +5,7 @@ import type { Capability, HelloAnswer, Members } from '../messages.ts';
 import { asksForVote, type RehearsalHost } from './host.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import type { RehearsalNode } from './node.ts';
+import type { Stage } from './repetition.ts';
 
 /** The sections of docs/protocol.md that explain what an adapter must do. */
 export type Section =
@@ -33,7 +34,7 @@ export interface Conversation {
   /** How many voters the cluster begins with. By default 3. */
   readonly voters?: number;
   /** Gets a cluster whose nodes have not started. `newCluster` makes others like it. */
-  readonly run: (cluster: RehearsalHost, newCluster: () => RehearsalHost) => void;
+  readonly run: (cluster: RehearsalHost, newCluster: () => RehearsalHost, stage: Stage) => void;
 }
 
 /** Whether a node can start from a disk that the library has not written itself. */

@@ -8,6 +8,7 @@ import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
 import { DECLARED_MEMBERS } from './declared/members.ts';
 import { DECLARED_TIMES } from './declared/times.ts';
+import { SAME_HISTORY } from './determinism.ts';
 import { ENTRIES } from './entries.ts';
 import { RehearsalHost } from './host.ts';
 import { MEMBERS } from './members.ts';
@@ -26,7 +27,7 @@ export interface ConversationResult extends Pick<Conversation, 'name' | 'require
   readonly lacks?: Capability;
   /** What the adapter did instead of what is required. */
   readonly answered?: string;
-  /** What to change in the answer to `hello`. */
+  /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
   /** Why the adapter cannot continue. No other conversation follows. */
   readonly failure?: AdapterFailure;
@@ -38,6 +39,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
   ...VOTES,
   ...DECLARED_ELECTIONS,
   ...ENTRIES,
+  SAME_HISTORY,
   ...DECLARED_TIMES,
   ...DECLARED_LOG,
   ...SNAPSHOTS,
@@ -45,8 +47,15 @@ export const CONVERSATIONS: readonly Conversation[] = [
   ...DECLARED_MEMBERS,
 ];
 
-/** Holds all conversations, or those whose name contains a text, one after the other. */
-export function* rehearse(connection: Connection, text = ''): Generator<ConversationResult> {
+/**
+ * Holds all conversations, or those whose name contains a text, one after the other. `pause` lets real
+ * time pass, which must not change any answer.
+ */
+export function* rehearse(
+  connection: Connection,
+  text = '',
+  pause: (milliseconds: number) => void = () => undefined,
+): Generator<ConversationResult> {
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // The last digit of a node's number is its id, so that people can read the calls.
   let starts = 0;
@@ -68,7 +77,8 @@ export function* rehearse(connection: Connection, text = ''): Generator<Conversa
       return host;
     };
     try {
-      run(newCluster(), newCluster);
+      const stage = { exchanges, recorded, unrecorded: connection, takeNumber, pause };
+      run(newCluster(), newCluster, stage);
       yield { ...about, outcome: 'passed', exchanges };
     } catch (error) {
       const isTheirs = error instanceof Mismatch || error instanceof AdapterFailure;

@@ -4,7 +4,7 @@ import type { Members } from '../messages.ts';
 
 /** Ends a conversation that does not go as required. The message says what was answered. */
 export class Mismatch extends Error {
-  /** What to change in the answer to `hello`, if that is what is wrong. */
+  /** What to change in the answer to `hello`, or what to look for. */
   readonly advice: string | undefined;
 
   constructor(answered: string, advice?: string) {

@@ -1,6 +1,7 @@
 // Conversations with one node: how it starts, and how its time passes.
 
 import { type Conversation, takesGivenLogs, ticksToCampaign } from './conversation.ts';
+import { SAME_CALLS } from './determinism.ts';
 import { asksForVote, OPTIONS } from './host.ts';
 import { ensure, shown } from './mismatch.ts';
 
@@ -78,35 +79,7 @@ export const NODES: readonly Conversation[] = [
       ensure(cluster.messages.some(asksForVote), 'a tick later, it had asked for none');
     },
   },
-  {
-    name: 'the same calls twice',
-    required: 'the same `start` and the same calls give the same answers, whatever other nodes do',
-    section: 'nodes',
-    run(_, newCluster) {
-      const answersOf = ({ isDisturbed = false, verbose = false } = {}): readonly string[] => {
-        const cluster = newCluster();
-        const node = cluster.start(0, {}, { verbose });
-        const others = newCluster();
-        return Array.from({ length: 20 }, (_, round) => {
-          if (isDisturbed) {
-            others.start(1, {}, { seed: round });
-            others.tick([1], 25);
-            others.stop(1);
-          }
-          return `${ticksToCampaign(cluster, 0)} ticks and ${shown(node.status)}`;
-        });
-      };
-      const first = answersOf();
-      for (const [again, what] of [
-        [answersOf(), 'the second time'],
-        [answersOf({ isDisturbed: true }), 'beside another node'],
-        [answersOf({ verbose: true }), 'with `verbose`'],
-      ] as const) {
-        const at = first.findIndex((answer, round) => answer !== again[round]);
-        ensure(at < 0, `at first ${first[at]}, but ${what} ${again[at]}`);
-      }
-    },
-  },
+  SAME_CALLS,
   {
     name: 'different seeds',
     required: 'nodes with different seeds wait for different times before they campaign',

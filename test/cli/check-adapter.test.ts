@@ -118,3 +118,49 @@ test('an adapter that refuses to start passes nothing', async () => {
   expect(out).toContain('answered  it refused to start n0: no\n');
   expect(out).not.toContain('✓');
 });
+
+/** The failure of the conversation that is held again with pauses, and node by node. */
+async function firstDifference(command: string): Promise<string> {
+  const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'same history']);
+  expect(status).toBe(1);
+  return out.replace(/\s+/g, ' ');
+}
+
+test('a real clock: a leader whose lease runs out in real time', async () => {
+  const lease = `
+    if (answer.committed) (globalThis.renewed ??= {})[call.node] ??= Date.now();
+    for (const { node, messages = [] } of answer.outputs ?? [])
+      for (const { body } of messages) body.hasLease = Date.now() - globalThis.renewed?.[node] < 1000`;
+  expect(await firstDifference(adapterWith(lease))).toMatch(
+    /answer \d+ of n\d, to `tick`, is the first that differs .*: `messages\[0\].body.hasLease` was (true|false) at first, and now it is (true|false) hint look for a real clock/,
+  );
+});
+
+test('a real thread: one that counts while the node waits for a call', async () => {
+  const thread = `
+    if (call.call === 'hello') {
+      globalThis.work = new Int32Array(new SharedArrayBuffer(4));
+      const { Worker } = process.getBuiltinModule('node:worker_threads');
+      const loop = 'const w = require("worker_threads").workerData; setInterval(() => { Atomics.add(w, 0, 1); Atomics.notify(w, 0); }, 1)';
+      new Worker(loop, { eval: true, workerData: work });
+      Atomics.wait(work, 0, 0);
+    }
+    if (call.call === 'start') (globalThis.began ??= {})[call.node] = work[0];
+    for (const { node, messages = [] } of answer.outputs ?? [])
+      for (const { body } of messages) body.flushes = work[0] - began[node]`;
+  expect(await firstDifference(adapterWith(thread))).toMatch(
+    /answer \d+ of n\d, to `tick`, is the first that differs .*: `messages\[\d\].body.flushes` was \d+ at first, and now it is \d+ hint look for a real clock, (or )?a real thread/,
+  );
+});
+
+test('shared state: a variable that each start sets, and all nodes read', async () => {
+  const shared = `
+    if (call.call === 'start') globalThis.self = call.id;
+    for (const { messagesAfterWrite = [] } of answer.outputs ?? [])
+      for (const { body } of messagesAfterWrite) body.sender = globalThis.self`;
+  const out = await firstDifference(adapterWith(shared));
+  expect(out).toMatch(
+    /answer \d+ of n\d, to `tick`, is the first that differs if the nodes get their calls one node after the other: `messagesAfterWrite\[0\].body.sender` was 2 at first, and now it is [01] hint look for state that nodes share/,
+  );
+  expect(out).toMatch(/← \{"ticks":1,"outputs":[^←→]* 0 passed, 1 failed/);
+});

@@ -3,6 +3,7 @@
 
 import type { HelloAnswer } from '../../messages.ts';
 import type { Conversation } from '../conversation.ts';
+import type { RehearsalHost } from '../host.ts';
 import { Mismatch, shown } from '../mismatch.ts';
 
 type Contract = Required<NonNullable<HelloAnswer['contract']>>;
@@ -40,7 +41,7 @@ export interface Seen<Value> {
 interface About<Value> extends Pick<Conversation, 'needs' | 'voters'> {
   /** Continues "`contract.ids` says …". */
   readonly says: string;
-  readonly watch: (...clusters: Parameters<Conversation['run']>) => Seen<Value>;
+  readonly watch: (cluster: RehearsalHost, newCluster: () => RehearsalHost) => Seen<Value>;
 }
 
 /** The conversation about one field. */

@@ -1,0 +1,140 @@
+// Makes the calls of a conversation again, to new nodes, and finds the first answer that differs.
+
+import type { Connection } from '../connection.ts';
+import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
+import { Mismatch, same, shown } from './mismatch.ts';
+import type { Exchange } from './transcript.ts';
+
+/** What a repetition needs. */
+export interface Stage {
+  /** The calls of the conversation so far. Those of `recorded` are added. */
+  readonly exchanges: readonly Exchange[];
+  readonly recorded: Pick<Connection, 'call'>;
+  readonly unrecorded: Pick<Connection, 'call'>;
+  readonly takeNumber: (id: number) => number;
+  /** Lets real time pass. */
+  readonly pause: (milliseconds: number) => void;
+}
+
+/** A call to one node, and what came of it. */
+interface Step {
+  readonly node: number;
+  readonly call: Exclude<Call, { call: 'hello' }>;
+  readonly outcome: Outcome;
+}
+
+type Outcome = AdapterOutput & { readonly ticks?: number };
+
+/** How a repetition differs from the first time. */
+export interface Variation {
+  readonly when: string;
+  /** What can make an answer differ then. */
+  readonly suspects: string;
+  readonly isNodeByNode?: true;
+  readonly isVerbose?: true;
+  readonly pauses?: true;
+}
+
+/** Short pauses let a thread overtake. The long one outlasts the usual timeouts and leases. */
+const PAUSE_MILLISECONDS = { short: 3, long: 1100 };
+const SHORT_PAUSES = 50;
+const SHOWN_MAX = 120;
+
+/** Repeats the calls so far once for each variation. Errors: a `Mismatch` at the first difference. */
+export function repeat(stage: Stage, variations: readonly Variation[]): void {
+  const steps = stage.exchanges.flatMap(stepsOf);
+  for (const variation of variations) {
+    const copies = new Map<number, { number: number; id: number; calls: number }>();
+    try {
+      const ordered = variation.isNodeByNode ? steps.toSorted((a, b) => b.node - a.node) : steps;
+      for (const { node, call, outcome } of variation.pauses ? slowly(ordered, stage) : ordered) {
+        if (call.call === 'start')
+          copies.set(node, { number: stage.takeNumber(call.id), id: call.id, calls: 0 });
+        const copy = copies.get(node);
+        if (copy === undefined) continue;
+        copy.calls += 1;
+        if (call.call === 'stop') copies.delete(node);
+        const verbose = call.call === 'start' && variation.isVerbose && { verbose: true };
+        const again = outcomeOf(stage, copy.number, { ...call, ...verbose });
+        if (same(outcome, again)) continue;
+        const which = `answer ${copy.calls} of n${copy.id}, to \`${call.call}\``;
+        throw new Mismatch(
+          `${which}, is the first that differs ${variation.when}: ${differenceOf(outcome, again)}`,
+          `look for ${variation.suspects}`,
+        );
+      }
+    } catch (error) {
+      // An adapter that has failed takes no more calls.
+      if (!(error instanceof Mismatch)) copies.clear();
+      throw error;
+    } finally {
+      for (const { number } of copies.values())
+        stage.unrecorded.call({ call: 'stop', node: number });
+    }
+  }
+}
+
+/** A tick of several nodes is one step for each. */
+function stepsOf({ call, answer }: Exchange): Step[] {
+  if (call.call === 'hello') return [];
+  if (call.call !== 'tick')
+    return [{ node: call.node, call, outcome: essenceOf(answer as AdapterOutput) }];
+  const { ticks, outputs = [] } = answer as TickAnswer;
+  return call.nodes.map((node) => ({
+    node,
+    call: { ...call, count: ticks },
+    outcome: { ticks, ...essenceOf(outputs.find((output) => output.node === node)) },
+  }));
+}
+
+/** The long pause comes once a leader has committed something. */
+function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
+  const long = steps.findIndex(({ outcome }) => outcome.committed?.some(({ kind }) => !kind));
+  const busy = steps.filter(({ outcome }) => Object.keys(outcome).some((key) => key !== 'ticks'));
+  const short = new Set(busy.slice(0, SHORT_PAUSES));
+  for (const [at, step] of steps.entries()) {
+    yield step;
+    if (at === long) pause(PAUSE_MILLISECONDS.long);
+    else if (short.has(step)) pause(PAUSE_MILLISECONDS.short);
+  }
+}
+
+function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outcome {
+  if (call.call !== 'tick') return essenceOf(recorded.call({ ...call, node }));
+  // Time also stops for a line of the log.
+  for (let ticks = 0; ;) {
+    const answer = recorded.call({ ...call, nodes: [node], count: call.count - ticks });
+    const output = essenceOf(answer.outputs?.[0]);
+    ticks += answer.ticks;
+    const isOver = ticks >= call.count || answer.ticks === 0 || Object.keys(output).length > 0;
+    if (isOver) return { ticks, ...output };
+  }
+}
+
+/** Without what is only for people. */
+function essenceOf(output: AdapterOutput & { node?: number } = {}): AdapterOutput {
+  const { node: _node, log: _log, view: _view, ...rest } = output;
+  return rest;
+}
+
+/** Names the first field in which two values differ. */
+function differenceOf(first: unknown, again: unknown, path = ''): string {
+  if (isObject(first) && isObject(again)) {
+    for (const key of new Set([...Object.keys(first), ...Object.keys(again)])) {
+      if (same(first[key], again[key])) continue;
+      const below = Array.isArray(first) ? `${path}[${key}]` : `${path}${path && '.'}${key}`;
+      return differenceOf(first[key], again[key], below);
+    }
+  }
+  const [was, is] = [shown(first), shown(again)];
+  let common = 0;
+  while (common < was.length && was[common] === is[common]) common += 1;
+  const from = common < SHOWN_MAX / 2 ? 0 : common - SHOWN_MAX / 4;
+  const cut = (text: string): string =>
+    `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN_MAX)}${text.length > from + SHOWN_MAX ? '…' : ''}`;
+  return `\`${path}\` was ${cut(was)} at first, and now it is ${cut(is)}`;
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
