@@ -89,7 +89,7 @@ const onlySyntax = {
 
 export default defineConfig(
   globalIgnores([
-    'dist/',
+    '**/dist/',
     'coverage/',
     // Frozen as they were released.
     'fixtures/released/',

@@ -40,6 +40,7 @@ lint_python() {
 
 lint_javascript() {
   ../node_modules/.bin/tsc -p .
+  ../node_modules/.bin/tsc -p javascript --noEmit
 }
 
 (($# > 0)) || set -- go rust python javascript

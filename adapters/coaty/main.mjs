@@ -14,15 +14,25 @@ import {
 import pb from '@coaty/consensus.raft/ported/raftpb/raft.pb.js';
 import { RawNode } from '@coaty/consensus.raft/ported/rawnode.js';
 import { MemoryStorage } from '@coaty/consensus.raft/ported/storage.js';
-import { adapterFor, randomNumbers, serve } from '../javascript/protocol.mjs';
+import { adapterFor, randomNumbers, serve } from '../javascript/kit/plain.mjs';
 
+/** @type {import('../javascript/kit/messages.mjs').About} */
 const ABOUT = {
   protocol: 2,
   name: '@coaty/consensus.raft',
   version: '1.0.0',
   can: [
-    ...['campaign', 'forced-campaigns', 'timeouts', 'transfer', 'exact-leader'],
-    ...['changes', 'joint-consensus', 'learners', 'reads', 'snapshots', 'progress'],
+    'campaign',
+    'forced-campaigns',
+    'timeouts',
+    'transfer',
+    'exact-leader',
+    'changes',
+    'joint-consensus',
+    'learners',
+    'reads',
+    'snapshots',
+    'progress',
   ],
   options: [
     'electionTimeoutTicksMax',
@@ -65,12 +75,11 @@ Raft.prototype.resetRandomizedElectionTimeout = function () {
 };
 
 class Node {
+  /** @param {import('../javascript/kit/messages.mjs').StartCall} call */
   constructor({ id, seed, options, members, term, vote, commit, snapshot, entries, verbose }) {
     /** The next answer. */
     this.out = {};
     this.isVerbose = verbose === true;
-    /** The progress and the view that were reported last, as text. */
-    this.reported = { progress: '', view: '' };
     this.options = options;
     this.draw = randomNumbers(seed);
     this.members = confStateOf(members);
@@ -237,21 +246,16 @@ class Node {
   }
 
   reportProgress() {
-    const progress = this.peers().map(([name, { match, next }]) => ({
+    this.out.progress = this.peers().map(([name, { match, next }]) => ({
       id: idOf(name),
       match,
       next,
     }));
-    const text = JSON.stringify([this.raw.raft.term, progress]);
-    if (text !== this.reported.progress) this.out.progress = progress;
-    this.reported.progress = text;
   }
 
   reportView() {
     const peers = this.peers().map(([name, peer]) => `${name}: ${peer}`);
-    const view = [StateType[this.raw.raft.state], ...peers].join('; ');
-    if (view !== this.reported.view) this.out.view = view;
-    this.reported.view = view;
+    this.out.view = [StateType[this.raw.raft.state], ...peers].join('; ');
   }
 
   leads() {

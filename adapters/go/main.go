@@ -1,9 +1,9 @@
-// An adapter to start from. It already works, but only for a cluster of one, because that takes so
-// little Raft that it fits in here. Give its place to your library: every comment that begins with
-// LIBRARY says what belongs there. adapters/etcd is a complete example.
+// An adapter for a library that leaves time, messages and storage to its host. It connects the small
+// Raft in raft.go. To connect your library, change this file: wherever it uses a server, call yours.
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"math/rand/v2"
 
@@ -11,114 +11,100 @@ import (
 )
 
 func main() {
-	// LIBRARY: its name and version, what it can do, and which settings it follows.
+	// What the library is, what it can do, and which settings it follows.
 	protocol.Run(protocol.About{
 		Protocol: 2,
-		Name:     "my raft",
-		Version:  "0.1.0",
-		Can:      []string{"campaign"},
+		Name:     "raft.go",
+		Version:  "1",
+		Can:      []string{"campaign", "timeouts"},
 		Options:  []string{"electionTimeoutTicksMax"},
+		Contract: &protocol.Contract{Applies: "during-write"},
 	}, start)
 }
 
-// LIBRARY: a node of the library, and the storage that it reads from.
 type node struct {
-	id      int
-	status  protocol.Status
-	ticks   int // until it campaigns
-	log     []protocol.Entry
-	applied int
-	// Whether there is something to write, and up to where the log will be durable after the write
-	// that is under way.
-	mustWrite, isWriting bool
-	writing              int
+	server     server
+	storedTerm uint64
+	storedVote int
+	applied    uint64
+	// For each write that is under way: what the server has sent to itself.
+	ownMessages [][]message
 }
 
-// LIBRARY: make a node from what its disk holds. Random choices must depend on nothing but the seed.
+// start makes a node from what its disk holds. Random choices must depend on nothing but the seed.
 func start(call *protocol.Call) (protocol.Node, error) {
-	if len(call.Members.Voters) != 1 || call.Members.Voters[0] != call.ID {
-		return nil, errors.New("the example runs only clusters of one")
-	}
 	random := rand.New(rand.NewPCG(call.Seed, 0))
 	least, most := call.Options.ElectionTimeoutTicksMin, call.Options.ElectionTimeoutTicksMax
-	n := &node{id: call.ID, ticks: least + random.IntN(most-least+1), log: call.Entries, writing: len(call.Entries)}
-	n.status = protocol.Status{
-		Role: "follower", Term: call.Term, Vote: call.Vote, Leader: -1, Commit: call.Commit,
-	}
-	return n, nil
+	draw := func() int { return least + random.IntN(most-least+1) }
+	return &node{storedTerm: call.Term, storedVote: call.Vote, server: server{
+		id: call.ID, members: call.Members.Voters, role: "follower", leader: nobody,
+		heartbeatTicks: call.Options.HeartbeatTicks, drawTimeout: draw, timeout: draw(),
+		term: call.Term, vote: call.Vote, log: append([]protocol.Entry{{}}, call.Entries...),
+	}}, nil
 }
 
-// Do makes a call to the library. Return an error if the library refuses it, which must not have
-// changed anything. A panic is reported as well.
+// Do makes a call to the library. An error says that the library refuses it, and has changed nothing.
 func (n *node) Do(call *protocol.Call) error {
+	s := &n.server
 	switch call.Call {
-	case "tick": // LIBRARY: move the clock of this node by one tick
-		if n.ticks--; n.ticks == 0 {
-			n.campaign()
+	case "tick":
+		s.tick()
+	case "step":
+		var m message
+		if err := json.Unmarshal(call.Body, &m); err != nil {
+			panic(err)
 		}
-	case "step": // LIBRARY: take call.Body, a message that another node put into Take's output
-	case "written": // LIBRARY: the oldest write that was not confirmed yet is durable
-		n.written()
-	case "propose": // LIBRARY: a client sends the command call.Data
-		if n.status.Role != "leader" {
-			return errors.New("this node is not the leader")
+		s.receive(m)
+	case "written":
+		if len(n.ownMessages) > 0 {
+			for _, m := range n.ownMessages[0] {
+				s.receive(m)
+			}
+			n.ownMessages = n.ownMessages[1:]
 		}
-		n.append(protocol.Entry{Data: call.Data})
-	case "campaign": // LIBRARY: start an election now
-		n.campaign()
-	default: // LIBRARY: the calls that belong to what you list in `Can`
-		panic("unknown call " + call.Call)
+	case "propose":
+		if s.role != "leader" {
+			return errors.New("only a leader takes commands")
+		}
+		s.append(protocol.Entry{Data: call.Data})
+	case "campaign":
+		s.campaign()
+	case "timeout":
+		s.timeout = call.Ticks
+	default:
+		panic("the adapter does not know the call " + call.Call)
 	}
 	return nil
 }
 
-// Take says what the library wants done. It is called after start and after every Do.
+// Take says what the library wants done. The kit leaves out a status that has not changed.
 func (n *node) Take(out *protocol.Output) {
-	// LIBRARY: the status that belongs to the entries below. Only changes are sent.
-	out.Status = &n.status
-
-	// LIBRARY: what must be stored. While a write is under way, this example waits with the next.
-	if n.mustWrite && !n.isWriting {
-		out.Write = &protocol.Write{Entries: n.log[n.writing:]}
-		n.mustWrite, n.isWriting, n.writing = false, true, len(n.log)
+	s := &n.server
+	out.Status = &protocol.Status{Role: s.role, Term: s.term, Vote: s.vote, Leader: s.leader, Commit: s.commit}
+	if len(s.unsaved) > 0 || s.term != n.storedTerm || s.vote != n.storedVote {
+		out.Write = &protocol.Write{Entries: s.unsaved}
+		n.storedTerm, n.storedVote, n.ownMessages = s.term, s.vote, append(n.ownMessages, nil)
 	}
-
-	// LIBRARY: messages to other nodes. What promises something that is not durable yet, such as a
-	// vote, goes into out.MessagesAfterWrite, everything else into out.Messages:
-	//
-	//	protocol.Message{Kind: "vote-response", To: 2, Term: 7, Body: encoded}
-
-	// LIBRARY: entries to apply, each of them once.
-	out.Committed = n.log[n.applied:n.status.Commit]
-	n.applied = int(n.status.Commit)
-}
-
-// From here on, it is Raft for a cluster of one. None of it remains in your adapter.
-
-func (n *node) campaign() {
-	if n.status.Role == "follower" {
-		n.status = protocol.Status{
-			Role: "candidate", Term: n.status.Term + 1, Vote: n.id, Leader: -1, Commit: n.status.Commit,
+	for _, m := range s.outbox {
+		switch last := len(n.ownMessages) - 1; {
+		case m.To == s.id:
+			n.ownMessages[last] = append(n.ownMessages[last], m)
+		case m.Kind == "append-request": // a leader may send entries while it stores them
+			out.Messages = append(out.Messages, describe(m))
+		default:
+			out.MessagesAfterWrite = append(out.MessagesAfterWrite, describe(m))
 		}
-		n.mustWrite = true
 	}
+	out.Committed = s.log[n.applied+1 : s.commit+1]
+	s.unsaved, s.outbox, n.applied = nil, nil, s.commit
 }
 
-func (n *node) written() {
-	if !n.isWriting {
-		return
+// describe adds what the checks and diagrams need to know. Only Body is delivered.
+func describe(m message) protocol.Message {
+	body, _ := json.Marshal(m)
+	described := protocol.Message{Kind: m.Kind, To: m.To, Term: m.Term, Index: m.Index, LogTerm: m.LogTerm, Refused: m.Refused, Body: body}
+	if m.Kind == "append-request" {
+		described.Entries, described.Commit = len(m.Entries), m.Commit
 	}
-	n.isWriting = false
-	if n.status.Role == "candidate" { // its own vote is durable, and no other is needed
-		n.status.Role, n.status.Leader = "leader", n.id
-		n.append(protocol.Entry{Kind: "no-op"})
-	} else {
-		n.status.Commit = uint64(n.writing)
-	}
-}
-
-func (n *node) append(entry protocol.Entry) {
-	entry.Index, entry.Term = uint64(len(n.log)+1), n.status.Term
-	n.log = append(n.log, entry)
-	n.mustWrite = true
+	return described
 }

@@ -9,11 +9,19 @@ applies what the server asks for. In production, the host is your program. Here,
 leaves all that to Whitewater.
 """
 
-import json
 import random
-import sys
-from collections.abc import Sequence
 from typing import Any
+
+from kit.messages import (
+    About,
+    CampaignCall,
+    ProposeCall,
+    StepCall,
+    TickCall,
+    TimeoutCall,
+    WrittenCall,
+)
+from kit.plain import Refusal, serve
 
 NOBODY = -1
 
@@ -226,49 +234,43 @@ class Server:
 
 
 class Host:
-    """Connects a server to Whitewater, as docs/protocol.md describes."""
+    """Connects a server to Whitewater. Its methods are the calls that the server can take."""
 
-    def __init__(
-        self,
-        id: int,
-        members: Json,
-        options: Json,
-        seed: int,
-        term: int,
-        vote: int,
-        entries: list[Json],
-        **_: Any,
-    ) -> None:
-        self.server = Server(id, members["voters"], options, seed, term, vote, entries)
-        self.status: Json = {}
+    def __init__(self, call: Any) -> None:
+        term, vote, voters = call["term"], call["vote"], call["members"]["voters"]
+        self.server = Server(
+            call["id"], voters, call["options"], call["seed"], term, vote, call["entries"]
+        )
         self.stored = (term, vote)
         # For each write under way: what the server has sent to itself.
         self.own_messages: list[list[Json]] = []
         self.last_applied = 0
 
-    def call(self, call: str, body: Any = None, data: str = "", ticks: int = 0, **_: Any) -> Json:
-        """Tells the server what happens. Returns what it wants done."""
-        server = self.server
-        if call == "propose" and server.role != "leader":
-            return {"refused": "only the leader takes commands"}
-        if call == "tick":
-            server.tick()
-        elif call == "step":
-            server.receive(**body)
-        elif call == "written" and self.own_messages:
-            for message in self.own_messages.pop(0):
-                server.receive(**message)
-        elif call == "propose":
-            server.append(data=data)
-        elif call == "campaign" and server.role != "leader":
-            server.campaign()
-        elif call == "timeout":
-            server.election_timeout = ticks
-        return self.output()
+    def tick(self, _: TickCall) -> None:
+        self.server.tick()
 
-    def output(self) -> Json:
+    def step(self, call: StepCall) -> None:
+        self.server.receive(**call["body"])
+
+    def written(self, _: WrittenCall) -> None:
+        for message in self.own_messages.pop(0) if self.own_messages else []:
+            self.server.receive(**message)
+
+    def propose(self, call: ProposeCall) -> None:
+        if self.server.role != "leader":
+            raise Refusal("only the leader takes commands")
+        self.server.append(data=call["data"])
+
+    def campaign(self, _: CampaignCall) -> None:
+        if self.server.role != "leader":
+            self.server.campaign()
+
+    def timeout(self, call: TimeoutCall) -> None:
+        self.server.election_timeout = call["ticks"]
+
+    def output(self) -> Any:
+        """What the server wants done. The kit leaves out a status that has not changed."""
         server = self.server
-        output: Json = {}
         status = {
             "role": server.role,
             "term": server.current_term,
@@ -276,8 +278,7 @@ class Host:
             "leader": server.leader,
             "commit": server.commit_index,
         }
-        if status != self.status:
-            self.status = output["status"] = status
+        output: Json = {"status": status}
         if server.unsaved or self.stored != (server.current_term, server.voted_for):
             self.stored = (server.current_term, server.voted_for)
             self.own_messages.append([])
@@ -313,35 +314,14 @@ def describe(receiver: int, message: Json) -> Json:
     return about
 
 
-def answer(
-    hosts: dict[int, Host],
-    call: str,
-    node: int = NOBODY,
-    nodes: Sequence[int] = (),
-    count: int = 0,
-    **arguments: Any,
-) -> Json:
-    if call == "hello":
-        can, options = ["campaign", "timeouts"], ["electionTimeoutTicksMax"]
-        about = {"name": "raft.py", "version": "1", "contract": {"applies": "during-write"}}
-        return {"protocol": 2, "can": can, "options": options, **about}
-    if call == "tick":
-        # Time stops as soon as a server wants something done.
-        for ticks in range(1, count + 1):
-            outputs = [{"node": node, **hosts[node].call("tick")} for node in nodes]
-            outputs = [output for output in outputs if len(output) > 1]
-            if outputs:
-                break
-        return {"ticks": ticks, "outputs": outputs}
-    if call == "stop":
-        del hosts[node]
-        return {}
-    if call == "start":
-        hosts[node] = Host(**arguments)
-    return hosts[node].call(call, **arguments)
-
+ABOUT: About = {
+    "protocol": 2,
+    "name": "raft.py",
+    "version": "1",
+    "can": ["campaign", "timeouts"],
+    "options": ["electionTimeoutTicksMax"],
+    "contract": {"applies": "during-write"},
+}
 
 if __name__ == "__main__":
-    hosts: dict[int, Host] = {}
-    for line in sys.stdin.buffer:
-        print(json.dumps(answer(hosts, **json.loads(line))), flush=True)
+    serve(ABOUT, Host)

@@ -1,0 +1,67 @@
+// The time and the timers of one node.
+
+/** What `setTimeout`, `setInterval` and `setImmediate` return. */
+export class Timer {
+  /**
+   * @param {Clock} clock
+   * @param {() => void} callback
+   * @param {number} delay
+   * @param {boolean} repeats
+   */
+  constructor(clock, callback, delay, repeats) {
+    this.clock = clock;
+    this.callback = callback;
+    this.delay = delay;
+    this.repeats = repeats;
+    this.id = clock.timersMade += 1;
+    this.due = 0;
+    this.refresh();
+  }
+
+  refresh() {
+    this.due = this.clock.now + this.delay;
+    this.clock.timers.set(this.id, this);
+    return this;
+  }
+
+  ref() {
+    return this;
+  }
+
+  unref() {
+    return this;
+  }
+
+  hasRef() {
+    return true;
+  }
+
+  [Symbol.toPrimitive]() {
+    return this.id;
+  }
+}
+
+export class Clock {
+  /** Milliseconds since the node started. */
+  now = 0;
+  timersMade = 0;
+  /** @type {Map<number, Timer>} */
+  timers = new Map();
+
+  /**
+   * Moves to the first timer that is due by some time, and returns its callback. Without one, it
+   * moves to that time.
+   * @param {number} end
+   */
+  next(end) {
+    /** @type {Timer | undefined} */
+    let first;
+    for (const timer of this.timers.values()) {
+      if (timer.due <= end && (first === undefined || timer.due < first.due)) first = timer;
+    }
+    this.now = first?.due ?? end;
+    if (first?.repeats) first.refresh();
+    else if (first) this.timers.delete(first.id);
+    return first?.callback;
+  }
+}

@@ -1,0 +1,131 @@
+// The disk and the network of a node whose library uses promises.
+
+/** @import { Entry, Message, Output, StartCall, Write } from './messages.mjs' */
+
+import timers from 'node:timers';
+
+/**
+ * What the kit makes of a `body`. `request` names a request, and is the same in its response.
+ * @typedef {{ from: number, body: unknown, request?: string, response?: string }} Envelope
+ */
+
+/** Why a request has no response. */
+export class NoResponse extends Error {}
+
+export class Host {
+  /**
+   * The next answer. Add to it at any time.
+   * @type {Output}
+   */
+  out = {};
+  /** How far a tick moves the clock. Set it while the node starts, if the library's times are fixed. */
+  tickMilliseconds = 100;
+  /**
+   * The first one is under way.
+   * @type {{ begin: () => Write, end: (value: void) => void }[]}
+   */
+  #writes = [];
+  /** @type {Map<string, (response: Envelope | NoResponse) => void>} */
+  #waiting = new Map();
+  #requests = 0;
+  #start;
+
+  /** @param {StartCall} start */
+  constructor(start) {
+    /** The node's number in the cluster. */
+    this.id = start.id;
+    this.#start = start;
+  }
+
+  /**
+   * Waits until the disk is free, asks `begin` what to write, and resolves once that is durable.
+   * @param {() => Write} begin
+   * @returns {Promise<void>}
+   */
+  store(begin) {
+    return new Promise((end) => {
+      if (this.#writes.push({ begin, end }) === 1) this.out.write = begin();
+    });
+  }
+
+  /**
+   * Sends a message that has no response. The receiver gets its `body` in `receive`.
+   * @param {Message} message
+   */
+  send(message) {
+    this.post(message, {});
+  }
+
+  /**
+   * Sends a request, which the receiver gets in `serve`. Resolves to the `body` of the response, or
+   * rejects with `NoResponse` after the timeout, or if the request is reported as lost.
+   * @param {Message} message
+   * @param {number} [timeoutMilliseconds]
+   * @returns {Promise<unknown>}
+   */
+  request(message, timeoutMilliseconds) {
+    const request = `${this.id}.${this.#start.seed}.${(this.#requests += 1)}`;
+    this.post(message, { request });
+    return new Promise((resolve, reject) => {
+      const giveUp = () => this.respond(request, new NoResponse('the request timed out'));
+      const timer = timeoutMilliseconds && timers.setTimeout(giveUp, timeoutMilliseconds);
+      this.#waiting.set(request, (response) => {
+        timers.clearTimeout(timer);
+        if (response instanceof NoResponse) reject(response);
+        else resolve(response.body);
+      });
+    });
+  }
+
+  /**
+   * Hands a committed entry to the state machine.
+   * @param {Entry} entry
+   */
+  apply(entry) {
+    (this.out.committed ??= []).push(entry);
+  }
+
+  /**
+   * Shows a line beside the events, if the run is traced.
+   * @param {string} line
+   */
+  log(line) {
+    if (this.#start.verbose) (this.out.log ??= []).push(line);
+  }
+
+  // The rest is for the kit.
+
+  /**
+   * @param {Message} message
+   * @param {{ request?: string, response?: string }} names
+   */
+  post(message, names) {
+    // It is copied now, because the library may change its objects before the answer is written.
+    const body = JSON.parse(JSON.stringify({ from: this.id, ...names, body: message.body }));
+    (this.out.messages ??= []).push({ ...message, body });
+  }
+
+  /**
+   * @param {string} request
+   * @param {Envelope | NoResponse} response
+   */
+  respond(request, response) {
+    this.#waiting.get(request)?.(response);
+    this.#waiting.delete(request);
+  }
+
+  get isWriting() {
+    return this.#writes.length > 0;
+  }
+
+  /**
+   * Ends a write. The next one begins once the library has done what follows from that.
+   * @param {() => Promise<void>} settle
+   */
+  async endWrite(settle) {
+    this.#writes[0].end();
+    await settle();
+    this.#writes.shift();
+    if (this.isWriting) this.out.write = this.#writes[0].begin();
+  }
+}

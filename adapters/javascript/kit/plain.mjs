@@ -1,0 +1,65 @@
+// The kit for a library that leaves time, messages and storage to its host.
+
+/** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer, TickCall } from './messages.mjs' */
+
+import { answerToError, methodOf, Reported } from './answers.mjs';
+
+export { Refusal } from './answers.mjs';
+export { serve } from './lines.mjs';
+export { randomNumbers } from './random.mjs';
+
+/**
+ * Makes an adapter: a function that takes a call and returns the answer.
+ * @param {About} about The answer to `hello`.
+ * @param {new (call: StartCall) => { output(): Output }} Node Runs one node. It has a method for
+ * each call, which can return why the library refuses it. `output` returns what it wants done.
+ * @returns {(call: Call) => About | Output | TickAnswer}
+ */
+export function adapterFor(about, Node) {
+  /** @type {Map<number, { node: { output(): Output }, reported: Reported }>} */
+  const nodes = new Map();
+
+  /**
+   * @param {number} number
+   * @param {Call} call
+   * @returns {Output}
+   */
+  function tell(number, call) {
+    try {
+      const isNew = call.call === 'start';
+      if (isNew) nodes.set(number, { node: new Node(call), reported: new Reported() });
+      const running = nodes.get(number);
+      if (running === undefined) return { refused: 'this node did not start' };
+      const refused = isNew ? undefined : methodOf(running.node, call.call)(call);
+      if (refused !== undefined) return { refused: String(refused) };
+      return running.reported.news(running.node.output());
+    } catch (error) {
+      return answerToError(error);
+    }
+  }
+
+  /**
+   * Time stops as soon as a node wants something done.
+   * @param {TickCall} call
+   */
+  function tick(call) {
+    /** @type {NodeOutput[]} */
+    const outputs = [];
+    let ticks = 0;
+    for (; ticks < call.count && outputs.length === 0; ticks++) {
+      for (const node of call.nodes) {
+        const output = tell(node, call);
+        if (Object.keys(output).length > 0) outputs.push({ node, ...output });
+      }
+    }
+    return { ticks, outputs };
+  }
+
+  return (call) => {
+    if (call.call === 'hello') return about;
+    if (call.call === 'tick') return tick(call);
+    if (call.call !== 'stop') return tell(call.node, call);
+    nodes.delete(call.node);
+    return {};
+  };
+}

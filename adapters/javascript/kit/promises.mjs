@@ -1,0 +1,199 @@
+// The kit for a library with timers and promises. Import it before the library.
+//
+// Only one node runs at a time, and a call is answered once its promises have run as far as they can.
+// So whatever happens in between belongs to that node.
+
+/** @import { About, Call, Message, NodeOutput, Output, StartCall, TickAnswer } from './messages.mjs' */
+/** @import { Envelope } from './host.mjs' */
+
+import { answerToError, methodOf, Reported } from './answers.mjs';
+import { Clock } from './clock.mjs';
+import { idle, switchTo } from './globals.mjs';
+import { Host, NoResponse } from './host.mjs';
+import { randomFractions } from './random.mjs';
+
+export { Refusal } from './answers.mjs';
+export { Host, NoResponse } from './host.mjs';
+export { serve } from './lines.mjs';
+
+/** @typedef {string | undefined | void} Refused */
+/** @typedef {'hello' | 'start' | 'stop' | 'tick' | 'step' | 'written' | 'lost'} ForTheKit */
+/**
+ * One node of your library. `report` adds the status after every call. `serve` answers a request, and
+ * `receive` takes a message without a response. The other methods are named like the calls. They
+ * return why the library refuses the call, which then must never take effect. All but `report` may wait.
+ * @typedef {{
+ *   report(out: Output): void,
+ *   serve?(body: unknown, from: number): Promise<Omit<Message, 'to'> | undefined>,
+ *   receive?(body: unknown, from: number): unknown,
+ * } & {
+ *   [One in Call as Exclude<One['call'], ForTheKit>]?: (call: One) => Refused | Promise<Refused>
+ * }} Library
+ */
+/** @typedef {(host: Host, call: StartCall) => Library | Promise<Library>} Start */
+
+/** A library whose timers go on without any time passing would never answer. */
+const TIMERS_MAX = 100_000;
+
+/** @type {Node | undefined} */
+let running;
+
+/**
+ * Makes an adapter: a function that takes a call and resolves to the answer.
+ * @param {Omit<About, 'protocol'>} about The answer to `hello`.
+ * @param {Start} start Makes a node from its disk. It must not wait for time, the disk or a peer.
+ * @returns {(call: Call) => Promise<About | Output | TickAnswer>}
+ */
+export function adapterFor(about, start) {
+  /** @type {Map<number, Node>} */
+  const nodes = new Map();
+  process.on('uncaughtException', (error) => {
+    if (running === undefined) throw error;
+    running.fail(error);
+  });
+  /** @type {(node: number, call: Call) => Promise<Output>} */
+  const tell = async (node, call) => (await nodes.get(node)?.answer(call)) ?? {};
+
+  return async (call) => {
+    if (call.call === 'hello') return { protocol: 2, ...about };
+    if (call.call === 'start') nodes.set(call.node, new Node(start, call));
+    if (call.call === 'stop') nodes.delete(call.node);
+    if (call.call !== 'tick') return tell(call.node, call);
+    /** @type {NodeOutput[]} */
+    const outputs = [];
+    for (let ticks = 1; ; ticks++) {
+      for (const node of call.nodes) {
+        const output = await tell(node, call);
+        if (Object.keys(output).length > 0) outputs.push({ node, ...output });
+      }
+      if (outputs.length > 0 || ticks === call.count) return { ticks, outputs };
+    }
+  };
+}
+
+class Node {
+  clock = new Clock();
+  reported = new Reported();
+  /** @type {Library | undefined} */
+  library;
+  /**
+   * The call whose answer can still refuse it.
+   * @type {Call | undefined}
+   */
+  call;
+  /**
+   * As over TCP, a running node serves a request only once.
+   * @type {Set<string>}
+   */
+  served = new Set();
+  /** @type {Output | undefined} */
+  failure;
+
+  /**
+   * @param {Start} start
+   * @param {StartCall} call
+   */
+  constructor(start, call) {
+    this.start = start;
+    this.host = new Host(call);
+    this.random = randomFractions(call.seed);
+  }
+
+  /** @param {Call} call */
+  async answer(call) {
+    const { host } = this;
+    if (this.failure !== undefined) return {};
+    switchTo((running = this));
+    this.call = call;
+    try {
+      if (call.call === 'tick') await this.runTimers(this.clock.now + host.tickMilliseconds);
+      else if (call.call !== 'written') await this.settle(this.take(call));
+      else if (host.isWriting) await host.endWrite(() => this.settle());
+      if (this.library === undefined) {
+        throw new Error('`start` waits for time, the disk or a peer: do not await that part');
+      }
+      this.library.report(host.out);
+    } catch (error) {
+      this.fail(error);
+    }
+    switchTo((running = undefined));
+    const { out } = host;
+    host.out = {};
+    return this.reported.news(
+      this.failure ? Object.assign({ log: out.log ?? [] }, this.failure) : out,
+    );
+  }
+
+  /**
+   * Only the first error is reported, because later ones may follow from it.
+   * @param {unknown} error
+   */
+  fail(error) {
+    this.failure ??= answerToError(error);
+  }
+
+  /** @param {Promise<void>} [work] It may go on in later calls. */
+  async settle(work) {
+    work?.catch((error) => this.fail(error));
+    await idle();
+    await this.runTimers(this.clock.now);
+  }
+
+  /** @param {number} end */
+  async runTimers(end) {
+    for (let count = 0, fire; (fire = this.clock.next(end)); count++) {
+      if (count === TIMERS_MAX) throw new Error('it calls `setImmediate` without an end');
+      fire();
+      await idle();
+    }
+  }
+
+  /** @param {Call} call */
+  async take(call) {
+    const { host, library = {} } = this;
+    if (call.call === 'start') {
+      this.library = await this.start(host, call);
+    } else if (call.call === 'step') {
+      await this.receive(library, /** @type {Envelope} */ (call.body));
+    } else if (call.call === 'lost') {
+      const { request = '' } = /** @type {Envelope} */ (call.body);
+      host.respond(request, new NoResponse('the connection was lost'));
+    } else if (call.call !== 'delivered' || 'delivered' in library) {
+      const why = await methodOf(library, call.call)(call);
+      if (typeof why === 'string') this.refuse(call, why);
+    }
+  }
+
+  /**
+   * @param {Call} call
+   * @param {string} why
+   */
+  refuse(call, why) {
+    const { out } = this.host;
+    if (call === this.call) {
+      out.refused = why;
+    } else if (call.call === 'propose' || call.call === 'read' || call.call === 'change') {
+      const request = call.call === 'propose' ? call.data : (call.request ?? '');
+      (out.failed ??= []).push({ call: call.call, request, why });
+    }
+  }
+
+  /**
+   * @param {Partial<Library>} library
+   * @param {Envelope} envelope
+   */
+  async receive(library, envelope) {
+    const { from, body, request, response } = envelope;
+    if (response !== undefined) {
+      this.host.respond(response, envelope);
+    } else if (request === undefined) {
+      await methodOf(library, 'receive')(body, from);
+    } else if (!this.served.has(request)) {
+      this.served.add(request);
+      const message = /** @type {Message | undefined} */ (
+        await methodOf(library, 'serve')(body, from)
+      );
+      if (message !== undefined) this.host.post({ ...message, to: from }, { response: request });
+    }
+  }
+}

@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""Connects the Raft in asyncio_raft.py to Whitewater. To connect your library, change this file."""
+
+from __future__ import annotations
+
+from typing import Any, cast
+
+# The kit comes first, because it replaces `random` and `time`.
+from kit.messages import About, Message, Output, ProposeCall, Role, StartCall
+from kit.tasks import Host, NoResponse, Refusal, serve
+
+# isort: split
+from asyncio_raft import Json, Raft
+
+# What the library is, what it can do, and which settings it follows.
+ABOUT: About = {
+    "protocol": 2,
+    "name": "asyncio_raft.py",
+    "version": "1",
+    "can": [],
+    "options": ["electionTimeoutTicksMax"],
+}
+
+
+class Node:
+    def __init__(self, host: Host, call: StartCall) -> None:
+        """Starts a node from what its disk holds."""
+        options, tick = call["options"], host.tick_seconds
+        self.host = host
+        self.seconds = {
+            "heartbeat": options["heartbeatTicks"] * tick,
+            "shortest": options["electionTimeoutTicksMin"] * tick,
+            "longest": options["electionTimeoutTicksMax"] * tick,
+        }
+        self.raft = Raft(call["id"], call["members"]["voters"], dict(call), self.seconds, self)
+
+    # What the library calls. Only `body` is delivered: the rest tells the checks what it says.
+
+    async def save(self, term: int, vote: int, entries: Any) -> None:
+        await self.host.store(lambda: {"term": term, "vote": vote, "entries": entries})
+
+    async def call(self, peer: int, request: Json) -> Json | None:
+        message = Message(kind="vote-request", to=peer, term=request["term"], body=request)
+        message["index"], message["logTerm"] = request["index"], request["log_term"]
+        if request["type"] == "append":
+            message["kind"] = "append-request"
+            message["entries"], message["commit"] = len(request["entries"]), request["commit"]
+        try:
+            return dict(await self.host.request(message, 10 * self.seconds["shortest"]))
+        except NoResponse:
+            return None
+
+    def apply(self, entry: Any) -> None:
+        self.host.apply(entry)
+
+    # What the kit calls.
+
+    async def propose(self, call: ProposeCall) -> None:
+        if not await self.raft.propose(call["data"]):
+            raise Refusal("only the leader takes commands")
+
+    async def serve(self, request: Json, sender: int) -> Message:
+        response = await self.raft.handle(request)
+        message = Message(kind="vote-response", to=sender, term=response["term"], body=response)
+        message["refused"] = not response["success"]
+        if request["type"] == "append":
+            taken = len(request["entries"]) if response["success"] else 0
+            message["kind"], message["index"] = "append-response", request["index"] + taken
+        return message
+
+    def report(self, out: Output) -> None:
+        raft = self.raft
+        out["status"] = {
+            "role": cast(Role, raft.role),
+            "term": raft.term,
+            "vote": raft.vote,
+            "leader": raft.leader,
+            "commit": raft.commit_index,
+        }
+
+
+if __name__ == "__main__":
+    serve(ABOUT, Node)
