@@ -214,9 +214,18 @@ Examples:
   whitewater diagram my-test.raft --around failure --margin 60
   whitewater diagram my-test.raft --format mermaid --title 'An election'`;
 
+const INIT_HELP = `
+The project works as it is, with a small Raft in the place of yours. If a file
+is in the way, nothing is written. The exit status is 1 if a tool that the
+project needs is missing or too old.
+
+Examples:
+  whitewater init go
+  whitewater init python test/raft-adapter`;
+
 const CHECK_ADAPTER_HELP = `
-Begin with this when you write an adapter. docs/protocol.md explains how. In the
-calls, the last digit of a node's number is its id: node 342 is n2.
+\`init\` starts an adapter, and docs/protocol.md has the rules. In the calls, the
+last digit of a node's number is its id: node 342 is n2.
 
 Examples:
   whitewater check-adapter ./my-adapter
@@ -543,6 +552,21 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .action(async (file, options) => {
       const { diagramCommand } = await import('./diagram/diagram.ts');
       onStatus(await diagramCommand(file, options, host));
+    });
+  program
+    .command('init')
+    .description(
+      'Writes a project that connects a Raft implementation to Whitewater: the kit of its ' +
+        'language, an adapter, a first test and a workflow for CI',
+    )
+    .summary('start an adapter for your Raft implementation')
+    .argument('<language>', 'go, rust, java, python or typescript')
+    .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
+    .option('--json', 'print one JSON object')
+    .addHelpText('after', INIT_HELP)
+    .action(async (language, folder, typed) => {
+      const { initCommand } = await import('./init/command.ts');
+      onStatus(initCommand(language, folder, typed, host));
     });
   program
     .command('check-adapter')

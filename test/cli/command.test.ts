@@ -347,7 +347,7 @@ describe('watching and completing', () => {
     expect(await proposals('')).toEqual([
       ...['run', 'suite', 'view', 'play'],
       ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'explore', 'diagram'],
-      ...['check-adapter', 'complete', 'help'],
+      ...['init', 'check-adapter', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);
     expect(await proposals('replay', '')).toEqual([]);

@@ -1,0 +1,132 @@
+// The projects that `init` writes. Each is a copy of a folder in adapters/, where it builds as it is.
+
+/** A program that must be installed. */
+export interface Tool {
+  readonly name: string;
+  /** Prints its version. */
+  readonly command: readonly [program: string, ...words: string[]];
+  /** The oldest version that works. */
+  readonly needed: string;
+  readonly from: string;
+}
+
+/** An adapter in a project. Its commands run in the project's folder. */
+export interface Program {
+  /** The libraries that it is for. */
+  readonly for: string;
+  /** The file in which to connect one. */
+  readonly edit: string;
+  readonly build?: string;
+  readonly adapter: string;
+}
+
+export interface Language {
+  /** In adapters/. */
+  readonly folder: string;
+  readonly tools: readonly Tool[];
+  /** The workflow and the next command use the first one. */
+  readonly programs: readonly [Program, ...Program[]];
+  /** What the builds write. */
+  readonly ignored: readonly string[];
+  /** The step of the workflow that installs the tools. */
+  readonly setUp?: string;
+}
+
+const PLAIN = 'a library that leaves time, messages and storage to its host';
+
+export const LANGUAGES: Readonly<Record<string, Language>> = {
+  go: {
+    folder: 'go',
+    tools: [{ name: 'Go', command: ['go', 'version'], needed: '1.22', from: 'https://go.dev/dl' }],
+    programs: [
+      { for: PLAIN, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
+      {
+        for: 'a Raft from a university lab, or any other with goroutines (Go 1.25 or 1.26)',
+        edit: 'lab/raft',
+        build: 'go run ./goroutines/simgo build -o bin/lab ./lab',
+        adapter: 'bin/lab',
+      },
+    ],
+    ignored: ['bin/'],
+    setUp: "uses: actions/setup-go@v5\n  with: { go-version: '1.26', cache: false }",
+  },
+  rust: {
+    folder: 'rust',
+    tools: [
+      { name: 'Rust', command: ['cargo', '--version'], needed: '1.95', from: 'https://rustup.rs' },
+    ],
+    programs: [
+      {
+        for: `${PLAIN}, or one on tokio`,
+        edit: 'src/main.rs',
+        build: 'cargo build --release',
+        adapter: 'target/release/whitewater-adapter',
+      },
+    ],
+    ignored: ['target/'],
+    setUp: 'run: rustup default 1.95',
+  },
+  java: {
+    folder: 'java',
+    tools: [
+      { name: 'a JDK', command: ['javac', '-version'], needed: '17', from: 'https://adoptium.net' },
+      { name: 'Maven', command: ['mvn', '-v'], needed: '3.8', from: 'https://maven.apache.org' },
+    ],
+    programs: [
+      {
+        for: 'a library that lets you give it an executor and a clock',
+        edit: 'src/main/java/raft/Main.java',
+        build: 'mvn -q package',
+        adapter: 'java -jar target/adapter.jar',
+      },
+    ],
+    ignored: ['target/'],
+    setUp: 'uses: actions/setup-java@v4\n  with: { distribution: temurin, java-version: 17 }',
+  },
+  python: {
+    folder: 'python',
+    tools: [
+      {
+        name: 'Python',
+        command: ['python3', '--version'],
+        needed: '3.9',
+        from: 'https://www.python.org',
+      },
+    ],
+    programs: [
+      { for: PLAIN, edit: 'raft.py', adapter: 'python3 raft.py' },
+      {
+        for: 'a library that uses asyncio',
+        edit: 'asyncio_adapter.py',
+        adapter: 'python3 asyncio_adapter.py',
+      },
+    ],
+    ignored: ['__pycache__/'],
+    setUp: "uses: actions/setup-python@v5\n  with: { python-version: '3.11' }",
+  },
+  typescript: {
+    folder: 'javascript',
+    tools: [
+      { name: 'npm', command: ['npm', '--version'], needed: '10', from: 'https://nodejs.org' },
+    ],
+    programs: [
+      {
+        for: 'a library with timers and promises',
+        edit: 'src/adapter.ts',
+        build: 'npm install && npm run build',
+        adapter: 'node dist/src/adapter.js',
+      },
+      { for: PLAIN, edit: 'adapter.mjs', adapter: 'node main.mjs' },
+    ],
+    ignored: ['node_modules/', 'dist/'],
+  },
+};
+
+/** Other names that people will try. */
+export const ALIASES: Readonly<Record<string, string>> = {
+  golang: 'go',
+  javascript: 'typescript',
+  js: 'typescript',
+  ts: 'typescript',
+  py: 'python',
+};

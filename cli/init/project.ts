@@ -1,0 +1,111 @@
+// The files of a new project.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { packageRoot, packageVersion } from '../../system/version.ts';
+import { quoted } from '../../view/index.ts';
+import type { Language, Program } from './languages.ts';
+
+/** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
+const LEFT_OUT =
+  /^(\.(?!cargo$).*|target|bin|dist|node_modules|__pycache__|tests?|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
+
+export const FIRST_TEST = 'scenarios/first.raft';
+const WORKFLOW = '.github/workflows/whitewater.yml';
+
+/** The text of each file, by its path in the project. */
+export function projectFiles(language: Language): Map<string, string> {
+  const adapters = join(packageRoot(), 'adapters');
+  const ignored = [...language.ignored, 'whitewater-out/'];
+  return new Map([
+    ...copies(join(adapters, language.folder), ''),
+    ['.gitignore', `${ignored.join('\n')}\n`],
+    [WORKFLOW, workflow(language)],
+    [FIRST_TEST, readFileSync(join(adapters, 'first.raft'), 'utf8')],
+    ['WHITEWATER.md', guide(language)],
+  ]);
+}
+
+function copies(root: string, folder: string): [path: string, text: string][] {
+  return readdirSync(join(root, folder), { withFileTypes: true })
+    .filter(({ name }) => !LEFT_OUT.test(name))
+    .flatMap((entry) => {
+      const path = posix.join(folder, entry.name);
+      if (entry.isDirectory()) return copies(root, path);
+      const text = readFileSync(join(root, path), 'utf8');
+      return [[path, path.endsWith('.md') ? withoutLinksOutside(text, root, folder) : text]];
+    });
+}
+
+/** A link that leaves the project becomes the name of a file in the package. */
+function withoutLinksOutside(page: string, root: string, folder: string): string {
+  return page.replace(/\[([^\]]+)\]\((\.\.[^)]*)\)/g, (link, text: string, target: string) => {
+    if (!posix.join(folder, target).startsWith('..')) return link;
+    const place = posix.join('adapters', posix.basename(root), folder, target);
+    return place.startsWith(text)
+      ? `Whitewater's \`${place}\``
+      : `${text} (Whitewater's \`${place}\`)`;
+  });
+}
+
+/** The words after `whitewater` that test an adapter, in the order in which to use them. */
+export function checksOf({ adapter }: Program): string[] {
+  const option = `--adapter ${quoted(adapter)}`;
+  return [
+    `check-adapter ${quoted(adapter)}`,
+    `run scenarios ${option}`,
+    `suite ${option}`,
+    `fuzz ${option} --minutes 5`,
+  ];
+}
+
+function workflow({ programs: [program], setUp }: Language): string {
+  const steps = [
+    'uses: actions/checkout@v4',
+    'uses: actions/setup-node@v4\n  with: { node-version: 22 }',
+    setUp ?? [],
+    'run: npm install --global "$WHITEWATER"',
+    program.build === undefined ? [] : `run: ${program.build}`,
+    checksOf(program).map((words) => `run: whitewater ${words}`),
+    'uses: actions/upload-artifact@v4\n  if: failure()\n' +
+      "  with: { name: whitewater-out, path: '**/whitewater-out' }",
+  ].flat();
+  return `name: Whitewater
+on: { push: {}, pull_request: {} }
+env:
+  # Commit this package, or set the repository's variable to its address or to a Git repository.
+  WHITEWATER: \${{ vars.WHITEWATER || './whitewater-${packageVersion()}.tgz' }}
+defaults:
+  run:
+    # If the project is a folder of your repository, name it here, and move this file to the
+    # .github/workflows at the top.
+    working-directory: .
+jobs:
+  raft:
+    runs-on: ubuntu-latest
+    steps:
+${steps.map((step) => `- ${step}`.replace(/^/gm, '      ')).join('\n')}
+`;
+}
+
+function guide({ programs }: Language): string {
+  const sections = programs.map((program) => {
+    const commands = [program.build ?? [], checksOf(program).map((one) => `npx whitewater ${one}`)];
+    const lines = commands.flat().map((command) => `$ ${command}\n`);
+    return `## For ${program.for}\n\nChange \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
+  });
+  return `# Test your Raft with Whitewater
+
+This project works as it is, with a small Raft in the place of yours. [README.md](README.md) says how
+to connect yours, and \`docs/protocol.md\` in Whitewater's package has the rules.
+
+\`check-adapter\` checks the adapter, so make it pass first. \`run\` runs your own tests, such as
+[${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs those that ship, and \`fuzz\` makes random runs.
+
+${sections.join('\n')}
+## In CI
+
+[The workflow](${WORKFLOW}) runs these commands on GitHub. Its comments say
+where it gets Whitewater from.
+`;
+}

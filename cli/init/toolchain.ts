@@ -1,0 +1,34 @@
+// Whether the tools of a language are installed.
+
+import { spawnSync } from 'node:child_process';
+import { tmpdir } from 'node:os';
+import type { Tool } from './languages.ts';
+
+export interface ToolResult {
+  readonly tool: string;
+  readonly needed: string;
+  readonly found: string | null;
+  /** What is wrong, and what to do about it. */
+  readonly problem?: string;
+}
+
+export function checkTool({ name, command, needed, from }: Tool): ToolResult {
+  const [program, ...words] = command;
+  // Not in the user's folder, where a project's files can make a tool download another version.
+  const { stdout, stderr, status, error } = spawnSync(program, words, {
+    cwd: tmpdir(),
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  const versions = /\d+(\.\d+)+/.exec(stdout + stderr) ?? /\b\d+\b/.exec(stdout + stderr);
+  const found = status === 0 ? (versions?.[0] ?? null) : null;
+  const result = { tool: program, needed, found };
+  // Numbers compare as numbers, so 1.9 is older than 1.22.
+  if (found !== null && found.localeCompare(needed, 'en', { numeric: true }) >= 0) return result;
+  const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT';
+  const but = isMissing
+    ? `there is no \`${program}\` on the PATH`
+    : `\`${command.join(' ')}\` ${found === null ? 'does not tell its version' : `says ${found}`}`;
+  const problem = `the project needs ${name} ${needed} or newer, but ${but}; get it from ${from}`;
+  return { ...result, problem };
+}

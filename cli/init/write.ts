@@ -1,0 +1,45 @@
+// Writes a project without replacing anything.
+
+import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { systemReason, UsageError } from '../../system/exit.ts';
+import { makeFolder } from '../../system/files/make-folder.ts';
+
+/**
+ * Writes all files or none. Those that are already there with the same text stay.
+ * Errors: a `UsageError` with `hint` if one has another text, or cannot be written.
+ */
+export function writeProject(
+  folder: { readonly path: string; readonly shown: string },
+  files: ReadonlyMap<string, string>,
+  hint: string,
+): void {
+  const written: string[] = [];
+  try {
+    const present = [...files.keys()].filter((name) =>
+      lstatSync(join(folder.path, name), { throwIfNoEntry: false }),
+    );
+    const inTheWay = present.filter((name) => textOf(join(folder.path, name)) !== files.get(name));
+    if (inTheWay.length > 0) {
+      const more = inTheWay.length > 5 ? ` and ${inTheWay.length - 5} more` : '';
+      const names = inTheWay.slice(0, 5).join(', ') + more;
+      throw new UsageError(`${folder.shown} already has ${names}, so nothing was written`, hint);
+    }
+    for (const [name, text] of files) {
+      if (present.includes(name)) continue;
+      const path = join(folder.path, name);
+      makeFolder(dirname(path));
+      writeFileSync(path, '', { flag: 'wx' });
+      written.push(path);
+      writeFileSync(path, text);
+    }
+  } catch (error) {
+    for (const path of written) rmSync(path);
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`cannot write to ${folder.shown}: ${systemReason(error, 'write')}`, hint);
+  }
+}
+
+function textOf(path: string): string | undefined {
+  return lstatSync(path).isFile() ? readFileSync(path, 'utf8') : undefined;
+}

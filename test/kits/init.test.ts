@@ -1,0 +1,110 @@
+// `whitewater init`, as far as Node alone can test it. packed.ts builds the projects.
+
+import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { LANGUAGES } from '../../cli/init/languages.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+/** Leaves only these programs on the PATH. Each runs a line of shell. */
+function install(programs: Readonly<Record<string, string>>): void {
+  const scripts = Object.entries(programs).map(([name, line]) => [name, `#!/bin/sh\n${line}\n`]);
+  const folder = folderWith(Object.fromEntries(scripts) as Record<string, string>);
+  for (const [name] of scripts) chmodSync(join(folder, name), 0o755);
+  vi.stubEnv('PATH', folder);
+}
+
+const GO = { go: 'echo go version go1.26.1 linux/amd64' };
+
+test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name, language) => {
+  install({});
+  const { out } = await whitewater(folderWith({}), ['init', name, 'a/b', '--json']);
+  const { folder, files } = JSON.parse(out) as { folder: string; files: string[] };
+  const textOf = (file: string) => readFileSync(join(folder, file), 'utf8');
+  expect(files).toEqual(expect.arrayContaining(['.gitignore', 'README.md', 'WHITEWATER.md']));
+  expect(files.filter((file) => /_test\.go$|(^|\/)(target|dist|tests?)\//.test(file))).toEqual([]);
+  for (const { edit } of language.programs) expect(existsSync(join(folder, edit)), edit).toBe(true);
+  for (const page of files.filter((file) => file.endsWith('.md'))) {
+    for (const [, link] of textOf(page).matchAll(/\]\((?!https:)([^)#]+)/g)) {
+      expect(existsSync(join(folder, dirname(page), link)), `${page}: ${link}`).toBe(true);
+    }
+  }
+  expect(textOf('.github/workflows/whitewater.yml')).toContain('      - run: whitewater suite --');
+});
+
+test('the project for TypeScript has an adapter that passes its first test without a build', async () => {
+  const folder = folderWith({});
+  expect((await whitewater(folder, ['init', 'TS', '.'])).status).toBe(0);
+  const adapter = ['--adapter', `node ${folder}/main.mjs`];
+  const { status, out } = await whitewater(folder, ['run', 'scenarios', ...adapter]);
+  expect(out).toMatch(/^1 passed {2}/m);
+  expect(status).toBe(0);
+});
+
+test('it says what to type next', async () => {
+  install(GO);
+  const { status, out, err } = await whitewater(folderWith({}), ['init', 'go', 'my raft']);
+  expect({ status, err }).toEqual({ status: 0, err: '' });
+  expect(out).toContain(
+    '\n  cd "my raft" && go build -o bin/adapter && npx whitewater check-adapter bin/adapter\n',
+  );
+});
+
+test('if a file is in the way, nothing is written', async () => {
+  const folder = folderWith({ 'go.mod': 'mine', 'whitewater-adapter/x': '' });
+  expect(await whitewater(folder, ['init', 'go', '.'])).toEqual({
+    status: 2,
+    out: '',
+    err: `whitewater: this folder already has go.mod, so nothing was written
+hint: name a new folder: npx whitewater init go whitewater-adapter-2\n`,
+  });
+  expect(readdirSync(folder)).toEqual(['go.mod', 'whitewater-adapter']);
+  expect(readFileSync(join(folder, 'go.mod'), 'utf8')).toBe('mine');
+});
+
+test('a link that leads nowhere is in the way, too', async () => {
+  const folder = folderWith({});
+  symlinkSync('elsewhere', join(folder, 'main.go'));
+  expect((await whitewater(folder, ['init', 'go', '.'])).status).toBe(2);
+  expect(readdirSync(folder)).toEqual(['main.go']);
+});
+
+test('other files stay, and a second init changes nothing', async () => {
+  install(GO);
+  const folder = folderWith({ 'whitewater-adapter/notes.txt': 'mine' });
+  const first = await whitewater(folder, ['init', 'go']);
+  expect(first.status).toBe(0);
+  expect(await whitewater(folder, ['init', 'go'])).toEqual(first);
+  expect(readFileSync(join(folder, 'whitewater-adapter/notes.txt'), 'utf8')).toBe('mine');
+});
+
+test.each(['lab', 'lab/below', '.'])('a file where a folder belongs: %s', async (name) => {
+  const folder = folderWith({ lab: 'mine' });
+  const { status, err } = await whitewater(folder, ['init', 'go', name]);
+  expect(status).toBe(2);
+  expect(err).toMatch(/^whitewater: cannot write to .*: a part of the path is not a folder\n/);
+  expect(readdirSync(folder)).toEqual(['lab']);
+});
+
+test.each([
+  [{}, 'there is no `go` on the PATH'],
+  [{ go: 'echo go version go1.9.7 linux/amd64' }, '`go version` says 1.9.7'],
+  [{ go: 'echo 2 errors; exit 1' }, '`go version` does not tell its version'],
+])('a toolchain that does not do is named: %j', async (programs, but) => {
+  install(programs);
+  const folder = folderWith({});
+  const { status, err } = await whitewater(folder, ['init', 'go', '.']);
+  expect(status).toBe(1);
+  expect(err).toBe(
+    `whitewater: the project needs Go 1.22 or newer, but ${but}; get it from https://go.dev/dl\n`,
+  );
+  expect(existsSync(join(folder, 'main.go'))).toBe(true);
+});
+
+test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
+  const { status, err } = await whitewater(folderWith({}), ['init', name]);
+  expect(status).toBe(2);
+  expect(err).toContain('hint: the languages are: go, rust, java, python, typescript\n');
+});
