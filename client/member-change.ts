@@ -52,12 +52,14 @@ export function membersAfter(configuration: Configuration, change: MemberChange)
         staged: without(without(staged, node), by),
       };
     }
-    case 'set':
+    case 'set': {
+      const others = (change.learners ?? learners).filter((id) => !change.voters.includes(id));
       return {
         voters: change.voters,
-        learners: learners.filter((id) => !change.voters.includes(id)),
-        staged: staged.filter((id) => !change.voters.includes(id)),
+        learners: others,
+        staged: staged.filter((id) => others.includes(id)),
       };
+    }
   }
 }
 
@@ -78,9 +80,10 @@ export function isDone(configuration: Configuration, change: MemberChange): bool
     case 'replace':
       return voters.includes(change.by) && !isMember(configuration, change.node);
     case 'set':
-      return (
-        voters.length === new Set(change.voters).size &&
-        change.voters.every((id) => voters.includes(id))
-      );
+      return areSame(voters, change.voters) && areSame(learners, change.learners ?? learners);
   }
+}
+
+function areSame(members: readonly NodeId[], wanted: readonly NodeId[]): boolean {
+  return members.length === new Set(wanted).size && wanted.every((id) => members.includes(id));
 }

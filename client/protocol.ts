@@ -20,7 +20,12 @@ export type MemberChange =
   | { readonly kind: 'add' | 'add-learner' | 'add-then-promote'; readonly node: NodeId }
   | { readonly kind: 'promote' | 'demote' | 'remove'; readonly node: NodeId }
   | { readonly kind: 'replace'; readonly node: NodeId; readonly by: NodeId }
-  | { readonly kind: 'set'; readonly voters: readonly NodeId[] };
+  /** Without `learners`, those stay that do not become voters. */
+  | {
+      readonly kind: 'set';
+      readonly voters: readonly NodeId[];
+      readonly learners?: readonly NodeId[];
+    };
 
 /** What a client requests. Commands and queries are text that the state machine understands. */
 export type Ask =

@@ -27,6 +27,7 @@ import {
   isSameRequest,
   type Library,
   type Raft,
+  unfollowed,
   UNPLACED,
   Unsupported,
   wouldElectItself,
@@ -326,20 +327,6 @@ function ageTransfer({ role, options }: Node): void {
   if (role.kind !== 'leader' || role.transfer === null) return;
   role.transfer.ticks += 1;
   if (role.transfer.ticks > options.electionTimeoutTicksMax) role.transfer = null;
-}
-
-/** An option that changes, although the implementation does not follow it. */
-function unfollowed(
-  before: Options,
-  after: Options,
-  { options }: Implementation,
-): string | undefined {
-  // Twice the shortest timeout stands for the range that a library chooses itself.
-  const isDouble = after.electionTimeoutTicksMax === 2 * after.electionTimeoutTicksMin;
-  const names = (Object.keys(after) as (keyof Options)[]).filter(
-    (name) => name !== 'electionTimeoutTicksMax' || !isDouble,
-  );
-  return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
 }
 
 /** The index of a new entry, if the node has already written it into its log. */

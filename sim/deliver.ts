@@ -179,7 +179,8 @@ function isForFormer(world: World, server: Server, packet: Packet): boolean {
   return true;
 }
 
-function lose(world: World, packet: Packet, reason: LossReason): void {
+/** A packet is gone, which its sender may learn. */
+export function lose(world: World, packet: Packet, reason: LossReason): void {
   reportLoss(world, packet);
   world.network.lose(packet, linkKey(packet.from, packet.to), reason, world.now);
   world.lastFaultAt = world.now;

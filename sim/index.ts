@@ -165,6 +165,7 @@ export {
   ImplementationFailure,
   lacking,
   nameOf,
+  unfollowed,
   Unsupported,
 } from './common/implementation.ts';
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';

@@ -22,6 +22,8 @@ export interface Settings {
   snapshotEvery: number;
   /** Entries it leaves in its log then, for followers that lag a little. */
   snapshotKeep: number;
+  /** Whether hosts do unasked what the manuals of libraries leave to them. Default true. */
+  hostsHelp?: boolean;
 }
 
 /** Their values until a scenario changes them. */
@@ -31,6 +33,7 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   clientRetry: 20,
   snapshotEvery: 0,
   snapshotKeep: 0,
+  hostsHelp: true,
 };
 
 /** How a world begins. */

@@ -69,6 +69,14 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     check.accept('unknown-property', first.span, message, hint);
     return undefined;
   }
+  if (property.ofPeer !== undefined) {
+    const isPeer = second !== undefined && nodeIndex(second.text) !== undefined;
+    if (isPeer && third === undefined && !isMarked(path)) return property.reads;
+    const message = `a leader has one \`${property.name}\` for each peer`;
+    const hint = `name the peer by its number: \`leader.${property.name}.1\``;
+    check.accept('unknown-property', (third ?? second ?? first).span, message, hint);
+    return undefined;
+  }
   if (second !== undefined) {
     check.accept('unknown-property', second.span, `\`${property.name}\` has no parts`);
     return undefined;
@@ -144,13 +152,13 @@ export function explainPath(
   if (isMarked(path)) return { facts: [], cause: null };
   const ids = nodes.slice(0, NODES_EXPLAINED).flatMap((id) => id ?? mostAdvanced(world)?.id ?? []);
   const [first, second] = path.names;
-  const property = second === undefined ? nodeProperty(first?.text ?? '') : undefined;
-  if (isOfCluster(path) || second !== undefined || property?.name === 'data') {
+  const property = nodeProperty(first?.text ?? '');
+  if (isOfCluster(path) || property === undefined || property.name === 'data') {
     const name = (second ?? first)?.text ?? '';
     const key = name.toLowerCase() === 'data' ? null : name;
     return { facts: ids.flatMap((id) => whyValue(world, id, key)), cause: 'replication' };
   }
-  const topic = property?.topic;
+  const { topic } = property;
   if (topic === undefined) return { facts: [], cause: null };
   if (topic === 'members') return { facts: whyMembers(world), cause: 'replication' };
   const facts = ids.flatMap((id) => whyNode(world, id, topic));

@@ -43,6 +43,8 @@ export interface NodeProperty extends Property {
   readonly reads: ReadKind;
   /** Reads it. The term, vote and log of a node that is down are those on its disk. */
   readonly read: (server: Server) => Value;
+  /** Instead, if it has a value for each peer, as in `0.matchIndex.1`. */
+  readonly ofPeer?: (server: Server, peer: number) => Value;
   /** What an implementation must be able to do, so that it can be read. */
   readonly needs?: Capability;
   /** What explains its value. */
@@ -123,6 +125,17 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     topic: 'log',
     read: (server) => entriesOf(server).map(({ term }) => term),
   },
+  ...(['matchIndex', 'nextIndex'] as const).map((name) => ({
+    name,
+    aliases: [name.replace('Index', '')],
+    reads: 'number' as const,
+    help: `the ${name} that a leader has for a peer, as in \`0.${name}.1\``,
+    needs: 'progress' as const,
+    topic: 'log' as const,
+    read: () => undefined,
+    ofPeer: ({ core }: Server, peer: number) =>
+      core?.role.kind === 'leader' ? core.role[name][peer] : undefined,
+  })),
   {
     name: 'config',
     aliases: ['configuration'],

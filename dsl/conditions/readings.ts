@@ -6,7 +6,7 @@ import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { resolved, valueText } from '../syntax/operands.ts';
 import { nodeProperty, type ReadKind, STATE_MACHINE, type Value } from './properties.ts';
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import { NOBODY_WORDS } from '../syntax/vocabulary.ts';
+import { NOBODY_WORDS, nodeIndex } from '../syntax/vocabulary.ts';
 
 /** One node's value; `server` is null for the cluster as a whole. */
 export interface Reading {
@@ -38,6 +38,13 @@ export function readPath(path: Path, scope: Scope): readonly Reading[] {
   if (isMarked(path))
     return [{ server: null, value: world.marked?.get(propertyText(path)) as Value }];
   const servers = nodesOf(path.selector, scope).map((id) => world.node(id));
+  const ofPeer = nodeProperty(first.text)?.ofPeer;
+  if (ofPeer !== undefined && second !== undefined) {
+    return servers.map((server) => ({
+      server,
+      value: ofPeer(server, nodeIndex(second.text) ?? -1),
+    }));
+  }
   if (second !== undefined) {
     return servers.map((server) => ({ server, value: machineValue(server, second.text) }));
   }
@@ -53,8 +60,8 @@ export function readerOf({ names }: Path): ((server: Server) => Value) | undefin
 
 /** The kind of value that a path names. */
 export function kindOf(path: Path): ReadKind {
-  const [first, second] = path.names;
-  if (isOfCluster(path) || second !== undefined || first === undefined) return 'text';
+  const [first] = path.names;
+  if (isOfCluster(path) || first === undefined) return 'text';
   return nodeProperty(first.text)?.reads ?? 'text';
 }
 

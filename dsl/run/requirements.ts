@@ -45,9 +45,15 @@ export function* lacksFor(
     ({ action }) => action.kind !== 'check' || action.isForCore !== true,
   );
   const assumptions = assumptionsOf(statements);
+  let mayBeDown = false;
   for (const [offset, { action, span }] of statements.entries()) {
+    mayBeDown ||= action.kind === 'crash' || action.kind === 'wipe';
+    // A node that is down gets its options as it starts, so only the run can tell.
+    const needs = (kinds.get(action.kind)?.needs?.(action) ?? []).filter(
+      (need) => need !== 'changing-options' || !mayBeDown,
+    );
     yield* at(span, [
-      ...missing(kinds.get(action.kind)?.needs?.(action) ?? []),
+      ...missing(needs),
       lackOfTerms(action, about),
       ...missing(assumptions[offset]),
     ]);
@@ -108,12 +114,11 @@ export function lackForStatement(action: Action, about: Implementation): Lack | 
 }
 
 function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true): Lack | undefined {
-  const { learners = 0, options = {}, logs = [], unsafeRejoin } = setup;
+  const { learners = 0, options = {}, logs = [] } = setup;
   return (
     lackOf(learners > 0 ? ['learners'] : [], about) ??
     lackOfOption(options, about, scales) ??
-    lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
-    lackOf(unsafeRejoin === true ? ['recovery'] : [], about)
+    lackOf(logs.length > 0 ? ['given-logs'] : [], about)
   );
 }
 

@@ -51,6 +51,24 @@ export const diskLoses = statement({
   },
 });
 
+export const diskCompletes = statement({
+  family: 'disks and clocks',
+  syntax: [
+    'disk',
+    { nodes: node },
+    'completes',
+    { count: count('the number of writes', 1, 10_000) },
+    'writes/write',
+  ],
+  help: 'Makes the oldest N writes durable now, even on a slow or full disk.',
+  example: 'disk 0 full\ncampaign 0\nsettle\ndisk 0 completes 1 write',
+  act: ({ nodes, count }, run) => {
+    const writes = numberOf(count, run);
+    const complete = (id: number): boolean => faults.completeWrites(run.world, id, writes);
+    return eachNode([nodes], run, 'runs and has so many writes under way', complete, whyNoWrites);
+  },
+});
+
 export const diskWorks = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'works'],
@@ -59,6 +77,11 @@ export const diskWorks = statement({
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
+
+function whyNoWrites({ id, name, disk }: Server): readonly string[] {
+  if (disk.pending.length > 0) return [`${name} is paused`];
+  return [`${name} has no write left; \`disk ${id} full\` holds writes back from then on`];
+}
 
 function whyNoEntries({ id, disk }: Server): readonly string[] {
   const { snapshot } = disk;

@@ -1,19 +1,32 @@
 import { operators } from '../../sim/index.ts';
-import { askThrough, namedNodes } from '../run/members.ts';
-import { set, statement, through } from '../syntax/index.ts';
+import { askThrough, namedNodes, refusal } from '../run/members.ts';
+import { after, laterValue, set, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 
 export const reconfigure = statement({
   family: 'membership',
-  syntax: ['reconfigure to', { members: set }, { through }],
+  syntax: [
+    'reconfigure to',
+    { members: set },
+    { learners: laterValue(after('with learners/learner', set)) },
+    { through },
+  ],
   help: 'Changes the voters, any number of them in one step.',
-  options: THROUGH,
+  options: { 'with learners {NODE …}': 'also replaces the learners', ...THROUGH },
   example: 'reconfigure to {1 2 3}',
-  needs: () => ['changes', 'joint-consensus'],
-  brings: ({ members }) => [members],
-  ask: ({ members, through }, run) =>
-    askThrough(through, run, (how) => {
-      const voters = namedNodes(members, run);
-      return operators.changeMembers(run.world, { kind: 'set', voters }, how);
-    }),
+  needs: ({ learners }) => [
+    'changes',
+    'joint-consensus',
+    ...(learners ? (['learners'] as const) : []),
+  ],
+  brings: ({ members, learners }) => (learners ? [members, learners] : [members]),
+  ask: ({ members, learners, through }, run) => {
+    const voters = namedNodes(members, run);
+    const others = learners ? { learners: namedNodes(learners, run) } : {};
+    const both = others.learners?.find((id) => voters.includes(id));
+    if (both !== undefined) return refusal(both, 'in one of the two sets', 'a voter is no learner');
+    return askThrough(through, run, (how) =>
+      operators.changeMembers(run.world, { kind: 'set', voters, ...others }, how),
+    );
+  },
 });

@@ -1,20 +1,37 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { eachNode } from '../run/each-node.ts';
 import { numberOf } from '../run/scope.ts';
-import { after, count, nodes, optional, statement } from '../syntax/index.ts';
+import { after, count, laterFlag, nodes, optional, statement } from '../syntax/index.ts';
 
 export const restart = statement({
   family: 'nodes',
-  syntax: ['restart', { nodes }, { after: optional(after('after', count('the delay'))) }],
+  syntax: [
+    'restart',
+    { nodes },
+    { isShorter: laterFlag('with shorter log') },
+    { after: optional(after('after', count('the delay'))) },
+  ],
   help: 'Starts crashed nodes from their disks.',
-  options: { 'after N': 'waits N ticks, while the test continues' },
+  options: {
+    'with shorter log': 'starts a node although its disk has lost entries',
+    'after N': 'waits N ticks, while the test continues',
+  },
   example: 'crash 0\nrestart 0 after 30',
-  act: ({ nodes, after }, run) => {
+  act: ({ nodes, isShorter, after }, run) => {
     const delay = after === null ? 0 : numberOf(after, run);
     const start = (id: number): boolean => faults.restart(run.world, id, delay);
-    return eachNode(nodes, run, 'is down', start, whyRunning);
+    if (isShorter !== true) return eachNode(nodes, run, 'is down', start, whyRunning);
+    const startShorter = (id: number): boolean => faults.acceptLoss(run.world, id) && start(id);
+    return eachNode(nodes, run, 'is down and has lost entries', startShorter, whyNoLoss);
   },
 });
+
+function whyNoLoss(server: Server): readonly string[] {
+  if (server.core !== null) return whyRunning(server);
+  return [
+    `the disk of ${server.name} has lost nothing; write \`disk ${server.id} loses 1 entry\` first`,
+  ];
+}
 
 function whyRunning({ id, incarnation, since }: Server): readonly string[] {
   const state = incarnation > 1 ? `has been running since tick ${since}` : 'never crashed';

@@ -593,7 +593,7 @@ const MESSAGE_HABITS: readonly Habit[] = [
     or: 'to deliver only these, while later ones are still held',
   },
   {
-    wrong: /^drop (?!all\b|next\b|it\b|\d)/i,
+    wrong: /^drop (?!all\b|next\b|it\b|pending\b|\d)/i,
     right: 'drop all ',
     because: 'say how many messages to drop',
     or: (line) => `for every one, or for just one: \`${line.replace('drop all', 'drop next')}\``,

@@ -7,7 +7,7 @@ import {
   type ParserMethod,
   type TokenType,
 } from 'chevrotain';
-import { canonicalName, STATE_MACHINE } from '../conditions/properties.ts';
+import { nodeProperty, canonicalName, STATE_MACHINE } from '../conditions/properties.ts';
 import type {
   Comparison,
   Name,
@@ -131,8 +131,9 @@ export class ValueGrammar extends EmbeddedActionsParser {
     const names: Name[] = [];
     this.AT_LEAST_ONE(() => {
       const isKey = isStateMachine(this.LA(0).image);
+      const isPeer = names.length === 1 && nodeProperty(names[0].text)?.ofPeer !== undefined;
       this.CONSUME(t.Dot);
-      const token = this.CONSUME(t.Word);
+      const token = this.CONSUME(isPeer && this.LA(1).tokenType === t.Numeral ? t.Numeral : t.Word);
       if (isKey) this.authored(token);
       const text = isKey ? undefined : canonicalName(token.image);
       names.push({ text: text ?? token.image, span: t.spanOf(token) });

@@ -71,6 +71,12 @@ export function laterFlag(words: string): Part<boolean> & { readonly isLater: tr
   return { ...flag(words), isLater: true };
 }
 
+/** The same for a value that may be left out. */
+export function laterValue<T>(part: Part<T>): Part<T | null> & { readonly isLater: true } {
+  const whole = optional(part);
+  return { ...whole, leaves: (value, found) => whole.leaves(value ?? null, found), isLater: true };
+}
+
 /**
  * Fixed words and signs. A word with a question mark may be left out. A word can have a synonym, as in `entries/entry`;
  * the first of them is the one that is printed.

@@ -153,7 +153,8 @@ function* corrections(text: string): Generator<Step> {
     CONDITION_WORDS.forEach((word) => words.add(word));
   for (const { 0: word, index } of text.matchAll(/(?<=[ (])[a-z][a-z-]{2,}(?![\w.-])/gi)) {
     const lower = word.toLowerCase();
-    if (words.has(lower) || t.isKeyword(lower)) continue;
+    // A word of another statement is no misspelling, unless only an `s` is missing.
+    if (words.has(lower) || (t.isKeyword(lower) && !words.has(`${lower}s`))) continue;
     const meant = nearest(lower, words);
     if (meant === undefined) continue;
     const changed = text.slice(0, index) + meant + text.slice(index + word.length);

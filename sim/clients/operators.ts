@@ -104,7 +104,7 @@ function newcomersOf(change: MemberChange): readonly NodeId[] {
     case 'replace':
       return [change.by];
     case 'set':
-      return change.voters;
+      return [...change.voters, ...(change.learners ?? [])];
     default:
       return [];
   }

@@ -44,7 +44,7 @@ function changeText(change: MemberChange): string {
     case 'replace':
       return `replace ${endpointName(change.node)} with ${endpointName(change.by)}`;
     case 'set':
-      return `reconfigure to {${change.voters.join(' ')}}`;
+      return `reconfigure to {${change.voters.join(' ')}}${change.learners ? ` with learners {${change.learners.join(' ')}}` : ''}`;
   }
 }
 

@@ -91,6 +91,20 @@ export function leasesAllReads({ can }: Implementation, { leaseReads }: Options)
   return leaseReads && can.has('lease-reads') && !can.has('reads-beside-leases');
 }
 
+/** An option that changes, although the implementation does not follow it. */
+export function unfollowed(
+  before: Options,
+  after: Options,
+  { options }: Implementation,
+): string | undefined {
+  // Twice the shortest timeout stands for the range that a library chooses itself.
+  const isDouble = after.electionTimeoutTicksMax === 2 * after.electionTimeoutTicksMin;
+  const names = (Object.keys(after) as (keyof Options)[]).filter(
+    (name) => name !== 'electionTimeoutTicksMax' || !isDouble,
+  );
+  return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
+}
+
 /** `etcd raft 3.7.0`. */
 export function nameOf({ name, version }: Pick<Implementation, 'name' | 'version'>): string {
   return `${name} ${version}`;

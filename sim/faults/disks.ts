@@ -4,6 +4,7 @@
 import type { LogIndex, NodeId } from '../../core/index.ts';
 import type { DamageKind } from '../server/damage.ts';
 import { damagedEntry } from '../server/disk.ts';
+import { completeDueWrites } from '../server/output-handler.ts';
 import type { Range } from '../common/latency.ts';
 import type { World } from '../world.ts';
 
@@ -26,6 +27,18 @@ export function fillDisk(world: World, id: NodeId): void {
   const { disk } = world.node(id);
   if (disk.fullSince < 0) disk.fullSince = world.now;
   world.noteFault(id, 'disk-full', 'its disk is full');
+}
+
+/** Makes the oldest writes durable now. Returns false when the node does not run, or runs out of writes. */
+export function completeWrites(world: World, id: NodeId, count: number): boolean {
+  const server = world.node(id);
+  for (let done = 0; done < count && !world.halted; done++) {
+    const write = server.disk.pending.at(0);
+    if (write === undefined || !server.isLive) return false;
+    world.noteFault(id, 'disk-completes', 'its disk completes a write');
+    world.guarded(() => completeDueWrites(world, server, -1, write));
+  }
+  return true;
 }
 
 /** Ends every fault of a disk that is not damage: slow, full, failing. */
@@ -107,5 +120,24 @@ export function loseSynced(world: World, id: NodeId, most: number): boolean {
   if (count === 0) return false;
   const what = count === 1 ? 'the last durable entry' : `the last ${count} durable entries`;
   world.noteFault(id, `disk-loses ${count}`, `its disk loses ${what}`);
+  return true;
+}
+
+/**
+ * Lets a node that is down start without the entries that its disk has lost, as on a host that does not
+ * notice. Returns false when it runs, or has lost none.
+ */
+export function acceptLoss(world: World, id: NodeId): boolean {
+  const server = world.node(id);
+  const { disk } = server;
+  if (server.core !== null || !disk.hasLost) return false;
+  const { damage } = disk;
+  disk.format(disk.read());
+  // Other damage is still noticed.
+  damage.keepEntries(disk.base.index, disk.lastIndex);
+  disk.damage = damage;
+  const text = `its host does not notice that the log ends early, at index ${disk.lastIndex}`;
+  world.noteFault(id, 'accept-loss', text);
+  world.note(`${server.name} starts with a shorter log`, 'Raft assumes that durable entries stay');
   return true;
 }

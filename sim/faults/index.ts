@@ -6,6 +6,8 @@ export { clearFaults } from './clear-faults.ts';
 export { setClockRate, stopClock } from './clocks.ts';
 export { cut, heal, isolate, noteEndOfCut, partition } from './cuts.ts';
 export {
+  acceptLoss,
+  completeWrites,
   corrupt,
   corruptRecord,
   corruptStoredEntry,
@@ -28,6 +30,7 @@ export {
 } from './nodes.ts';
 export {
   compact,
+  endHostHelp,
   forget,
   retryReads,
   setLeaderTimeout,
@@ -36,5 +39,13 @@ export {
   startCampaign,
   stepDown,
 } from './node-commands.ts';
-export { addRule, deliverByHand, dropInFlight, endRule, isOnItsWay, release } from './messages.ts';
+export {
+  addRule,
+  deliverByHand,
+  dropInFlight,
+  dropPending,
+  endRule,
+  isOnItsWay,
+  release,
+} from './messages.ts';
 export { electionRound, endFavour, favour, isAhead } from './election.ts';

@@ -1,7 +1,7 @@
 // What a scenario does to single messages: they are caught as they arrive, let go, delivered by
 // hand or dropped.
 
-import { handOver } from '../deliver.ts';
+import { handOver, lose } from '../deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
 import { filterText, matches, type PacketFilter, type Rule } from '../network/network.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
@@ -65,6 +65,20 @@ export function deliverByHand(world: World, filter: PacketFilter): boolean {
     world.eventOrdinal += 1;
     handOver(world, travelling.packet, travelling.cause);
   });
+  return true;
+}
+
+/** Loses all packets that match and are held, clogged or in flight. False when there is none. */
+export function dropPending(world: World, filter: PacketFilter): boolean {
+  if (!isOnItsWay(world, filter)) return false;
+  world.noteFault(WORLD, 'drop-pending', `the network loses ${filterText(filter, Infinity)} now`);
+  const { cause } = world;
+  for (let next = takeByHand(world, filter); next; next = takeByHand(world, filter)) {
+    world.hash.add(next.packet.id);
+    world.cause = next.cause;
+    lose(world, next.packet, 'dropped');
+  }
+  world.cause = cause;
   return true;
 }
 

@@ -11,6 +11,8 @@ import {
   type Options,
 } from '../../core/index.ts';
 import { callNode } from '../call.ts';
+import { WORLD } from '../common/endpoint.ts';
+import { unfollowed, Unsupported } from '../common/implementation.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
@@ -38,6 +40,12 @@ export function compact(world: World, id: NodeId, index: LogIndex): boolean {
     if (server.core === core) compactNow(world, server, core, index);
   });
   return true;
+}
+
+/** From now on, hosts do nothing for their libraries that a test has not asked for. */
+export function endHostHelp(world: World): void {
+  world.settings.hostsHelp = false;
+  world.noteFault(WORLD, 'no-host-help', 'hosts no longer help their nodes unasked');
 }
 
 /** Makes a node campaign now. Returns false when it is not a live node that could. */
@@ -129,6 +137,9 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
   const changed = { ...before, ...options };
   const problems = optionProblems(changed);
   if (problems.length > 0) return problems;
+  const lacking = unfollowed(before, changed, world.raft.about);
+  if (server.core === null && lacking !== undefined)
+    throw new Unsupported(`its \`${lacking}\` cannot change`);
   Object.assign(server.options, options);
   if (server.core !== null) world.raft.setOptions(server.core, completeOptions(changed));
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);

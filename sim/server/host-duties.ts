@@ -32,7 +32,9 @@ export function afterOutput(world: World, server: Server, core: Node): void {
 function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (server.core !== core || core.role.kind !== 'leader') return;
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
+  if (world.settings.hostsHelp === false) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
+  noteHelp(world, server, 'stops it, because it leads although it was removed');
   crashNode(world, server, 'it led, and applied its own removal');
   server.restartAt = world.now + 1;
 }
@@ -45,7 +47,19 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
   const { snapshot, configuration, configurationIndex, lastApplied } = core;
   if (snapshot === null || snapshot.index >= configurationIndex) return;
   const hasAll = membersOf(configuration).every((id) => isMember(snapshot.configuration, id));
-  if (!hasAll && lastApplied >= configurationIndex) snapshotNow(world, server, core);
+  if (hasAll || lastApplied < configurationIndex || world.settings.hostsHelp === false) return;
+  snapshotNow(world, server, core);
+  if (core.snapshot !== snapshot)
+    noteHelp(world, server, 'takes a snapshot that has the new members');
+}
+
+function noteHelp(world: World, { name }: Server, help: string): void {
+  const text = `the host of ${name} ${help}`;
+  world.remark('note', text);
+  world.note(
+    'a host helps unasked',
+    `in tick ${world.now}, ${text}; \`no host help\` turns that off`,
+  );
 }
 
 /** A server that sends a snapshot learns from the connection whether it arrived. */

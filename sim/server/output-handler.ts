@@ -17,6 +17,7 @@ import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
+import type { PendingWrite } from './disk.ts';
 import { afterOutput, beforeConfirming } from './host-duties.ts';
 import { takeNotices } from './notices.ts';
 import { answerApplied, answerInstalled, answerReads, takeReadOutcome } from './request-handler.ts';
@@ -195,12 +196,20 @@ function startWrite(world: World, server: Server, core: Node): void {
   for (const listener of world.on.writing) listener.writing(server, core, write);
 }
 
-/** Completes the writes that are due by `tick`, in order: each may fail, or the node may die before it. */
-export function completeDueWrites(world: World, server: Server, tick: number): void {
+/**
+ * Completes the writes that are due by `tick`, in order: each may fail, or the node may die before it.
+ * The write `forced` is completed even if it is not due, or the disk is full.
+ */
+export function completeDueWrites(
+  world: World,
+  server: Server,
+  tick: number,
+  forced?: PendingWrite,
+): void {
   const { disk } = server;
-  while (server.core !== null && server.pausedSince < 0 && disk.fullSince < 0 && !world.halted) {
+  while (server.core !== null && server.pausedSince < 0 && !world.halted) {
     const next = disk.pending.at(0);
-    if (next === undefined || next.due > tick) return;
+    if (next === undefined || (next !== forced && (next.due > tick || disk.fullSince >= 0))) return;
     world.eventOrdinal += 1;
     if (world.beforeEvent !== null) world.beforeEvent(world.eventOrdinal, null);
     if (disk.pending.at(0) !== next) return;

@@ -164,7 +164,9 @@ describe('a stricter check', () => {
             return { ...output, can: [...(output as HelloAnswer).can, ...can] };
           };
         }, `cluster of 3\nno convergence\nelect 0\ntick 10\n${lines}\ntick 200`);
-      expect(runWith(capability).failure?.finding).toMatchObject({ rule });
+      expect(runWith(capability as HelloAnswer['can'][number]).failure?.finding).toMatchObject({
+        rule,
+      });
       const result = runWith();
       expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
       expect(codesOf(result)).toContain(`unchecked ${gap}`);

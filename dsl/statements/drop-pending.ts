@@ -1,0 +1,22 @@
+import { faults, filterText } from '../../sim/index.ts';
+import { anyUnmatched } from '../run/each-node.ts';
+import { packetFilter } from '../run/links.ts';
+import { filter, statement } from '../syntax/index.ts';
+import { MESSAGES } from './shared-options.ts';
+
+export const dropPending = statement({
+  family: 'network',
+  syntax: ['drop pending', { filter }],
+  help: 'Loses the messages that are held or in flight now, and no later ones.',
+  options: MESSAGES,
+  example: 'campaign 0\ndrop pending from 0 to 1',
+  act: ({ filter }, run) => {
+    const problem = anyUnmatched([filter.from, filter.to], run);
+    if (problem !== undefined) return problem;
+    const packets = packetFilter(filter, run);
+    if (faults.dropPending(run.world, packets)) return undefined;
+    const expected = filterText(packets, Infinity);
+    const observed = 'nothing that fits is held or in flight';
+    return { message: `cannot drop ${expected}: ${observed}`, expected, observed };
+  },
+});

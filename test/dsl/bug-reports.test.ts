@@ -1,0 +1,128 @@
+// What public bug reports say must reach the library, on the core and behind an adapter.
+
+import { describe, expect, test } from 'vitest';
+import type { TestResult } from '../../dsl/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { coreAdapter } from '../protocol/core-adapter.ts';
+import { problems, run } from './helpers.ts';
+
+const LED = 'cluster of 3\nelect 0\nclient a\ntick until all has applied a\n';
+const outcomeOf = ({ verdict, failure, skipped }: TestResult) =>
+  `${verdict} ${failure?.message ?? skipped?.reason ?? ''}`.trim();
+
+describe.each([
+  ['the core', () => undefined],
+  ['an adapter', () => coreAdapter()],
+])('on %s', (_, raft) => {
+  test.each([
+    [
+      'voters and learners change in one step',
+      'reconfigure to {0 1 3} with learners {2}\ntick until 0.settledConfig is {0 1 3}\ncheck 0.learners is {2}\nreconfigure to {0 1 3} with learners {4}\neventually 0.learners is {4} and 4 has a',
+    ],
+    [
+      'a leader shows how far each peer is',
+      'isolate 2\nclient b\ntick until 1 has applied b\ncheck 0.match.1 is 0.lastIndex and 0.match.2 < 0.matchIndex.n1\ncheck 0.next.1 > 0.lastIndex',
+    ],
+    [
+      'pending messages are lost, and later ones are not',
+      'hold append-request with entries\nclient b\ntick until 0 has b\ntick\ndrop pending to 1\ndeliver all\ncheck 2 has b and 1 has not b\nrelease\neventually 1 has b',
+    ],
+    [
+      'a full disk completes one write, and no other',
+      'disk {1 2} full\nclient 1 sends b\ntick 3\nclient 2 sends c\ntick 3\ndisk 1 completes 1 write\ntick 3\ncheck 0 has committed b and not 0 has committed c',
+    ],
+  ])('%s', (_name, lines) => {
+    expect(outcomeOf(run(LED + lines, { raft: raft() }))).toBe('passed');
+  });
+
+  test('a node starts with a shorter log only if the test asks for it', () => {
+    const lost = `${LED}no convergence\ncrash 2\ndisk 2 loses 1 entry\nrestart 2`;
+    expect(outcomeOf(run(`${lost}\ncheck 2.state is corrupt`, { raft: raft() }))).toBe('passed');
+    const shorter = `${lost} with shorter log\ncheck 2.state is follower and 2 has not a`;
+    const result = run(shorter, { raft: raft() });
+    expect(outcomeOf(result)).toBe('passed');
+    expect(result.notes.join()).toContain('n2 starts with a shorter log');
+  });
+});
+
+test.each([
+  ['drop pending vote-request', 'nothing that fits is held or in flight'],
+  ['disk 1 completes 1 write', '`disk 1 full` holds writes back'],
+  ['crash 1\nrestart 1 with shorter log', 'write `disk 1 loses 1 entry` first'],
+  ['reconfigure to {0 1} with learners {1}', 'a voter is no learner'],
+])('`%s` says why it cannot be done', (lines, why) => {
+  const { failure } = run(LED + lines);
+  expect([failure?.message, ...(failure?.why ?? [])].join()).toContain(why);
+});
+
+test.each(['0.match', '0.match.leader', '0.match.1.2'])('`%s` names no peer', (path) => {
+  expect(problems(`cluster of 3\ncheck ${path} is 1`)).toHaveLength(1);
+});
+
+describe('a library that cannot change options while it runs', () => {
+  const starts: Call<'start'>[] = [];
+  const create = () => {
+    const answer = createDesign('required-calls');
+    return (call: Call) => {
+      if (call.call === 'start') starts.push(call);
+      return answer(call);
+    };
+  };
+  const runOnIt = (text: string) =>
+    outcomeOf(run(text, { raft: new Adapter(() => connectionTo(create)) }));
+
+  test('gets them as it starts again', () => {
+    expect(runOnIt('cluster of 3\ncrash 1\nset 1.heartbeat to 2\nrestart 1')).toBe('passed');
+    expect(starts.some(({ id, options }) => id === 1 && options.heartbeatTicks === 2)).toBe(true);
+  });
+
+  test.each([
+    ['set 0.heartbeat to 2', 'it cannot change options while it runs'],
+    ['set 1.maxLeaderTicks to 50', 'its `maxLeaderTicks` cannot change'],
+  ])('skips `%s`', (line, reason) => {
+    expect(runOnIt(`cluster of 3\ncrash 1\n${line}`)).toBe(`skipped ${reason}`);
+  });
+
+  test('starts with an empty disk if the test asks for it', () => {
+    const text = 'cluster of 3 with unsafe rejoin\nwipe 2\nrestart 2\ncheck 2.state is follower';
+    expect(runOnIt(text)).toBe('passed');
+  });
+});
+
+describe('the help of a host', () => {
+  /** Its members count once they are applied, as far as the host knows. */
+  function countsOnApply() {
+    const answer = createDesign('paper');
+    return (call: Call) => {
+      if (call.call !== 'hello') return answer(call);
+      const hello = answer(call) as HelloAnswer;
+      return { ...hello, contract: { ...hello.contract, configuration: 'apply' } };
+    };
+  }
+
+  test.each([
+    [
+      'takes a snapshot',
+      countsOnApply,
+      'snapshot 0\nmark 0\nadd 3 as learner\ntick 20',
+      '0.snapshotIndex > marked.snapshotIndex',
+    ],
+    ['stops it', () => createDesign('keeps-leading'), 'remove 0\ntick 15', '0.state is not leader'],
+  ])('is named if it %s, and can be turned off', (help, create, lines, effect) => {
+    const runWith = (text: string) =>
+      run(`${LED}no convergence\n${text}`, {
+        raft: new Adapter(() => connectionTo(create)),
+        trace: true,
+      });
+    const helped = runWith(`${lines}\ncheck ${effect}`);
+    expect(outcomeOf(helped)).toBe('passed');
+    expect(helped.notes.join()).toContain(`the host of n0 ${help}`);
+    expect(helped.trace?.some(({ text }) => text.includes(`the host of n0 ${help}`))).toBe(true);
+    const alone = runWith(`no host help\n${lines}\ncheck not ${effect}`);
+    expect([outcomeOf(alone), alone.notes.join()]).toEqual([
+      'passed',
+      expect.not.stringContaining('host'),
+    ]);
+  });
+});
