@@ -13,16 +13,34 @@ const EVENTS_PER_LINK = 10;
 /** Events that a node may need to catch up, for each entry and each character of a snapshot. */
 const EVENTS_PER_PIECE = 10;
 
-/** Leaves a tick in the middle, from wherever it goes in circles. */
-export class EndlessTick extends Error {}
+/** Entries that each tick, election and request may add to a log. A request may arrive several times. */
+const ENTRIES_PER_CAUSE = 10;
+/** How many messages a report reads, and how far ahead it looks for a sample of more. */
+const LISTED_MAX = 100_000;
+const SAMPLE_TICKS = 60;
+/** Ticks between two looks at the logs of a quiet cluster. */
+const LOG_INTERVAL = 16;
 
-/** Leaves a call of a node whose output grows without end. */
-export class EndlessCall extends Error {}
+/** Leaves a call or a tick in the middle, from wherever it goes in circles. */
+export class BoundReached extends Error {
+  /** Reports what grew. */
+  readonly report: (world: World) => void;
+
+  constructor(report: BoundReached['report']) {
+    super('a run has reached a bound');
+    this.report = report;
+  }
+}
+
+/** Called for each packet. Errors: throws long after a flood has begun that only the end of its tick would show. */
+export function checkInFlight({ network }: World): void {
+  if (network.wheel.count > 2 * IN_FLIGHT_MAX) throw new BoundReached(reportFlood);
+}
 
 /** Called when the output of one call is long. Errors: throws if nothing explains its length. */
 export function checkOutput(world: World, count: number): void {
   // A node may answer every request so far, and send each peer all that it has, piece by piece.
-  if (count > world.lastMessageId + catchUpEvents(world)) throw new EndlessCall();
+  if (count > world.lastMessageId + catchUpEvents(world)) throw new BoundReached(reportEndlessCall);
 }
 
 /** The number of the last event that the next tick may have. */
@@ -33,7 +51,7 @@ export function eventsAllowed(world: World): number {
 /** Called when a tick has had the events that it was allowed. Errors: throws unless it can have more. */
 export function extendTick(world: World): void {
   const most = Math.min(world.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
-  if (most <= world.eventsMax) throw new EndlessTick();
+  if (most <= world.eventsMax) throw new BoundReached(reportEndlessTick);
   world.eventsMax = most;
 }
 
@@ -44,6 +62,25 @@ export function checkTraffic(world: World): void {
   world.surplusEvents = Math.max(0, world.surplusEvents + world.eventOrdinal - usualEvents(world));
   const excess = world.surplusEvents - spareEvents;
   if (count > IN_FLIGHT_MAX || (excess > 0 && excess > catchUpEvents(world))) reportFlood(world);
+  else if (world.surplusEvents > 0 || world.now % LOG_INTERVAL === 0) checkLogs(world);
+}
+
+/** Entries explain events, so something must explain the entries. */
+function checkLogs(world: World): void {
+  const { now, nodes, checker, entriesAsked, edition } = world;
+  const most = edition.spareEvents + ENTRIES_PER_CAUSE * (now + checker.elections + entriesAsked);
+  for (const { id, name, core } of nodes) {
+    if (core === null || core.log.lastIndex <= most) continue;
+    const count = grouped(core.log.lastIndex);
+    return world.reportViolation({
+      property: 'assertion',
+      rule: 'endless-log',
+      node: id,
+      message: `a log grows without end: ${name} has ${count} entries after tick ${now}`,
+      expected: `at most ${grouped(most)} entries, which the requests and elections so far can explain`,
+      observed: `${count} entries`,
+    });
+  }
 }
 
 function usualEvents({ nodes, clients }: World): number {
@@ -57,7 +94,7 @@ function catchUpEvents({ nodes }: World): number {
   return EVENTS_PER_PIECE * nodes.length * (1 + Math.max(...pieces));
 }
 
-export function reportEndlessCall(world: World): void {
+function reportEndlessCall(world: World): void {
   const { messages, messagesAfterWrite, committed, reads, events } = world.out;
   const sent = [...messages, ...messagesAfterWrite];
   const [[what, count]] = Object.entries({
@@ -74,7 +111,7 @@ export function reportEndlessCall(world: World): void {
   });
 }
 
-export function reportEndlessTick(world: World): void {
+function reportEndlessTick(world: World): void {
   const most = grouped(world.eventsMax);
   report(world, inFlight(world), {
     rule: 'endless-tick',
@@ -99,14 +136,16 @@ function reportFlood(world: World): void {
   const count = grouped(world.network.wheel.count);
   report(world, inFlight(world), {
     rule: 'flood',
-    message: `messages multiply without end: ${count} are in flight after tick ${world.now}`,
+    message: `messages multiply without end: ${count} are in flight in tick ${world.now}`,
     expected: 'no message that causes more than one other again and again',
     observed: `${count} messages in flight`,
   });
 }
 
-function inFlight({ network, now }: World): Packet[] {
-  return network.wheel.list(now).map(({ travelling }) => travelling.packet);
+/** Of very many packets, those that are due next are enough to name the most frequent one. */
+function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
+  if (wheel.count > LISTED_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
+  return wheel.list(now).map(({ travelling }) => travelling.packet);
 }
 
 function report(world: World, packets: readonly Packet[], words: Words): void {

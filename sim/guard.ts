@@ -2,7 +2,7 @@
 // violation, and so does work that does not end. A world can also go on past what is known.
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
-import { EndlessCall, EndlessTick, reportEndlessCall, reportEndlessTick } from './bounds.ts';
+import { BoundReached } from './bounds.ts';
 import { WORLD } from './common/endpoint.ts';
 import { crashFacts, findingOf, matchesFinding } from './common/finding.ts';
 import { levelOf, propertyOf } from './common/properties.ts';
@@ -14,8 +14,7 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
   try {
     return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
-    if (error instanceof EndlessTick) return void reportEndlessTick(world);
-    if (error instanceof EndlessCall) return void reportEndlessCall(world);
+    if (error instanceof BoundReached) return void error.report(world);
     if (!(error instanceof AssertionFailure)) throw error;
     world.out.clear();
     world.reportViolation({

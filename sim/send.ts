@@ -1,5 +1,6 @@
 // Packets leave: they get an id, listeners see them, and the network takes or loses them.
 
+import { checkInFlight } from './bounds.ts';
 import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import { linkKey, type Sending } from './network/network.ts';
@@ -12,6 +13,7 @@ export function send(world: World, packet: Packet): void {
   const { cause, on } = world;
   if (kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver(packet);
   else if (packet.id === 0) packet.id = world.nextMessageId();
+  if (kind === 'client-request') world.entriesAsked += 1;
   if (!world.isFast || !tellChecks(world, packet)) {
     for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
   }
@@ -33,6 +35,7 @@ function tellChecks({ listeners, nodes }: World, packet: Packet): boolean {
 export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpoint): void {
   const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
   if (sending !== 'once') divert(world, packet, sending);
+  checkInFlight(world);
 }
 
 function divert(world: World, packet: Packet, sending: Exclude<Sending, 'once'>): void {

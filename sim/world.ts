@@ -121,6 +121,8 @@ export class World implements WorldView {
   readonly eventsPerTick: number;
   /** Events that the last ticks have had beyond what is usual. */
   surplusEvents = 0;
+  /** Entries that came from outside: the first logs, requests of clients, and direct proposals. */
+  entriesAsked = 0;
   /** Events that the present tick may have; between two ticks a scenario may do as much as it likes. */
   eventsMax = NEVER;
   /** Called around events by whatever drives the world. Not part of its state; a copy has none. */
@@ -171,6 +173,7 @@ export class World implements WorldView {
 
   private begin(): void {
     formatDisks(this.nodes, this.setup.logs ?? []);
+    for (const { disk } of this.nodes) this.entriesAsked += disk.lastIndex;
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
     try {
@@ -393,6 +396,7 @@ export class World implements WorldView {
     copy.cause = this.cause;
     copy.eventOrdinal = this.eventOrdinal;
     copy.surplusEvents = this.surplusEvents;
+    copy.entriesAsked = this.entriesAsked;
     copy.lastMessageId = this.lastMessageId;
     return copy;
   }

@@ -1,7 +1,8 @@
 // A run ends even if a bug makes nodes send messages without end.
 
 import { describe, expect, it } from 'vitest';
-import { World, type WorldSetup } from '../../sim/index.ts';
+import { propose } from '../../core/index.ts';
+import { CORE, World, type WorldSetup } from '../../sim/index.ts';
 import { parseFile, runTest, TestRun } from '../../dsl/index.ts';
 
 /** Sends every message again in the tick in which it arrives, without end. */
@@ -68,9 +69,7 @@ it('a run whose messages multiply from tick to tick ends before memory is full',
   };
   const { violation, now } = untilHalted(world);
   expect(violation?.message).toMatch(
-    new RegExp(
-      `^messages multiply without end: [1-9],\\d{3},\\d{3} are in flight after tick ${now}$`,
-    ),
+    new RegExp(`^messages multiply without end: [1-9],\\d{3},\\d{3} are in flight in tick ${now}$`),
   );
 });
 
@@ -120,6 +119,19 @@ it.each([false, true])('a call that sends without end is named, also if lenient:
   });
 });
 
+it('a flood ends within its tick', () => {
+  const world = new World({ nodes: 3, seed: '1' });
+  const { wheel } = world.network;
+  world.onArrival = (message) => {
+    while (wheel.count < 2_000_000) wheel.put(message, -1, world.now + 1, world.now);
+    return false;
+  };
+  expect(untilHalted(world).violation).toMatchObject({
+    rule: 'flood',
+    observed: '2,000,001 messages in flight',
+  });
+});
+
 describe('in edition 0.6', () => {
   const testOf = (text: string) =>
     parseFile('a.raft', `edition 0.6\ncluster of 3\n${text}\n`, { read: () => undefined }).tests[0];
@@ -137,6 +149,30 @@ describe('in edition 0.6', () => {
       return true;
     };
     expect(untilHalted(world).violation?.rule).toBe('flood');
+  });
+
+  it('a log that grows with every acknowledgement is named', () => {
+    const step: typeof CORE.step = (node, message, out) => {
+      CORE.step(node, message, out);
+      if (message.kind === 'append-response') propose(node, 'a', { client: 0, sequence: 0 }, out);
+    };
+    const options = { inflightMax: 64 };
+    const raft = { ...CORE, step };
+    const world = new World({ nodes: 3, seed: '1', edition: '0.6', options, raft });
+    while (!world.halted && world.now < 2000) world.tick();
+    expect(world.violation?.message).toMatch(/^a log grows without end: n\d has 2\d,\d+ entries/);
+  });
+
+  it('a program may propose any number of entries at once', () => {
+    const world = new World({ nodes: 1, seed: '1', edition: '0.6' });
+    while (world.leader() === undefined) world.tick();
+    const leader = world.leader()!;
+    for (let count = 0; count < 30_000; count++) {
+      const request = { client: 0, sequence: 0 };
+      world.call(leader, leader.core, (out) => propose(leader.core, 'a', request, out));
+    }
+    for (let tick = 0; tick < 20; tick++) world.tick();
+    expect([leader.core.commitIndex > 30_000, world.violation]).toEqual([true, undefined]);
   });
 
   it('a plan ends at a `settle` that gives up', () => {

@@ -1,0 +1,37 @@
+// A planted bug that loops inside one call of the core ends its run, and is named.
+
+import { expect, it } from 'vitest';
+import { plantBug } from '../../tools/planting/index.ts';
+import { runText } from './planted.ts';
+
+const edits = [
+  ['core/log.ts', ': this.entryAt(index)?.term;', ': (this.entryAt(index)?.term ?? 0);'],
+  [
+    'core/log.ts',
+    'first = from - this.baseIndex - 1;',
+    'first = Math.max(0, from - this.baseIndex - 1);',
+  ],
+  [
+    'core/snapshot-sending.ts',
+    'nextIndex <= node.log.baseIndex;',
+    'node.log.termAt(nextIndex - 1) === undefined;',
+  ],
+].map(([file, find, replace]) => ({ file, find, replace }));
+
+it.each(['0.5', '0.6'])(
+  'a leader that sends without end is a finding in edition %s',
+  async (edition) => {
+    const engine = await plantBug({
+      id: 'compacted-prev-term-as-zero',
+      category: 'replication',
+      property: 'assertion',
+      summary: 'The term of an entry that is no longer there is 0.',
+      source: 'paper section 7',
+      edits,
+    });
+    const text = `edition ${edition}\ncluster of 3 with logs [1] [1] []\nset snapshot.every to 1\n`;
+    expect(runText(engine, text).failure?.message).toMatch(
+      /^a call of a node does not end: its list of messages has grown to [\d,]+$/,
+    );
+  },
+);
