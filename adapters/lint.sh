@@ -29,6 +29,23 @@ lint_rust() {
   done
 }
 
+lint_java() {
+  local tools=$PWD/../.whitewater/java config=java/src/test/lint quick=-XX:TieredStopAtLevel=1 files
+  mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*' -not -name Protocol.java)
+  if [[ ! $tools -nt $config/pom.xml ]]; then
+    rm -rf "$tools"
+    mvn -q -B -f $config org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
+      -DoutputDirectory="$tools"
+  fi
+  if ! java $quick -jar "$tools"/google-java-format-*.jar --dry-run --set-exit-if-changed "${files[@]}"; then
+    echo 'not formatted; in adapters/, type: java -jar ../.whitewater/java/google-java-format-*.jar -i FILE' >&2
+    return 1
+  fi
+  java $quick -cp "$tools/*" com.puppycrawl.tools.checkstyle.Main -c $config/checkstyle.xml "${files[@]}"
+  javac -J$quick -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes" \
+    -cp "microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
+}
+
 lint_python() {
   local tools=../.whitewater/python
   [[ -x $tools/bin/pip ]] || python3 -m venv "$tools"
@@ -43,10 +60,10 @@ lint_javascript() {
   ../node_modules/.bin/tsc -p javascript --noEmit
 }
 
-(($# > 0)) || set -- go rust python javascript
+(($# > 0)) || set -- go rust java python javascript
 for language; do
   if ! declare -F "lint_$language" >/dev/null; then
-    echo "there is no language $language; name go, rust, python or javascript" >&2
+    echo "there is no language $language; name go, rust, java, python or javascript" >&2
     exit 2
   fi
   "lint_$language"

@@ -91,6 +91,7 @@ function capabilitiesOf(
   if (contract.terms !== 'mapped' && contract.firstEntry !== 'members') all.add('given-logs');
   if (!contract.rpcTimeout) all.add('pipelining');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
+  if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');
   if (contract.removedNodes === 'told') all.add('telling-removed');
   if (contract.snapshots !== 'library' && all.has('snapshots')) all.add('exact-snapshots');
   return all;

@@ -373,6 +373,10 @@ export const HelloAnswerSchema = object(
             ['reusable', 'never-reused'],
             'Whether a removed node can be added again. Default `reusable`.',
           ),
+          demotions: choice(
+            ['possible', 'impossible'],
+            'Whether a voter can become a learner. Default `possible`.',
+          ),
           commitQuorum: choice(
             ['majority', 'half'],
             'With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`.',

@@ -8,7 +8,7 @@ export const demote = statement({
   help: 'Makes a voter a learner.',
   options: THROUGH,
   example: 'demote 2',
-  needs: () => ['changes', 'learners'],
+  needs: () => ['changes', 'learners', 'demotions'],
   ask: ({ node, through }, run) =>
     changeMembers(node, through, run, (id) => ({ kind: 'demote', node: id })),
 });

@@ -44,6 +44,7 @@ export const CAPABILITIES = {
   'given-logs': 'start with an empty or a made-up log',
   pipelining: 'send a peer another message while one is unanswered',
   'reused-ids': 'add a node again that was removed',
+  demotions: 'make a voter a learner',
   'telling-removed': 'tell a node that it was removed',
   'exact-snapshots': 'take snapshots and compact its log exactly as told',
   'single-changes': 'be limited to changes of one voter',

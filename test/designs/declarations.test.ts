@@ -27,6 +27,7 @@ const TRUTHS: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
   },
   'contract.removedNodes': { paper: 'not-told', 'tells-removed': 'told' },
   'contract.ids': { paper: 'reusable', 'fresh-ids': 'never-reused' },
+  'contract.demotions': { paper: 'possible', 'no-demotions': 'impossible' },
   'contract.commitQuorum': { paper: 'majority', 'half-commits': 'half' },
   'contract.joiners': { paper: 'first-members', 'empty-joiners': 'empty' },
   'contract.firstEntry': { paper: 'none', 'first-entry': 'members' },

@@ -21,6 +21,7 @@ type Contract struct {
 	RemovedLeader        string `json:"removedLeader,omitempty"`
 	RemovedNodes         string `json:"removedNodes,omitempty"`
 	IDs                  string `json:"ids,omitempty"`
+	Demotions            string `json:"demotions,omitempty"`
 	CommitQuorum         string `json:"commitQuorum,omitempty"`
 	Joiners              string `json:"joiners,omitempty"`
 	FirstEntry           string `json:"firstEntry,omitempty"`

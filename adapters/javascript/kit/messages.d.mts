@@ -348,6 +348,8 @@ export interface Contract {
   removedNodes?: 'not-told' | 'told';
   /** Whether a removed node can be added again. Default `reusable`. */
   ids?: 'reusable' | 'never-reused';
+  /** Whether a voter can become a learner. Default `possible`. */
+  demotions?: 'possible' | 'impossible';
   /** With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`. */
   commitQuorum?: 'majority' | 'half';
   /**

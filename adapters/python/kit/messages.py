@@ -329,6 +329,8 @@ class Contract(TypedDict, total=False):
     removedNodes: Literal["not-told", "told"]
     # Whether a removed node can be added again. Default `reusable`.
     ids: Literal["reusable", "never-reused"]
+    # Whether a voter can become a learner. Default `possible`.
+    demotions: Literal["possible", "impossible"]
     # With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`.
     commitQuorum: Literal["majority", "half"]
     # Whether a node that joins starts with the first members, or with none. Default

@@ -18,6 +18,7 @@ const DEFAULTS: { readonly contract: Contract; readonly fixed: Fixed } = {
     removedLeader: 'steps-down',
     removedNodes: 'not-told',
     ids: 'reusable',
+    demotions: 'possible',
     commitQuorum: 'majority',
     joiners: 'first-members',
     firstEntry: 'none',

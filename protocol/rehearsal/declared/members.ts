@@ -128,6 +128,16 @@ export const DECLARED_MEMBERS: readonly Conversation[] = [
       return { value: 'reusable', because: `n${id} was added again`, allows: () => true };
     }),
   }),
+  declaration('demotions', {
+    says: 'whether a voter can become a learner',
+    needs: ['changes', 'learners'],
+    watch: withCommit((cluster, leader, [id]) => {
+      const refusal = askForChange(cluster, leader, { ...without(cluster, id), learners: [id] });
+      return refusal === undefined
+        ? { value: 'possible', because: `the leader agreed to make n${id} a learner` }
+        : { value: 'impossible', because: `the leader refused that for n${id}: ${refusal}` };
+    }),
+  }),
 ];
 
 /** Whether a node learns of its removal, if it is cut off until so many ticks after the commit. */

@@ -41,6 +41,8 @@ function change(node: Node, leader: Leader, target: Members): string | undefined
   if (!isSettled(node, leader) || isJoint(members)) return 'earlier entries must commit first';
   if (target.voters.length === 0) return 'no voter would be left';
   if (retired.some((id) => isMember(target, id))) return 'an id cannot be used again';
+  const demotes = members.voters.some((id) => target.learners?.includes(id));
+  if (demotes && node.on.has('no-demotions')) return 'a voter cannot become a learner';
   const changed = [...members.voters, ...target.voters].filter(
     (id) => isVoter(members, id) !== isVoter(target, id),
   );

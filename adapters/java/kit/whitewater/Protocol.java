@@ -386,6 +386,11 @@ public final class Protocol {
       @SerializedName("never-reused") NEVER_REUSED,
     }
 
+    public enum Demotions {
+      @SerializedName("possible") POSSIBLE,
+      @SerializedName("impossible") IMPOSSIBLE,
+    }
+
     public enum CommitQuorum {
       @SerializedName("majority") MAJORITY,
       @SerializedName("half") HALF,
@@ -437,6 +442,9 @@ public final class Protocol {
 
     /** Whether a removed node can be added again. Default {@code reusable}. */
     public Ids ids;
+
+    /** Whether a voter can become a learner. Default {@code possible}. */
+    public Demotions demotions;
 
     /**
      * With {@code half}, 2 of 4 voters commit, while an election needs 3. Default {@code
@@ -504,6 +512,11 @@ public final class Protocol {
 
     public Contract ids(Ids ids) {
       this.ids = ids;
+      return this;
+    }
+
+    public Contract demotions(Demotions demotions) {
+      this.demotions = demotions;
       return this;
     }
 

@@ -103,6 +103,8 @@ pub struct Contract {
     #[serde(default, skip_serializing_if = "is_default")]
     pub ids: Option<Ids>,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub demotions: Option<Demotions>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub commit_quorum: Option<CommitQuorum>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub joiners: Option<Joiners>,
@@ -159,6 +161,14 @@ pub enum RemovedNodes {
 pub enum Ids {
     Reusable,
     NeverReused,
+}
+
+/// Whether a voter can become a learner.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Demotions {
+    Possible,
+    Impossible,
 }
 
 /// How many voters commit an entry.

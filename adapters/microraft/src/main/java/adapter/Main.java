@@ -44,6 +44,7 @@ public final class Main {
             .configuration(Contract.Configuration.APPEND)
             .commitQuorum(Contract.CommitQuorum.HALF)
             .ids(Contract.Ids.NEVER_REUSED)
+            .demotions(Contract.Demotions.IMPOSSIBLE)
             .snapshots(Contract.Snapshots.LIBRARY);
     Adapter.run(
         new About(2, "MicroRaft", "0.9", can, options)
