@@ -2,10 +2,10 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { TotalsReporter } from './test/project/totals-reporter.ts';
 
-// `--mode long` runs the sweeps that take too long for `npm test`.
+// `--mode long` runs the sweeps that take too long for `npm test`, and `--mode queue` the tests that need Redis.
 export default defineConfig(({ mode }) => ({
   test: {
-    include: [mode === 'long' ? 'test/**/*.long.ts' : 'test/**/*.test.ts'],
+    include: [`test/**/*.${mode === 'long' || mode === 'queue' ? mode : 'test'}.ts`],
     pool: 'threads',
     // Loading the modules anew for each file would take a third of the time.
     isolate: false,

@@ -21,12 +21,17 @@ export async function explain(error: unknown, write: (text: string) => void): Pr
   if (error instanceof UsageError) {
     const hint = error.hint.map((line, at) => (at === 0 ? `hint: ${line}` : line));
     const lines = [`whitewater: ${error.message}`, ...hint].map(printable);
-    write(`${lines.join('\n')}\n`);
+    write(`${lines.map(withoutPassword).join('\n')}\n`);
     return EXIT.usage;
   }
   write(`whitewater: internal error: ${printable(sentenceOf(error))}\n${REPORT}\n`);
   if (wantsStacks() && error instanceof Error) write(`${error.stack ?? ''}\n`);
   return EXIT.internal;
+}
+
+/** The URL of a queue may be quoted as an unknown word. The placeholder in our own hints stays. */
+function withoutPassword(line: string): string {
+  return line.replace(/(rediss?:\/\/)(?!HOST|\w*:PASSWORD@)\S*@/gi, '$1***@');
 }
 
 function sentenceOf(error: unknown): string {

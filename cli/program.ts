@@ -25,6 +25,8 @@ import {
   htmlFile,
   htmlOption,
   knownOption,
+  queueOption,
+  queueTimeoutOption,
   stderrOption,
   traceFile,
   updateKnownOption,
@@ -157,7 +159,17 @@ Examples:
   whitewater fuzz --minutes 10 --seed random
   whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
   whitewater fuzz --coverage --runs 10000
-  whitewater fuzz --runs 80000 --shard 2/8 --out shard-2`;
+  whitewater fuzz --runs 80000 --shard 2/8 --out shard-2
+  whitewater fuzz --runs 1000000 --queue redis://queue.example`;
+
+const WORKER_HELP = `
+A worker serves all campaigns of \`fuzz --queue\` that have its version and its
+implementation. Start and stop it at any time. It needs the packages bullmq and
+ioredis.
+
+Examples:
+  whitewater worker --queue redis://queue.example
+  whitewater worker --queue redis://queue.example --adapter ./my-adapter`;
 
 const MERGE_HELP = `
 The totals, hash, findings and exit status are those of the same campaign on one
@@ -389,6 +401,8 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
     .addOption(htmlOption())
     .option('--shard <part>', 'make only a part of the runs, such as 2/8, for `merge`')
+    .addOption(queueOption('let the workers of this Redis make the runs').conflicts('shard'))
+    .addOption(queueTimeoutOption('how long Redis, or all workers, may be away'))
     .option('--fresh', 'start again instead of continuing')
     .option('--bail', 'stop at the first run that fails')
     .option('--no-shrink', 'save complete runs only')
@@ -448,6 +462,22 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .action(async (folders, typed) => {
       const { mergeCommand } = await import('./shards/merge.ts');
       onStatus(await mergeCommand(folders, typed, host));
+    });
+  program
+    .command('worker')
+    .description('make the runs of campaigns from a queue')
+    .addOption(queueOption('the Redis server'))
+    .addOption(queueTimeoutOption('that of the campaigns; a lock lasts a sixth of it'))
+    .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .option('--json', 'print one JSON object per line')
+    .addOption(stderrOption())
+    .addHelpText('after', WORKER_HELP)
+    .action(async (typed) => {
+      const { workerCommand } = await import('./fleet/worker.ts');
+      onStatus(await workerCommand(typed, host));
     });
   program
     .command('replay')

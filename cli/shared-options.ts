@@ -1,7 +1,7 @@
 // Options that several commands have.
 
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { nonEmpty } from './commander.ts';
+import { nonEmpty, wholeNumber } from './commander.ts';
 
 export function knownOption() {
   return new Option('--known <file>', 'accept the findings that this file lists').argParser(
@@ -25,6 +25,16 @@ export function callsOption() {
     '--calls-out <file>',
     'save the adapter’s calls in the first failure, or else in the last run',
   ).argParser(traceFile);
+}
+
+export function queueOption(help: string) {
+  return new Option('--queue [url]', `${help} (without a URL: $WHITEWATER_QUEUE)`);
+}
+
+export function queueTimeoutOption(help: string) {
+  return new Option('--queue-timeout <seconds>', `${help} (default: 60)`).argParser(
+    wholeNumber(1, 1e6),
+  );
 }
 
 export function causeOption() {

@@ -1,14 +1,19 @@
 // A thread of a campaign: does its tasks on an engine that it loads once.
 
 import { loadModules, type Modules } from '../../system/engine-loader.ts';
+import type { KnownPattern } from '../../system/known/match.ts';
 import { type Pulse, serve } from '../../system/workers/index.ts';
 import { type Asked, doTask } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
+/** Those of the current task, because a worker on a queue serves several campaigns. */
+const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
 export default serve(async (asked: Asked, pulse: Pulse) => {
   isStopped = () => pulse.isStopped;
-  modules ??= loadModules(asked.tested, undefined, () => isStopped());
+  patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
+  const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
+  modules ??= loadModules(tested, undefined, () => isStopped());
   return doTask(await modules, asked, pulse);
 });

@@ -1,11 +1,13 @@
 // `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
 
+import { randomUUID } from 'node:crypto';
 import { engineOf } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { counted, grouped, printable } from '../../view/index.ts';
 import { typedLine } from '../command-line.ts';
+import type { Fleet } from '../fleet/attach.ts';
 import { type Campaign, CampaignFolder } from './campaign.ts';
 import { conduct } from './conduct.ts';
 import { localExaminer } from './examiner.ts';
@@ -14,7 +16,7 @@ import type { Progress } from './progress-file.ts';
 import { campaignReporter } from './reporters.ts';
 import { loadSubject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
-import { type Setup, THREADS } from './workers.ts';
+import { type Setup, spareWorker, THREADS } from './workers.ts';
 
 /** Runs a campaign, or goes on with one that was interrupted. */
 export async function fuzzCommand(
@@ -24,14 +26,16 @@ export async function fuzzCommand(
 ): Promise<ExitStatus> {
   // The edition is only that of the runs. Saved failures keep their own.
   const { edition, ...options } = readFuzzOptions(typed);
-  const { seed, profile, overrides, coverage = false, bail = false, jobs, shard } = options;
+  const { seed, profile, overrides, coverage = false, bail = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
   const subject = await loadSubject(options, host, setup);
   const { modules, tested } = subject;
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names };
   const share = shard && { ...shard, runs: options.runs };
   const folder = new CampaignFolder(options.out, host.folder, settings, share);
-  const before = folder.load({ edition, fresh: options.fresh });
+  const loaded = folder.load({ edition, fresh: options.fresh });
+  const { instance = randomUUID() } = loaded;
+  const before = queue === undefined ? loaded : { ...loaded, instance };
   const campaign: Campaign = { version: packageVersion(), edition: before.edition, ...settings };
   const warnings = options.fresh ? [] : folder.warnings();
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
@@ -39,24 +43,34 @@ export async function fuzzCommand(
   const command = typedLine('npx whitewater fuzz', {
     ...typed,
     seed,
+    queue: queue?.again,
     fresh: undefined,
     cause: typed.cause === false ? false : undefined,
     shrink: typed.shrink === false ? false : undefined,
   });
   const reporter = campaignReporter(options, engineOf(modules), host);
   const signal = host.interrupted;
-  const workers = setup.openWorkers(jobs, tested, signal);
-  const auditors = audit ? setup.openWorkers(jobs, tested, signal) : null;
+  const workers = queue
+    ? spareWorker(setup, tested, signal)
+    : setup.openWorkers(jobs, tested, signal);
+  const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
+  let fleet: Fleet | undefined;
   try {
     const examiner = await localExaminer(subject, { campaign, options, workers, host });
-    const runner = new ThreadRunner({ campaign, bail }, { workers, auditors, jobs, signal });
-    const tools = { campaign, options, host, folder, reporter, runner, examiner, command };
+    const tools = { campaign, options, host, folder, reporter, examiner, command };
+    // Loaded only now, so that a plain campaign starts without them.
+    fleet =
+      queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));
     const saveShard =
       shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
+    const runner =
+      fleet?.runner ?? new ThreadRunner({ campaign, bail }, { workers, auditors, jobs, signal });
     reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
-    return await conduct({ ...tools, journal: folder, saveShard }, before);
+    fleet?.greet();
+    return await conduct({ ...tools, runner, journal: folder, saveShard }, before);
   } finally {
     modules.raft?.end();
+    await fleet?.close();
     await workers.close();
     await auditors?.close();
   }

@@ -11,13 +11,15 @@ import {
 } from '../../fuzz/index.ts';
 import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
+import type { Address } from '../../system/queue/address.ts';
+import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
 import type { CampaignReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from '../shards/share.ts';
 import type { Range } from './summary.ts';
 
 /** Options as they come from the command line. */
-export interface TypedFuzzOptions extends TypedOverrides, EngineOptions {
+export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, EngineOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;
@@ -44,7 +46,7 @@ type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined }
 };
 
 /** The options, with values for those that were left out. */
-export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard'> {
+export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
   /** Whether `seed` was drawn for this campaign. */
   readonly isDrawn: boolean;
   readonly profile: RandomProfile;
@@ -52,6 +54,7 @@ export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard'> {
   /** Infinity if only time ends the campaign. */
   readonly runs: number;
   readonly shard: Shard | undefined;
+  readonly queue: Address | undefined;
   /** The runs that this command counts: all, or those of its shard. */
   readonly range: Range;
   /** Milliseconds for the runs. Infinity if only their number ends the campaign. */
@@ -74,6 +77,7 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
     overrides: overridesOf(typed),
     runs,
     shard,
+    queue: readQueue(typed),
     range: shard === undefined ? { from: 0, to: runs } : rangeOf(shard, runs),
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),

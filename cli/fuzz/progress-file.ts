@@ -25,6 +25,8 @@ export interface Progress {
   readonly elapsedMs: number;
   /** Scenarios that were in the folder before the campaign began. */
   readonly earlier: readonly string[];
+  /** Drawn when it first uses a queue, so that it finds its own jobs again, and never those of another start. */
+  readonly instance?: string;
 }
 
 const FORMAT = 2;

@@ -87,6 +87,8 @@ export interface CampaignReporter {
   /** The first run that fails in some way. */
   failed(run: FailedRun): void;
   differed(ticket: string, run: DifferentRun): void;
+  /** A worker of the queue came or went. People read that on standard error. */
+  worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
   shrinking(count: number): void;
   bug(report: BugReport): void;
   coverage(totals: Totals, uncovered: MissingCoverage): void;
@@ -105,7 +107,8 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         ...campaign,
         runs,
         milliseconds: timeMs,
-        jobs: head.merged === undefined ? jobs : null,
+        jobs: (head.merged ?? head.queue) === undefined ? jobs : null,
+        queue: head.queue?.shown,
         shard: head.shard && { ...head.shard, ...head.range },
         merged: head.merged,
         out: folder,
@@ -122,6 +125,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
     failed: (run) => line({ type: 'run', ...withoutPlan(run) }),
     differed: (ticket, { index, difference }) =>
       line({ type: 'difference', ticket, index, ...difference }),
+    worker: (event) => line({ type: 'worker', ...event }),
     shrinking: () => undefined,
     bug: ({ outcome, smallest, ...rest }) => {
       line({
@@ -304,7 +308,8 @@ function whatIsTested({ bug, implementation }: Campaign): string {
 }
 
 /** Where the runs are made. */
-function placeText({ jobs, merged }: CampaignHead): string {
+function placeText({ jobs, merged, queue }: CampaignHead): string {
+  if (queue !== undefined) return `on the workers of ${queue.shown}`;
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
 }
 

@@ -1,7 +1,7 @@
 // What the threads of a campaign do: make runs, run tests of saved scenarios, and shrink plans.
 
 import type { TestResult } from '../../dsl/index.ts';
-import type { TraceEvent } from '../../sim/index.ts';
+import { nameOf, type TraceEvent } from '../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { type KnownPattern, matchOf } from '../../system/known/match.ts';
@@ -52,6 +52,9 @@ const SLICE_CANDIDATES = 20;
 
 function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null {
   const { campaign, from, to, bail } = order;
+  // A worker on a queue lives long, and its adapter may be built anew.
+  const name = modules.raft && nameOf(modules.raft.about);
+  if (name !== campaign.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
   const hashes: string[] = [];
   let totals = NOTHING;
   let silent = 0;

@@ -41,18 +41,40 @@ export interface Setup {
 export const THREADS: Setup = {
   loadModules,
   openWorkers(jobs, tested, signal) {
-    const worker = workerFile('fuzz-worker', import.meta.url);
-    // An adapter that does not answer is given up first, after its second chance.
-    const patienceMs = Math.max(PATIENCE_MS, (tested.adapterTimeout ?? 0) * 3000);
-    const pool = new WorkerPool<Asked, never>({ worker, jobs, patienceMs });
+    const pool = new WorkerPool<Asked, never>({ ...threadsFor(tested), jobs });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
-    return {
-      ask: (task, order) => pool.run({ task, order, tested }),
-      stop: () => pool.stop(),
-      close: () => pool.close(),
-    };
+    return workersOn(pool, tested);
   },
 };
+
+/** What a pool needs to do tasks. */
+export function threadsFor({ adapterTimeout = 0 }: EngineOptions) {
+  // An adapter that does not answer is given up first, after its second chance.
+  const patienceMs = Math.max(PATIENCE_MS, adapterTimeout * 3000);
+  return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs };
+}
+
+/** All workers on one pool must test the same, but they can have different known findings. */
+export function workersOn(
+  pool: Pick<WorkerPool<Asked, never>, 'run' | 'stop' | 'close'>,
+  tested: EngineOptions,
+): Workers {
+  return {
+    ask: (task, order) => pool.run({ task, order, tested }),
+    stop: () => pool.stop(),
+    close: () => pool.close(),
+  };
+}
+
+/** One worker that starts when it is first asked, for a command whose runs are made elsewhere. */
+export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSignal): Workers {
+  let workers: Workers | undefined;
+  return {
+    ask: (task, order) => (workers ??= setup.openWorkers(1, tested, signal)).ask(task, order),
+    stop: () => workers?.stop(),
+    close: async () => workers?.close(),
+  };
+}
 
 /** Does a task on the thread that calls. */
 export function doTask(modules: Modules, { task, order }: Asked, pulse: Pulse): unknown {

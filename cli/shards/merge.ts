@@ -13,7 +13,7 @@ import { readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
 import { campaignReporter } from '../fuzz/reporters.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
-import { type Setup, THREADS } from '../fuzz/workers.ts';
+import { type Setup, spareWorker, THREADS } from '../fuzz/workers.ts';
 import type { ShardFile, Whole } from './format.ts';
 import { type Gathered, gatherShards, optionsOf, placeholdersOf } from './gather.ts';
 import { rangeOf } from './share.ts';
@@ -47,7 +47,7 @@ export async function mergeCommand(
     .flatMap(({ smallest }) => Object.values(filesOf(smallest, campaign)));
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
   const reporter = campaignReporter(options, engineOf(subject.modules), host);
-  const workers = setup.openWorkers(1, subject.tested, host.interrupted);
+  const workers = spareWorker(setup, subject.tested, host.interrupted);
   try {
     const examiner =
       lacking === null

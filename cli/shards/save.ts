@@ -11,7 +11,7 @@ import type { Shard } from './share.ts';
 export async function shardSaver(
   { index, count }: Shard,
   subject: Subject,
-  { campaign, options, folder, examiner }: Omit<Tools, 'journal'>,
+  { campaign, options, folder, examiner }: Omit<Tools, 'journal' | 'runner'>,
 ): Promise<(ending: Ending) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {

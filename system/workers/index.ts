@@ -2,4 +2,5 @@
 // hangs is one lost order, never a lost command. `serve` makes a function the entry of such a thread.
 
 export { type Answered, PATIENCE_MS, WorkerPool, workerFile } from './pool.ts';
+export { ProcessPool } from './processes.ts';
 export { Pulse, serve } from './pulse.ts';

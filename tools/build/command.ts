@@ -32,6 +32,7 @@ export function buildCommand(outdir: string): void {
     ...COMMON,
     entryPoints: {
       guard: 'system/adapter/guard.js',
+      'pool-process': 'system/workers/pool-process.ts',
       vitest: 'integrations/vitest/index.ts',
       'vitest-runtime': 'integrations/vitest/runtime.ts',
     },
@@ -52,6 +53,8 @@ function functionOf(entry: string): { source: string; inputs: readonly string[] 
     external: [
       '@bomb.sh/tab',
       '@sinclair/typebox',
+      'bullmq',
+      'ioredis',
       'piscina',
       'cli-progress',
       'tinyglobby',

@@ -1,0 +1,67 @@
+// Where Redis is. The password stays inside an `Address`, so it cannot be printed or saved by accident.
+
+import { isIP } from 'node:net';
+import type { RedisOptions } from 'ioredis';
+import { UsageError } from '../exit.ts';
+
+export const QUEUE_VARIABLE = 'WHITEWATER_QUEUE';
+
+const FORM =
+  'it looks like redis://HOST or rediss://USER:PASSWORD@HOST:PORT/DATABASE; in a password, write / as %2F, and likewise # ? and %';
+
+type Place = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls'>;
+
+export class Address {
+  /** The URL without user and password. */
+  readonly shown: string;
+  /** What to give `--queue` in a command that is printed: true stands for the variable. */
+  readonly again: string | true;
+  readonly #options: Place;
+
+  /** `typed`: a URL, or true for that in the environment. Errors: a `UsageError`, which does not quote the URL. */
+  constructor(typed: string | true) {
+    const text = typed === true ? (process.env[QUEUE_VARIABLE] ?? '') : typed;
+    // Adapters inherit the environment, and what they print can end up in a report.
+    Reflect.deleteProperty(process.env, QUEUE_VARIABLE);
+    if (text.trim() === '') {
+      throw new UsageError(
+        'the URL of Redis is missing',
+        `type --queue redis://HOST, or put the URL into the variable ${QUEUE_VARIABLE}`,
+      );
+    }
+    try {
+      const url = new URL(text);
+      this.#options = optionsOf(url);
+      this.shown = `${url.protocol}//${url.host}${url.pathname}`;
+      this.again = typed === true || url.username + url.password !== '' ? true : this.shown;
+    } catch {
+      const where = typed === true ? `the variable ${QUEUE_VARIABLE}` : 'the value of --queue';
+      throw new UsageError(`${where} is not the URL of a Redis server`, FORM);
+    }
+  }
+
+  options(): Place {
+    return this.#options;
+  }
+
+  /** A server may quote what it was sent. */
+  masked(text: string): string {
+    const { password } = this.#options;
+    return password === undefined ? text : text.replaceAll(password, '***');
+  }
+}
+
+function optionsOf(url: URL): Place {
+  const { protocol, hostname, port, pathname, username, password, search, hash } = url;
+  const isValid = /^rediss?:$/.test(protocol) && /^(\/\d{0,4})?$/.test(pathname);
+  if (!isValid || hostname === '' || search + hash !== '') throw new RangeError('not Redis');
+  const host = hostname.replace(/^\[|\]$/g, '');
+  return {
+    host,
+    port: Number(port || 6379),
+    db: Number(pathname.slice(1)),
+    ...(username !== '' && { username: decodeURIComponent(username) }),
+    ...(password !== '' && { password: decodeURIComponent(password) }),
+    ...(protocol === 'rediss:' && { tls: isIP(host) === 0 ? { servername: host } : {} }),
+  };
+}

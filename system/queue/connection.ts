@@ -1,0 +1,160 @@
+// The connection to Redis, and a sentence for each way in which it fails. BullMQ and ioredis are loaded only here.
+
+import { setTimeout } from 'node:timers/promises';
+import type * as Bull from 'bullmq';
+import type { Redis } from 'ioredis';
+import { UsageError } from '../exit.ts';
+import { type Address, QUEUE_VARIABLE } from './address.ts';
+
+/** All keys begin with it. */
+export const PREFIX = 'whitewater';
+/** Milliseconds for the first answer, between two attempts to connect again, and for an orderly end. */
+const FIRST_ANSWER_MS = 10_000;
+export const RETRY_MS = 250;
+const CLOSE_MS = 3_000;
+
+/** Which queue, and how long to wait for others. */
+export interface QueueOptions {
+  readonly address: Address;
+  readonly name: string;
+  readonly patienceMs: number;
+  /** Gets a sentence when something happens that needs no action yet. */
+  readonly note: (text: string) => void;
+}
+
+/** Once it has worked, it connects again by itself for as long as it is open, and commands wait for that. */
+export class Connection {
+  readonly bull: typeof Bull;
+  readonly redis: Redis;
+  private readonly options: QueueOptions;
+  private state: 'new' | 'up' | 'down' | 'closed' = 'new';
+  /** Why it is not up. */
+  private error: Error | undefined;
+
+  /** Errors: a `UsageError` if the packages are missing, or Redis cannot be used. */
+  static async open(options: QueueOptions): Promise<Connection> {
+    const connection = new Connection(options, ...(await loadPackages()));
+    const { redis } = connection;
+    const limit = Math.min(FIRST_ANSWER_MS, options.patienceMs);
+    const ready = redis.connect().then(async () => {
+      // ioredis goes on in database 0 if it cannot select another.
+      await redis.select(options.address.options().db ?? 0);
+      await connection.probe();
+    });
+    try {
+      if (!(await endsWithin(ready, limit))) throw new Error('it does not answer');
+    } catch (error) {
+      const mistake = connection.mistakeOf(connection.error ?? error);
+      await connection.close(Promise.resolve());
+      throw mistake;
+    }
+    connection.state = 'up';
+    return connection;
+  }
+
+  private constructor(options: QueueOptions, bull: typeof Bull, Client: typeof Redis) {
+    const { address, note } = options;
+    this.options = options;
+    this.bull = bull;
+    this.redis = new Client({
+      ...address.options(),
+      lazyConnect: true,
+      maxRetriesPerRequest: null,
+      disconnectTimeout: RETRY_MS,
+      // BullMQ's own connections are copies of this one, so they end with it.
+      retryStrategy: () => (this.state === 'up' || this.state === 'down' ? RETRY_MS : null),
+    });
+    this.redis.on('error', (error: Error) => (this.error = error));
+    this.redis.on('close', () => {
+      if (this.state !== 'up') return;
+      this.state = 'down';
+      note(`lost the connection to Redis at ${address.shown}; trying again`);
+    });
+    this.redis.on('ready', () => {
+      this.error = undefined;
+      if (this.state !== 'down') return;
+      this.state = 'up';
+      note(`Redis at ${address.shown} is back`);
+    });
+  }
+
+  /** A write, which shows whether Redis still takes any. */
+  async probe(): Promise<void> {
+    await this.redis.set(`${PREFIX}:probe`, '', 'EX', 60);
+  }
+
+  /** The error for a Redis that has not answered for so long. */
+  silence(words: string): UsageError {
+    const why = this.error === undefined ? '' : ` (${this.error.message})`;
+    return this.mistakeOf(new Error(`it has not answered for ${words}${why}`));
+  }
+
+  mistakeOf(error: unknown): UsageError {
+    const { address } = this.options;
+    const { message, code = '' } = error as NodeJS.ErrnoException;
+    const redis = `Redis at ${address.shown}`;
+    const text = address.masked(message);
+    if (/WRONGPASS|NOAUTH|invalid password/.test(message)) {
+      return new UsageError(
+        `${redis} ${address.options().password === undefined ? 'needs a password' : 'refuses the password'}`,
+        `put the URL into the variable ${QUEUE_VARIABLE}, as redis://:PASSWORD@HOST, and type --queue without a value`,
+      );
+    }
+    if (/\bOOM\b/.test(message)) {
+      return new UsageError(
+        `${redis} is full`,
+        'delete other data there, or raise its limit: redis-cli config set maxmemory 1gb',
+      );
+    }
+    if (/CERT|SELF_SIGNED|UNABLE_TO_VERIFY/.test(code)) {
+      return new UsageError(
+        `cannot trust the certificate of ${redis}: ${text}`,
+        'it must be for this host; to trust your own authority, set NODE_EXTRA_CA_CERTS to the file of its certificate',
+      );
+    }
+    if (isRefusal(error)) {
+      return new UsageError(
+        `${redis} refuses a command: ${text}`,
+        `the queue needs Redis 6.2 or newer that takes writes and scripts for the keys ${PREFIX}:*`,
+      );
+    }
+    return new UsageError(
+      `cannot reach ${redis}: ${text || code}`,
+      'start it with redis-server --appendonly yes, or check the URL: rediss:// is with TLS, and redis:// without',
+    );
+  }
+
+  /** Gives some last work a moment, because Redis may be gone. */
+  async close(last: Promise<unknown>): Promise<void> {
+    this.state = 'closed';
+    await endsWithin(last, CLOSE_MS).catch(() => undefined);
+    this.redis.disconnect();
+  }
+}
+
+/** Whether Redis has answered with an error that waiting does not cure. */
+export function isRefusal(error: unknown): boolean {
+  const { name, message } = error as Error;
+  return name === 'ReplyError' && !/^(LOADING|BUSY|TRYAGAIN)\b/.test(message);
+}
+
+async function endsWithin(work: Promise<unknown>, milliseconds: number): Promise<boolean> {
+  const timer = new AbortController();
+  const late = setTimeout(milliseconds, false, { signal: timer.signal });
+  return Promise.race([work.then(() => true), late]).finally(() => timer.abort());
+}
+
+async function loadPackages(): Promise<[typeof Bull, typeof Redis]> {
+  try {
+    // Both are CommonJS, and Node does not find all their exports by name.
+    const bull = (await import('bullmq')) as unknown as { default: typeof Bull };
+    const ioredis = (await import('ioredis')) as unknown as { default: { Redis: typeof Redis } };
+    return [bull.default, ioredis.default.Redis];
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    throw new UsageError(
+      'a queue needs the packages bullmq and ioredis, which are not installed',
+      'install them beside Whitewater: npm install --save-dev bullmq@6 ioredis@6',
+    );
+  }
+}

@@ -1,0 +1,68 @@
+// The worker's side of a queue. Locks, and the return of jobs whose worker has vanished, are BullMQ's.
+
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import type { Job } from 'bullmq';
+import { Connection, isRefusal, PREFIX, type QueueOptions, RETRY_MS } from './connection.ts';
+import { enrol, leave, type WorkerCard } from './roster.ts';
+
+/** What a worker makes of a job. Null gives it back. */
+export type Done = { readonly answer: object } | { readonly refused: string } | null;
+
+export interface ConsumerOptions extends QueueOptions {
+  readonly card: Omit<WorkerCard, 'queue'>;
+  /** Ends the worker. */
+  readonly signal: AbortSignal;
+  /** Called once, when it has joined. */
+  readonly onReady: () => void;
+}
+
+/**
+ * Does jobs until the signal comes, and outlasts any absence of Redis. Errors: as `Connection.open`, and what `work`
+ * throws; its job goes to another worker then.
+ */
+export async function consume(
+  options: ConsumerOptions,
+  work: (data: unknown) => Promise<Done>,
+): Promise<void> {
+  const { name, card, note, patienceMs } = options;
+  const connection = await Connection.open(options);
+  const { redis, bull } = connection;
+  const broken = new AbortController();
+  const signal = AbortSignal.any([options.signal, broken.signal]);
+  // A job is back in the queue after at most twice this time, well before a command gives up.
+  const lockDuration = Math.ceil(patienceMs / 6);
+  const id = randomUUID();
+  let trouble = '';
+  const onError = (error: unknown): void => {
+    if (!isRefusal(error)) return;
+    const { message, hint } = connection.mistakeOf(error);
+    if (trouble !== message) note([message, ...hint].join('; '));
+    trouble = message;
+  };
+  const renew = async (): Promise<void> => {
+    if (redis.status !== 'ready' || signal.aborted) return;
+    await enrol(redis, id, { ...card, queue: name }, lockDuration).catch(onError);
+  };
+  const take = async (job: Job, token?: string): Promise<object> => {
+    const attempt = signal.aborted ? Promise.resolve(null) : work(job.data);
+    const done = await attempt.catch((error: unknown) => broken.abort(error));
+    // The signal that ends this worker may have ended its adapter first, which is no finding.
+    if (!done || signal.aborted) {
+      await job.moveToWait(token).catch(onError);
+      throw new bull.WaitingError();
+    }
+    if ('refused' in done) throw new bull.UnrecoverableError(done.refused);
+    return done.answer;
+  };
+  const worker = new bull.Worker(name, take, {
+    ...{ connection: redis, prefix: PREFIX, concurrency: card.jobs, runRetryDelay: RETRY_MS },
+    ...{ lockDuration, stalledInterval: Math.ceil(lockDuration / 2), maxStalledCount: 1 },
+  }).on('error', onError);
+  const timer = setInterval(() => void renew(), lockDuration / 3);
+  void renew().then(options.onReady);
+  if (!signal.aborted) await once(signal, 'abort');
+  clearInterval(timer);
+  await connection.close(Promise.all([worker.close(), leave(redis, id)]));
+  broken.signal.throwIfAborted();
+}

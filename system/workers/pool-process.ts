@@ -1,0 +1,16 @@
+// A process of a `ProcessPool`: passes orders on to its one thread, and ends with its parent.
+
+import { WorkerPool } from './pool.ts';
+import type { Request } from './processes.ts';
+
+const [worker, patienceMs] = process.argv.slice(2);
+const pool = new WorkerPool({ worker: new URL(worker), jobs: 1, patienceMs: Number(patienceMs) });
+
+// A terminal signals all processes at once, but the parent decides what follows.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
+process.on('disconnect', () => process.exit());
+process.on('message', (request: Request<unknown>) => {
+  if (request === 'stop') return pool.stop();
+  void pool.run(request.order).then((answered) => process.send?.(answered, () => undefined));
+});
+if (!process.connected) process.exit();

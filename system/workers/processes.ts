@@ -1,0 +1,80 @@
+// Like `WorkerPool`, but each thread has a process of its own. So an order that ends a whole process, as by taking all
+// memory, is one lost order, and disturbs no other.
+
+import { type ChildProcess, fork } from 'node:child_process';
+import { type Answered, type PoolOptions, threadOptions, workerFile } from './pool.ts';
+
+/** What a process is sent. */
+export type Request<Order> = { readonly order: Order } | 'stop';
+
+/** Starts a process whenever all are busy, so the caller decides how many there are. */
+export class ProcessPool<Order, Answer> {
+  private readonly words: readonly string[];
+  private readonly all = new Set<ChildProcess>();
+  private idle: ChildProcess[] = [];
+  private isStopped = false;
+
+  constructor({ worker, patienceMs }: Required<Pick<PoolOptions, 'worker' | 'patienceMs'>>) {
+    this.words = [worker.href, String(patienceMs)];
+  }
+
+  /** Never rejects. */
+  async run(order: Order): Promise<Answered<Answer>> {
+    const first = await this.attempt(order);
+    // Something else than the order may have ended the process.
+    return first.kind === 'lost' && first.victim === 'process' ? this.attempt(order) : first;
+  }
+
+  /** Asks all to answer soon with what they have. Later orders are lost. */
+  stop(): void {
+    this.isStopped = true;
+    for (const child of this.all) send(child, 'stop');
+  }
+
+  /** Ends all processes, whatever they do. */
+  close(): Promise<void> {
+    this.isStopped = true;
+    for (const child of this.all) child.kill('SIGKILL');
+    return Promise.resolve();
+  }
+
+  private attempt(order: Order): Promise<Answered<Answer>> {
+    if (this.isStopped) return Promise.resolve({ kind: 'lost', error: new Error('stopped') });
+    const child = this.idle.pop() ?? this.start();
+    return new Promise((resolve) => {
+      const end = (answered: Answered<Answer>): void => {
+        child.off('message', onAnswer).off('exit', onExit).off('error', onError);
+        resolve(answered);
+      };
+      const onAnswer = (answered: unknown): void => {
+        this.idle.push(child);
+        end(answered as Answered<Answer>);
+      };
+      const onError = (error: Error): void => end({ kind: 'lost', error, victim: 'process' });
+      const onExit = (code: number | null, signal: string | null): void =>
+        onError(new Error(signal === null ? `exit status ${code}` : `signal ${signal}`));
+      child.on('message', onAnswer).on('exit', onExit).on('error', onError);
+      send(child, { order });
+    });
+  }
+
+  private start(): ChildProcess {
+    const file = workerFile('pool-process', import.meta.url);
+    const child = fork(file, this.words, {
+      execArgv: threadOptions(file.href).execArgv ?? [],
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    });
+    const forget = (): void => {
+      this.all.delete(child);
+      this.idle = this.idle.filter((other) => other !== child);
+    };
+    this.all.add(child);
+    return child.on('exit', forget).on('error', forget);
+  }
+}
+
+/** A process that cannot be reached is about to report its end. */
+function send(child: ChildProcess, request: Request<unknown>): void {
+  if (child.connected) child.send(request, () => undefined);
+}

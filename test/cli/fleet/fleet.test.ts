@@ -1,0 +1,111 @@
+// What a fleet decides without Redis. `npm run test:queue` has the rest.
+
+import { expect, test } from 'vitest';
+import { FleetRunner } from '../../../cli/fleet/fleet-runner.ts';
+import { type Job, type JobHead, problemInJob, problemInResult } from '../../../cli/fleet/jobs.ts';
+import { makeRuns } from '../../../cli/fuzz/runs.ts';
+import { joined, type Range, type Summary } from '../../../cli/fuzz/summary.ts';
+import { NOTHING } from '../../../cli/fuzz/totals.ts';
+import { Address } from '../../../system/queue/address.ts';
+import type { JobOutcome } from '../../../system/queue/dispatcher.ts';
+import { folderWith, whitewater } from '../surroundings.ts';
+
+const HEAD: JobHead = {
+  ...{ version: 1, bail: false, patterns: [] },
+  identity: { version: '0.6.0', name: 'the core', checksum: '0123abcd' },
+  campaign: {
+    ...{ version: '0.6.0', edition: '0.6', seed: '1', profile: 'everything', overrides: {} },
+    ...{ coverage: false, audit: false, bug: null },
+  },
+};
+const JOB = { ...HEAD, range: { from: 4, to: 8 } };
+
+const resultFor = ({ from, to }: Range) => ({
+  version: 1,
+  summary: { totals: { ...NOTHING, runs: to - from }, different: [] },
+});
+
+/** A fleet that takes all jobs at once, and dies with all of them if one has a poisoned run. */
+async function campaignWith(runs: number, poisoned: readonly number[]) {
+  let taken: { range: Range; resolve: (outcome: JobOutcome) => void }[] = [];
+  let widest = 0;
+  const work = (): void => {
+    const isDead = taken.some(({ range }) =>
+      poisoned.some((at) => at >= range.from && at < range.to),
+    );
+    widest = Math.max(widest, taken.length);
+    for (const { range, resolve } of taken)
+      resolve(isDead ? { kind: 'stalled' } : { kind: 'answer', answer: resultFor(range) });
+    taken = [];
+  };
+  const ask = (_id: string, job: object): Promise<JobOutcome> =>
+    new Promise((resolve) => {
+      if (taken.push({ range: (job as typeof JOB).range, resolve }) === 1) setImmediate(work);
+    });
+  const runner = new FleetRunner({ ask, withdraw: () => undefined, workers: new Map() }, HEAD, 'a');
+  let sum: Summary = { totals: NOTHING, different: [] };
+  const { signal } = new AbortController();
+  const order = { runner, signal, bail: false, totals: () => sum.totals, isOver: () => false };
+  await makeRuns({ ...order, range: { from: 0, to: runs } }, (made) => (sum = joined(sum, made)));
+  return { ...sum.totals, widest };
+}
+
+test('only a bounded window of jobs is handed out, however many runs there are', async () => {
+  expect(await campaignWith(50_000, [])).toMatchObject({ runs: 50_000, failed: 0, widest: 16 });
+});
+
+test('runs that die together with a poisoned one are not blamed', async () => {
+  expect(await campaignWith(600, [0, 300, 301, 599])).toMatchObject({ runs: 600, failed: 4 });
+  const { bugs } = await campaignWith(600, [300]);
+  expect(bugs).toMatchObject([{ runs: 1, first: { index: 300 } }]);
+});
+
+test.each<[object, string]>([
+  [{ version: 2 }, 'version: expected 1'],
+  [{ adapter: './program' }, 'adapter: unexpected property'],
+  [{ campaign: { ...HEAD.campaign, bug: '/tmp/bug' } }, 'campaign.bug: '],
+  [{ campaign: { ...HEAD.campaign, overrides: { ticks: 1e9 } } }, 'campaign.overrides.ticks: '],
+  [{ identity: { ...HEAD.identity, version: '0.7.0' } }, 'with Whitewater 0.7.0, but the worker'],
+  [{ identity: { ...HEAD.identity, checksum: 'ffffffff' } }, 'it is for the core (ffffffff)'],
+  [{ range: { from: 0, to: 1e6 } }, 'it has 1000000 runs'],
+  [{ shrink: { text: '', runs: 1 } }, 'range: unexpected property'],
+])('a worker refuses a job with %j', (change, problem) => {
+  expect(problemInJob(JOB, HEAD.identity)).toBeUndefined();
+  expect(problemInJob({ ...JOB, ...change }, HEAD.identity)).toContain(problem);
+});
+
+test('a result must be that of its job', () => {
+  const shrink: Job = { ...HEAD, shrink: { text: '', runs: 1 } };
+  expect(problemInResult(resultFor(JOB.range), JOB)).toBeUndefined();
+  expect(problemInResult(resultFor({ from: 4, to: 7 }), JOB)).toBe('it has 3 runs instead of 4');
+  expect(problemInResult(null, JOB)).toBe('all of it: expected object');
+  expect(problemInResult({ version: 1, text: '', file: 'x' }, shrink)).toContain(
+    'file: unexpected',
+  );
+});
+
+test('an address has all parts of its URL, and shows no password', () => {
+  const address = new Address('rediss://me:p%2Fw@queue.example:7000/2');
+  expect(address.options()).toEqual({
+    ...{ host: 'queue.example', port: 7000, db: 2, username: 'me', password: 'p/w' },
+    tls: { servername: 'queue.example' },
+  });
+  expect(JSON.stringify(address)).toBe('{"shown":"rediss://queue.example:7000/2","again":true}');
+  expect(new Address('redis://[::1]').options()).toEqual({ host: '::1', port: 6379, db: 0 });
+});
+
+test.each([
+  ['fuzz --queue', 'the URL of Redis is missing\nhint: type --queue redis://HOST, or put'],
+  ['worker', 'the URL of Redis is missing'],
+  ['fuzz --queue queue.example:6379', 'is not the URL of a Redis server'],
+  ['fuzz --queue redis://:sec/ret@queue.example', 'rediss://USER:PASSWORD@HOST:PORT/DATABASE; in'],
+  ['worker --queue redis://queue.example?password=sec', 'is not the URL of a Redis server'],
+  ['fuzz --queu=redis://:sec@queue.example', "unknown option '--queu=redis://***@queue.example'"],
+  ['fuzz --queue --jobs 2', 'type npx whitewater worker --jobs 2'],
+  ['fuzz --queue --shard 1/2', 'cannot be used with'],
+  ['fuzz --queue-timeout 5', 'add --queue redis://HOST'],
+])('%s is refused', async (line, sentence) => {
+  const { status, err } = await whitewater(folderWith({}), line.split(' '));
+  expect([status, err]).toEqual([2, expect.stringContaining(sentence)]);
+  expect(err).not.toMatch(/[:=]sec/);
+});
