@@ -116,6 +116,8 @@ describe('help', () => {
     'fmt',
     'history',
     'fuzz',
+    'merge',
+    'worker',
     'replay',
     'shrink',
     'explore',
@@ -346,7 +348,8 @@ describe('watching and completing', () => {
     };
     expect(await proposals('')).toEqual([
       ...['run', 'suite', 'view', 'play'],
-      ...['repl', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'explore', 'diagram'],
+      ...['repl', 'check', 'fmt', 'history', 'fuzz', 'merge', 'worker'],
+      ...['replay', 'shrink', 'explore', 'diagram'],
       ...['init', 'check-adapter', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);
