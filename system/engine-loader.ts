@@ -3,6 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
 import type * as Language from '../dsl/index.ts';
 import type {
   Diagnostic,
@@ -28,6 +29,8 @@ export interface EngineOptions extends Tested {
   /** Files for the adapter's standard error, and for the calls of a run. */
   readonly stderrOut?: string | undefined;
   readonly callsOut?: string | undefined;
+  /** See `Taps.sharesCore`. By default, all threads but the main one, which starts the others. */
+  readonly sharesCore?: boolean;
   readonly updateKnown?: boolean | undefined;
   /** For a thread: the known findings that count, so that it does not read the list again. */
   readonly patterns?: readonly KnownPattern[] | undefined;
@@ -155,13 +158,14 @@ async function modulesOf(
   folder: string,
   isStopped?: () => boolean,
 ): Promise<Modules> {
-  const { bug: typedBug, adapter, adapterTimeout, stderrOut } = tested;
+  const { bug: typedBug, adapter, adapterTimeout, stderrOut, sharesCore = !isMainThread } = tested;
   const stderrPath = stderrOut && resolve(folder, stderrOut);
   if (typedBug === undefined) {
     const real = { ...(await import('../dsl/index.ts')), ...(await import('../fuzz/index.ts')) };
     if (adapter === undefined) return real;
     const { openAdapter } = await import('./adapter/command.ts');
-    return { ...real, raft: openAdapter({ adapter, adapterTimeout, stderrPath }, isStopped) };
+    const options = { adapter, adapterTimeout, stderrPath, sharesCore };
+    return { ...real, raft: openAdapter(options, isStopped) };
   }
   const bug = resolve(folder, typedBug);
   const { bugHint, loadBug, plantBug } = await loadPlanting();

@@ -39,7 +39,7 @@ export async function shrinkCommand(
 ): Promise<ExitStatus> {
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = drawnSeed(typed.seed);
-  const modules = await loadModules(typed, host.folder);
+  const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
   const file = await theFile(path, host.folder);
   const out = typed.out ?? `${file.shown.replace(/(\.plan)?\.raft$/, '')}.shrunk.raft`;
   const target = targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });

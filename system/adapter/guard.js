@@ -8,16 +8,19 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync, write, writeSync } from 'node:fs';
 import { setInterval, setTimeout } from 'node:timers';
+import { linux, SameCore } from './same-core.js';
 
 /** Milliseconds after Ctrl-C in which the simulator can end its runs in order. */
 const GRACE_MS = 200;
+/** Milliseconds between two looks at the cores. */
+const LOOK_MS = 250;
 /** Characters of standard error that are kept for reports. */
 const KEPT = 200_000;
 /** Characters of standard error from which the user is warned, and from which its file stops growing. */
 const LOUD = 2 ** 21;
 const LOGGED_MAX = 2 ** 30;
 
-const [interval, log, program, ...parameters] = process.argv.slice(2);
+const [interval, log, thread, program, ...parameters] = process.argv.slice(2);
 let said = '';
 let written = 0;
 let isLogging = log !== '';
@@ -35,6 +38,9 @@ adapter.stderr.setEncoding('utf8').on('data', keep);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);
 adapter.once('close', (code, signal) => report({ code, signal }));
+
+const sameCore = new SameCore(linux(thread, adapter));
+if (thread !== '') setInterval(() => sameCore.look(), LOOK_MS);
 
 setInterval(() => {
   if (isBusy) return;
@@ -77,6 +83,7 @@ function endAll() {
 function report(how) {
   // A long line is written in pieces, and nothing may come between them.
   if (isBusy) return void setTimeout(report, 1, how);
+  sameCore.release();
   const last = said.slice(-KEPT);
   try {
     writeSync(1, `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > KEPT })}\0\n`);

@@ -3,7 +3,16 @@
 // else comes through them.
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  mkdtempSync,
+  openSync,
+  readlinkSync,
+  readSync,
+  rmSync,
+  writeSync,
+} from 'node:fs';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,12 +61,14 @@ export interface Taps {
   readonly stderrPath?: string | undefined;
   /** Hears calls as they are sent. The bytes are valid only until it returns. */
   readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
+  /** Whether this thread may be bound to a core. Threads and processes that it starts would be, too. */
+  readonly sharesCore?: boolean;
   /** Hears a sentence for the user. */
   readonly onWarning?: (warning: string) => void;
 }
 
 export class AdapterProcess implements Connection {
-  readonly isProcess = true;
+  received = 0;
   private readonly program: string;
   private readonly silenceMs: number;
   private readonly isStopped: () => boolean;
@@ -106,7 +117,13 @@ export class AdapterProcess implements Connection {
     const interval = Math.min(INTERVAL_MS, silenceMs / 4);
     this.guard = spawn(
       process.execPath,
-      [file, String(interval), taps.stderrPath ?? '', ...command],
+      [
+        file,
+        String(interval),
+        taps.stderrPath ?? '',
+        taps.sharesCore ? thisThread() : '',
+        ...command,
+      ],
       {
         stdio: ['pipe', stdout, 'ignore', stdin],
       },
@@ -127,7 +144,10 @@ export class AdapterProcess implements Connection {
     const { lines } = this;
     this.lines = [];
     const answers: AnswerTo<C['call']>[] = [];
-    for (let at = 0; at < calls.length; at++) answers.push(answerIn(lines[at], calls[at]));
+    for (let at = 0; at < calls.length; at++) {
+      this.received += lines[at].length;
+      answers.push(answerIn(lines[at], calls[at]));
+    }
     if (this.unanswered < 0 || (this.filled > 0 && this.buffer[0] !== NUL)) {
       throw unclear('the adapter wrote more than one line for one call');
     }
@@ -276,6 +296,16 @@ function howItEnded(program: string, { code, signal, error }: Ending): string {
   if (error !== undefined) return `${program} cannot be started: ${error}`;
   if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
   return `the adapter exited with status ${code ?? '?'}`;
+}
+
+/** The number that Linux has for this thread; empty if there is none to be had. */
+function thisThread(): string {
+  try {
+    const [owner, , thread] = readlinkSync('/proc/thread-self').split('/');
+    return Number(owner) === process.pid ? thread : '';
+  } catch {
+    return '';
+  }
 }
 
 function unclear(problem: string): AdapterFailure {

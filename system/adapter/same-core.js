@@ -1,0 +1,133 @@
+// Keeps a thread of the simulator and its adapter on one core. They take turns thousands of times a
+// second, and Linux would wake each on another idle core, which takes longer than most calls. If other
+// work gets into their way there, or they stop talking, they are let go. Needs /proc and `taskset`.
+
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { performance } from 'node:perf_hooks';
+
+/** Turns on a core between two looks, from which a thread counts as talking to the other. */
+const TURNS_MIN = 100;
+/** The share of the time in which one of the two must run for them to stay. */
+const SHARE_MIN = 0.75;
+/** The most looks that pass before the next attempt. */
+const PAUSE_MAX = 32;
+
+/** @typedef {{ readonly id: string, readonly ms: number, readonly turns: number }} Usage */
+
+/**
+ * @typedef {object} Scheduler What is needed of the system.
+ * @property {() => { at: number, core: string, simulator: Usage, adapter: readonly Usage[] }} observe
+ *   The time, the simulator's core, and what its thread and those of the adapter have used so far.
+ * @property {(core: string, partner: string) => void} bind
+ * @property {() => void} free
+ */
+
+export class SameCore {
+  /** The thread of the adapter that is bound. Its others, such as a JVM's compilers, stay free. */
+  #partner = '';
+  #pause = 0;
+  #nextPause = 0;
+  /** @type {ReturnType<Scheduler['observe']> | undefined} */
+  #last;
+  #scheduler;
+
+  /** @param {Scheduler} scheduler */
+  constructor(scheduler) {
+    this.#scheduler = scheduler;
+  }
+
+  /** To be called a few times a second. After an error, it does nothing any more. */
+  look() {
+    try {
+      if (--this.#pause < 0) this.#decide();
+    } catch {
+      this.#pause = Infinity;
+      this.release();
+    }
+  }
+
+  release() {
+    if (this.#partner === '') return;
+    this.#partner = '';
+    try {
+      this.#scheduler.free();
+    } catch {
+      // What has ended needs no core.
+    }
+  }
+
+  #decide() {
+    const [last, now] = [this.#last, this.#scheduler.observe()];
+    this.#last = now;
+    if (last === undefined) return;
+    const own = since([last.simulator], now.simulator);
+    const [partner] = now.adapter
+      .map((thread) => since(last.adapter, thread))
+      .sort((a, b) => b.turns - a.turns);
+    if (this.#partner === '') {
+      if (Math.min(own.turns, partner.turns) < TURNS_MIN) return;
+      this.#partner = partner.id;
+      this.#scheduler.bind(now.core, partner.id);
+    } else if (
+      partner.id === this.#partner &&
+      own.ms + partner.ms >= SHARE_MIN * (now.at - last.at)
+    ) {
+      this.#nextPause = 0;
+    } else {
+      this.release();
+      this.#pause = this.#nextPause;
+      this.#nextPause = Math.min(2 * this.#nextPause + 1, PAUSE_MAX);
+    }
+  }
+}
+
+/**
+ * @param {readonly Usage[]} earlier
+ * @param {Usage} usage
+ * @returns {Usage}
+ */
+function since(earlier, { id, ms, turns }) {
+  const before = earlier.find((each) => each.id === id);
+  return { id, ms: ms - (before?.ms ?? 0), turns: turns - (before?.turns ?? 0) };
+}
+
+/**
+ * Linux, for a thread of the parent of this process, and an adapter.
+ * @param {string} thread
+ * @param {import('node:child_process').ChildProcess} adapter
+ * @returns {Scheduler}
+ */
+export function linux(thread, adapter) {
+  const [own, theirs] = [`/proc/${process.ppid}/task`, `/proc/${adapter.pid}/task`];
+  const read = (/** @type {string} */ path) => readFileSync(path, 'latin1');
+  const taskset = (/** @type {string[]} */ ...words) =>
+    void execFileSync('taskset', words, { stdio: 'ignore' });
+  const usage = (/** @type {string} */ folder, /** @type {string} */ id) => {
+    const [nanoseconds, , turns] = read(`${folder}/${id}/schedstat`).split(' ').map(Number);
+    return { id, ms: nanoseconds / 1e6, turns };
+  };
+  // This fails once the thread has ended, after which its number may be another's.
+  const core = () =>
+    read(`${own}/${thread}/stat`)
+      .replace(/^.*\) /s, '')
+      .split(' ')[36];
+  return {
+    observe: () => ({
+      at: performance.now(),
+      core: core(),
+      simulator: usage(own, thread),
+      adapter: readdirSync(theirs).map((id) => usage(theirs, id)),
+    }),
+    bind: (chosen, partner) => [thread, partner].forEach((id) => taskset('-pc', chosen, id)),
+    free() {
+      // This process has the cores that the thread had at first.
+      const cores = /Cpus_allowed_list:\s*(.*)/.exec(read('/proc/self/status'))?.[1] ?? '';
+      core();
+      taskset('-pc', cores, thread);
+      // Threads that the partner has started were bound with it.
+      if ((adapter.exitCode ?? adapter.signalCode) === null)
+        taskset('-apc', cores, `${adapter.pid}`);
+    },
+  };
+}
