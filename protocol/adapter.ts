@@ -21,6 +21,8 @@ export class Adapter implements RaftFactory {
   private readonly open: () => Connection;
   private connection: Connection | null;
   private readonly isProcess: boolean;
+  /** `Connection.received` of those that have ended. */
+  private receivedBefore = 0;
   /** The numbers of the nodes that it has. */
   readonly nodes = new Set<number>();
   /** The most writes in a row that a call has led to. It makes guesses better, and decides nothing. */
@@ -33,7 +35,7 @@ export class Adapter implements RaftFactory {
   constructor(open: () => Connection) {
     this.open = open;
     this.connection = open();
-    this.isProcess = this.connection.isProcess ?? false;
+    this.isProcess = this.connection.received !== undefined;
     this.hello = this.attempt(greet);
     this.about = this.attempt(() => implementationOf(this.hello));
   }
@@ -44,12 +46,17 @@ export class Adapter implements RaftFactory {
 
   remembering(): RaftFactory {
     if (!this.isProcess) return this;
-    let root = new KnownPast();
+    let [root, since] = [new KnownPast(), this.received];
     const begin = (): Raft => {
-      if (root.tree.bytes > REMEMBERED_BYTES_MAX) root = new KnownPast();
+      const bytes = root.tree.bytes + this.received - since;
+      if (bytes > REMEMBERED_BYTES_MAX) [root, since] = [new KnownPast(), this.received];
       return this.beginAt(root);
     };
     return { about: this.about, begin, end: () => this.end() };
+  }
+
+  private get received(): number {
+    return this.receivedBefore + (this.connection?.received ?? 0);
   }
 
   private beginAt(root: Past): Raft {
@@ -98,6 +105,7 @@ export class Adapter implements RaftFactory {
   /** Ends the adapter. Returns the last lines that it wrote for people. */
   end(): string {
     const { connection } = this;
+    this.receivedBefore = this.received;
     this.connection = null;
     this.nodes.clear();
     return connection?.end() ?? '';

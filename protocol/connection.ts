@@ -5,8 +5,11 @@ import type { AnswerTo, Call } from './messages.ts';
 
 /** One adapter, from `hello` on. */
 export interface Connection {
-  /** Whether the adapter runs elsewhere. Then calls are slow, and it cannot change an answer later. */
-  readonly isProcess?: boolean;
+  /**
+   * The length of all answers so far, if they come as text from another process. Then calls are slow,
+   * and the adapter cannot change an answer later.
+   */
+  readonly received?: number;
   /**
    * Makes a call and waits for the answer, which has been checked. Errors: throws an
    * `AdapterFailure` if the adapter does not answer, or not as the protocol says.

@@ -46,13 +46,13 @@ export class Past {
 /** The past of a node that has not started. */
 export const UNBORN = new Past(null, 0, null);
 
-/** About what a known past takes with its answer, besides its key. */
-const KNOWN_BYTES = 300;
+/** About what a known past takes, besides its key and the text of its answer. */
+const KNOWN_BYTES = 200;
 
 /** A past in a tree of all that nodes have answered. */
 export class KnownPast extends Past {
   declare readonly answer: AdapterOutput;
-  /** The estimated size of the whole tree. */
+  /** The estimated size of the whole tree, without the text of its answers. */
   readonly tree: { bytes: number };
   private readonly key: string;
   /** What has followed it. Most have only one sequel. */

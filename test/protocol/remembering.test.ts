@@ -1,0 +1,155 @@
+// Shrinking and the search for a cause remember what nodes have answered. That must change no result.
+
+import { resolve } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as dsl from '../../dsl/index.ts';
+import { RandomRun, Shrinker } from '../../fuzz/index.ts';
+import { Adapter, type Call, type Connection, connectionTo } from '../../protocol/index.ts';
+import type { RaftFactory } from '../../sim/index.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { answerer } from './core-adapter.ts';
+import { createAdapter } from './javascript-adapter.ts';
+import type { Answer } from './mistakes.ts';
+
+/** An adapter that passes for a process, in which each answer has so many characters. */
+function distant(create: () => Answer, length = 100) {
+  const made: Call[] = [];
+  const open = (): Connection => {
+    let received = 0;
+    const answer = create();
+    const connection = connectionTo(() => (call) => {
+      made.push(call);
+      received += length;
+      return structuredClone(answer(structuredClone(call)));
+    });
+    return Object.defineProperty(connection, 'received', { get: () => received });
+  };
+  const callsIn = (work: () => unknown): number => {
+    made.length = 0;
+    work();
+    return made.filter(({ call }) => call !== 'stop').length;
+  };
+  return { adapter: new Adapter(open), callsIn };
+}
+
+function run(raft: RaftFactory, text: string): dsl.TestResult {
+  return dsl.runTest(dsl.parseFile('test.raft', text).tests[0]!, { raft });
+}
+
+function shrunk(raft: RaftFactory, text: string): string {
+  const shrinker = new Shrinker(dsl, text, { raft, budgetRuns: 150 });
+  while (!shrinker.advance(20)) continue;
+  return shrinker.best.text;
+}
+
+const ELECTION = 'cluster of 3\ntick 30\nclient a\ntick 5\n';
+
+test.each([
+  ['raft.mjs', createAdapter],
+  ['the core', () => answerer()],
+])('runs of %s that begin alike have the same hashes from memory', (_, create) => {
+  const { adapter } = distant(create);
+  const hashesOf = (raft: RaftFactory): string[] =>
+    ['a', 'b'].flatMap((seed) =>
+      [40, 80, 20, 80].map((ticks) => {
+        const random = new RandomRun(
+          { seed, profile: 'everything', overrides: { ticks } },
+          { raft },
+        );
+        while (!random.advance(1000)) continue;
+        return random.result().hash;
+      }),
+    );
+  expect(hashesOf(adapter.remembering())).toEqual(hashesOf(adapter));
+});
+
+test('a run that was made before needs no call, but only where that is asked for', () => {
+  const { adapter, callsIn } = distant(createAdapter);
+  const raft = adapter.remembering();
+  const first = callsIn(() => run(raft, ELECTION));
+  expect(first).toBeGreaterThan(50);
+  expect(callsIn(() => run(raft, ELECTION))).toBe(0);
+  expect(callsIn(() => run(adapter, ELECTION))).toBe(first);
+  expect(callsIn(() => run(adapter.remembering(), ELECTION))).toBe(first);
+});
+
+test('answers are forgotten when they take 100 MB, also those of an adapter that has ended', () => {
+  const { adapter, callsIn } = distant(createAdapter, 2 ** 21);
+  const raft = adapter.remembering();
+  const first = callsIn(() => run(raft, ELECTION));
+  expect(callsIn(() => run(raft, ELECTION))).toBe(first);
+  adapter.end();
+  expect(callsIn(() => run(raft, ELECTION))).toBe(first + 1);
+});
+
+/** Nodes in which nothing happens, except that `campaign` panics if this says so. */
+function panicking(panics: (ticks: number) => boolean): () => Answer {
+  const hello = { protocol: 1, name: 'still', version: '1', can: ['campaign'], options: [] };
+  const ticks = new Map<number, number>();
+  return () => (call) => {
+    if (call.call === 'hello') return hello;
+    if (call.call === 'tick') {
+      for (const node of call.nodes) ticks.set(node, (ticks.get(node) ?? 0) + call.count);
+      return { ticks: call.count };
+    }
+    return call.call === 'campaign' && panics(ticks.get(call.node) ?? 0) ? { panic: 'no' } : {};
+  };
+}
+
+const PANIC = 'cluster of 1\nno convergence\ntick 20\ntick 20\ncampaign 0\n';
+
+test('a shrunk test is the same as without memory', () => {
+  const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
+  const text = shrunk(distant(create()).adapter, PANIC);
+  expect(text).toContain('tick 7\n');
+  const inProcess = create();
+  expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
+});
+
+test('a shrunk test fails with the adapter itself, not only with an answer that it gave once', () => {
+  let isFirst = true;
+  const once = (): boolean => isFirst && !(isFirst = false);
+  const { adapter } = distant(panicking((ticks) => ticks >= 7 || (ticks === 0 && once())));
+  const text = shrunk(adapter, PANIC);
+  expect(isFirst).toBe(false);
+  expect(text).toContain('tick 7\n');
+  expect(run(adapter, text).failure?.message).toBe('n0 panics: no');
+});
+
+test('a shrinker that is stopped early has no result that rests on such an answer', () => {
+  let isChanged = false;
+  const { adapter } = distant(panicking((ticks) => ticks >= 40 || !isChanged));
+  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter });
+  shrinker.advance(10);
+  expect(shrinker.best.text).not.toContain('tick 20');
+  isChanged = true;
+  expect(shrinker.best.text).toContain('tick 20\ntick 20\n');
+});
+
+/** Its nodes report another term in each run. */
+const FICKLE = `
+import { createInterface } from 'node:readline';
+let term = 0;
+createInterface({ input: process.stdin }).on('line', (line) => {
+  const { call, count: ticks } = JSON.parse(line);
+  const hello = { protocol: 1, name: 'fickle', version: '1', can: ['campaign'], options: [] };
+  if (call === 'campaign') term += 1;
+  const status = { role: 'follower', term: call === 'start' ? 0 : term, vote: -1, leader: -1, commit: 0 };
+  console.log(JSON.stringify(call === 'hello' ? hello : call === 'tick' ? { ticks } : { status }));
+});
+`;
+
+test('--check-determinism and check-adapter ask the adapter every time', async () => {
+  const remembering = vi.spyOn(Adapter.prototype, 'remembering');
+  onTestFinished(() => remembering.mockRestore());
+  const folder = folderWith({
+    'adapter.mjs': FICKLE,
+    'a.raft': 'cluster of 1\nno convergence\ncampaign 0\n',
+  });
+  const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
+  const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
+  expect(twice.out).toMatch(/differ/);
+  const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
+  expect((await whitewater(folder, ['check-adapter', sound])).status).toBe(0);
+  expect(remembering).not.toHaveBeenCalled();
+});
