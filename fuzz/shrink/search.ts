@@ -24,6 +24,8 @@ const SHORT_LINES_MAX = 16;
 const MUTATIONS_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
 const PATIENCE_RUNS = 90;
+/** The same behind an adapter, where a run takes three times as long. */
+const PATIENCE_RUNS_WITH_ADAPTER = 30;
 /** The same where requests time out. There, a run may wait thousands of ticks for a recovery. */
 const PATIENCE_RUNS_WITH_RPCS = 1;
 
@@ -61,12 +63,18 @@ export class Search {
     this.first = { best: draft, isFile: this.isFile };
     this.budget = budgetRuns;
     const hasRpcs = raft !== undefined && designOf(raft.about).rpcTimeout > 0;
-    this.patienceRuns = hasRpcs ? PATIENCE_RUNS_WITH_RPCS : PATIENCE_RUNS;
+    const usual = raft === undefined ? PATIENCE_RUNS : PATIENCE_RUNS_WITH_ADAPTER;
+    this.patienceRuns = hasRpcs ? PATIENCE_RUNS_WITH_RPCS : usual;
   }
 
   /** Whether the rest of the budget is needed to make the result minimal. */
   get isLate(): boolean {
     return this.reproducer.runs * 100 >= this.budget * MUTATIONS_PERCENT;
+  }
+
+  /** Whether the current draft has so many lines that it will probably lose more. */
+  get isLong(): boolean {
+    return this.current.lines.length > SHORT_LINES_MAX;
   }
 
   /** Whether more random mutations may still find something. */
@@ -118,7 +126,7 @@ export class Search {
   }
 
   private get isShort(): boolean {
-    return !this.reproducer.isPlan && this.current.lines.length <= SHORT_LINES_MAX;
+    return !this.reproducer.isPlan && !this.isLong;
   }
 
   /** For how many of some other seeds a draft does not fail. */

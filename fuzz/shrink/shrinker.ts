@@ -200,6 +200,7 @@ export class Shrinker {
     }
     search.current = search.best;
     this.phase = 'make it minimal';
+    if (search.isLong) yield* removeSeed(search);
     yield* minimize(search);
     if (!search.isFile) {
       search.becomeFile();
@@ -227,7 +228,8 @@ function* round(search: Search): Pass {
   // check may.
   if (!isFailedCheck) yield* startFromLogs(search);
   yield* shrinkCluster(search);
-  yield* removeSeed(search);
+  // It tries dozens of candidates for each line, and a long draft seldom fails without its seed.
+  if (!search.isLong) yield* removeSeed(search);
   if (isFailedCheck) yield* nameLeader(search);
   if (search.current === before) yield* makeDeterministic(search);
 }
