@@ -1,53 +1,143 @@
-// `npm run bench:adapter -- PROGRAM [ARGUMENT …]`: how many ticks of default random runs one second of
-// processor time is enough for, with five nodes that an adapter runs. It counts all processes.
+// `npm run bench:adapter`: times whole commands behind adapters, in turns with those of an earlier commit.
 
-import { readFileSync } from 'node:fs';
-import { setTimeout } from 'node:timers/promises';
-import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter } from '../../protocol/index.ts';
-import { AdapterProcess } from '../../system/adapter/process.ts';
-import { cpuSeconds, NODES } from './measurement.ts';
-import { progress, UsageError } from './processes.ts';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import {
+  built,
+  extract,
+  inTurns,
+  outputOf,
+  progress,
+  root,
+  runBench,
+  UsageError,
+  wholeNumber,
+} from './processes.ts';
+import { ratioText, spreadOf, table } from './report.ts';
 
-/** Runs that are measured, after as many that only warm up the code. */
-const RUNS = 1000;
+const HELP = `npm run bench:adapter -- [options] [CASE …]
+  etcd-1, etcd-2             fuzz on etcd's raft 3.7.0, with one job or two
+  hashicorp-1, hashicorp-2   the same on hashicorp/raft, with a fifth of the runs
+  shrink                     shrink the first failure of etcd's raft 3.5.4
+  --rounds N      measurements per contender (default 3)
+  --runs N        runs of a campaign (default 1000)
+  --against REV   also measure the command and the adapters of this commit
+  --json          one JSON object a case instead of the report`;
 
-async function measure(command: readonly string[], first: number): Promise<string> {
-  const adapter = new Adapter(() => new AdapterProcess(command, 30_000));
-  const { name, version } = adapter.about;
-  const [ownBefore, childrenBefore] = [cpuSeconds(), cpuSecondsOfChildren()];
-  let [ticks, failed] = [0, 0];
-  for (let index = first; index < first + RUNS; index++) {
-    const overrides = { nodes: NODES };
-    const spec = { seed: `bench.${index}`, profile: 'everything', overrides } as const;
-    const run = new RandomRun(spec, { raft: adapter });
-    while (!run.advance(10_000)) continue;
-    ticks += run.ticks;
-    if (run.result().failure !== undefined) failed += 1;
-  }
-  const own = cpuSeconds() - ownBefore;
-  adapter.end();
-  // The system counts the time of a process once it has ended and Node has noticed.
-  await setTimeout(500);
-  const children = cpuSecondsOfChildren() - childrenBefore;
-  const speed = Math.round(ticks / (own + children));
-  return [
-    `${name} ${version}: ${speed} ticks per second of processor time`,
-    `${ticks} ticks in ${RUNS} runs, of which ${failed} failed`,
-    `simulator ${own.toFixed(1)} s, adapter ${children.toFixed(1)} s`,
-  ].join('\n');
+/** Only a released edition makes the same runs in every commit. */
+const FUZZ = ['fuzz', '--edition', '0.5', '--no-shrink', '--no-cause'];
+const SCRATCH = join(built, 'adapter-out');
+
+interface Timing {
+  readonly seconds: number;
+  /** Work per second, which is compared. */
+  readonly speed: number;
+  readonly result: string;
 }
 
-/** The processor time of the child processes that have ended. Linux counts it in hundredths. */
-function cpuSecondsOfChildren(): number {
-  const [, fields = ''] = readFileSync('/proc/self/stat', 'utf8').split(') ');
-  const [user = 0, system = 0] = fields.split(' ').slice(13, 15).map(Number);
-  return (user + system) / 100;
+/** Prepares a case. The function that it returns measures the build in a folder. */
+type Case = (runs: number) => (build: string) => Timing;
+
+const CASES = new Map<string, Case>([
+  ['etcd-1', (runs) => campaign('etcd-3.7.0', runs, 1)],
+  ['etcd-2', (runs) => campaign('etcd-3.7.0', runs, 2)],
+  ['hashicorp-1', (runs) => campaign('hashicorp-1.8.0', Math.ceil(runs / 5), 1)],
+  ['hashicorp-2', (runs) => campaign('hashicorp-1.8.0', Math.ceil(runs / 5), 2)],
+  ['shrink', () => shrinking('etcd-3.5.4')],
+]);
+
+function campaign(adapter: string, runs: number, jobs: number): ReturnType<Case> {
+  return (build) => {
+    rmSync(SCRATCH, { recursive: true, force: true });
+    const words = [...FUZZ, '--runs', `${runs}`, '--jobs', `${jobs}`, '--out', SCRATCH];
+    const { seconds, last } = timed(build, adapter, words);
+    const speed = last.ticks / seconds;
+    return { seconds, speed, result: `${Math.round(speed)} ticks/s` };
+  };
 }
 
-const command = process.argv.slice(2);
-if (command.length === 0) throw new UsageError('name the program of an adapter');
-progress('bench: warming up');
-await measure(command, RUNS);
-progress('bench: measuring');
-console.log(await measure(command, 0));
+function shrinking(adapter: string): ReturnType<Case> {
+  rmSync(SCRATCH, { recursive: true, force: true });
+  timed(root, adapter, [...FUZZ, '--bail', '--jobs', '1', '--out', SCRATCH]);
+  const plan = readdirSync(SCRATCH).find((name) => name.endsWith('.plan.raft'));
+  if (plan === undefined) throw new Error(`no run of ${adapter} fails`);
+  return (build) => {
+    const { seconds, last } = timed(build, adapter, ['shrink', join(SCRATCH, plan)]);
+    return { seconds, speed: 1 / seconds, result: `${last.after} statements` };
+  };
+}
+
+/** Runs a command. Returns its time from start to end, and the last object that it prints. */
+function timed(build: string, adapter: string, words: readonly string[]) {
+  const program = join('adapters/bin', adapter);
+  if (!existsSync(join(build, program)))
+    throw new UsageError(`there is no ${join(build, program)}; type \`npm run adapters\``);
+  const start = performance.now();
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['bin/whitewater.js', ...words, '--json', '--adapter', program],
+    { cwd: build, encoding: 'utf8', maxBuffer: Infinity },
+  );
+  const seconds = (performance.now() - start) / 1000;
+  if (status !== 0 && status !== 1) throw new Error(`${words[0]} fails in ${build}: ${stderr}`);
+  const last = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Record<string, number>;
+  return { seconds, last };
+}
+
+/** A folder with the command and the adapters of a commit. It is kept for the next time. */
+function buildOf(revision: string): string {
+  const words = ['rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`];
+  const folder = join(built, outputOf('git', words).trim());
+  const mark = join(folder, 'is-built');
+  if (existsSync(mark)) return folder;
+  progress(`bench: building ${revision}`);
+  extract(revision, folder);
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  for (const script of ['build:command', 'adapters'])
+    outputOf('npm', ['--prefix', folder, 'run', '-s', script]);
+  writeFileSync(mark, '');
+  return folder;
+}
+
+function main(): void {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      rounds: { type: 'string', default: '3' },
+      runs: { type: 'string', default: '1000' },
+      against: { type: 'string' },
+      json: { type: 'boolean', default: false },
+      help: { type: 'boolean', default: false },
+    },
+  });
+  if (values.help) return console.log(HELP);
+  const { against } = values;
+  const rounds = wholeNumber('--rounds', values.rounds);
+  const runs = wholeNumber('--runs', values.runs);
+  const cases = (positionals.length > 0 ? positionals : [...CASES.keys()]).map((name) => {
+    const prepare = CASES.get(name);
+    if (prepare !== undefined) return { name, prepare };
+    throw new UsageError(`there is no case ${name}; choose from ${[...CASES.keys()].join(', ')}`);
+  });
+  mkdirSync(built, { recursive: true });
+  const builds = against === undefined ? [root] : [root, buildOf(against)];
+  const rows = cases.map(({ name, prepare }) => {
+    progress(`bench: ${name}`);
+    const [now, before] = inTurns(builds, rounds, prepare(runs)) as [Timing[], Timing[]?];
+    const ratio = before && spreadOf(now.map(({ speed }, round) => speed / before[round].speed));
+    if (values.json) console.log(JSON.stringify({ case: name, now, before, ratio }));
+    return [name, ...cellsOf(now), ...(ratio ? [...cellsOf(before), ratioText(ratio)] : [])];
+  });
+  const earlier = against === undefined ? [] : [`at ${against}`, '', 'times as fast (min..max)'];
+  if (!values.json) console.log(table([['', 'now', '', ...earlier], ...rows]).join('\n'));
+}
+
+/** Those of the round in the middle. */
+function cellsOf(timings: readonly Timing[]): string[] {
+  const { seconds, result } = timings.toSorted((a, b) => a.speed - b.speed)[timings.length >> 1];
+  return [`${seconds.toFixed(1)} s`, result];
+}
+
+runBench(main);

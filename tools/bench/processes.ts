@@ -42,16 +42,21 @@ export function compile(name: string, revision?: string): string {
 /** A folder with the sources of a commit, and the benchmarks as they are now. */
 function checkOut(revision: string): string {
   const folder = join(built, 'revision');
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  const archive = join(folder, 'sources.tar');
-  outputOf('git', ['archive', '--output', archive, '--end-of-options', revision]);
-  outputOf('tar', ['-xf', archive, '-C', folder]);
+  extract(revision, folder);
   cpSync(join(root, 'tools/bench'), join(folder, 'tools/bench'), {
     recursive: true,
     filter: (path) => basename(path) !== 'peers',
   });
   return folder;
+}
+
+/** Replaces a folder by the files of a commit. */
+export function extract(revision: string, folder: string): void {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  const archive = join(folder, 'sources.tar');
+  outputOf('git', ['archive', '--output', archive, '--end-of-options', revision]);
+  outputOf('tar', ['-xf', archive, '-C', folder]);
 }
 
 /** Runs a program to its end. Errors: throws if it fails. */
