@@ -126,16 +126,19 @@ test('a shrinker that is stopped early has no result that rests on such an answe
   expect(shrinker.best.text).toContain('tick 20\ntick 20\n');
 });
 
-/** Its nodes report another term in each run. */
+/** Its candidates have another term in each process. */
 const FICKLE = `
 import { createInterface } from 'node:readline';
-let term = 0;
+const term = process.pid;
 createInterface({ input: process.stdin }).on('line', (line) => {
   const { call, count: ticks } = JSON.parse(line);
   const hello = { protocol: 1, name: 'fickle', version: '1', can: ['campaign'], options: [] };
-  if (call === 'campaign') term += 1;
-  const status = { role: 'follower', term: call === 'start' ? 0 : term, vote: -1, leader: -1, commit: 0 };
-  console.log(JSON.stringify(call === 'hello' ? hello : call === 'tick' ? { ticks } : { status }));
+  const campaign = {
+    status: { role: 'candidate', term, vote: 0, leader: -1, commit: 0 },
+    write: {},
+    messagesAfterWrite: [{ kind: 'vote-request', to: 1, term, body: 'vote' }],
+  };
+  console.log(JSON.stringify({ hello, campaign, tick: { ticks } }[call] ?? {}));
 });
 `;
 
@@ -144,11 +147,11 @@ test('--check-determinism and check-adapter ask the adapter every time', async (
   onTestFinished(() => remembering.mockRestore());
   const folder = folderWith({
     'adapter.mjs': FICKLE,
-    'a.raft': 'cluster of 1\nno convergence\ncampaign 0\n',
+    'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
   });
   const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
   const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
-  expect(twice.out).toMatch(/differ/);
+  expect(twice.status).toBe(3);
   const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   expect((await whitewater(folder, ['check-adapter', sound])).status).toBe(0);
   expect(remembering).not.toHaveBeenCalled();
