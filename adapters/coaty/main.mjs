@@ -156,8 +156,6 @@ class Node {
   change({ members, request }) {
     const { raft } = this.raw;
     const now = { learners: [], ...membersFrom(this.members) };
-    // The library leaves it to its host to validate a change, and fails when it applies this one.
-    if (members.voters.length === 0) return 'a cluster needs a voter';
     const { voters, learners = [] } = members;
     const removed = without([...now.voters, ...now.learners], [...voters, ...learners]);
     const changes = [

@@ -19,7 +19,6 @@ import (
 var (
 	errNotLeader = errors.New("this node is not the leader")
 	errNoLeader  = errors.New("this node knows no leader")
-	errNoVoters  = errors.New("a cluster needs a voter")
 	errSame      = errors.New("these are the members already")
 	errIgnored   = errors.New("the library ignored it")
 )
@@ -295,10 +294,6 @@ func (n *node) stepAll(messages []message) {
 // takes a joint configuration.
 func (n *node) change(to *protocol.Members, request string) error {
 	now := membersFrom(n.members)
-	// The library leaves it to its host to validate a change, and panics when it applies this one.
-	if len(to.Voters) == 0 {
-		return errNoVoters
-	}
 	var changes []string
 	for _, id := range to.Voters {
 		if !slices.Contains(now.Voters, id) {
