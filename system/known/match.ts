@@ -5,6 +5,7 @@ import {
   type Finding,
   type FindingPattern,
   findProperty,
+  levelOf,
   matchesFinding,
 } from '../../sim/index.ts';
 
@@ -27,9 +28,9 @@ export interface Match {
 
 /** Whether a finding says enough about its cause to be recognised outside its own test. */
 export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
-  const level = findProperty(property)?.level;
-  if (level === undefined || rule === '') return false;
-  return level !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
+  const id = findProperty(property)?.id;
+  if (id === undefined || rule === '') return false;
+  return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
 }
 
 /** All that a run has found: what it went on past, and what ended it. */

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
 import { levelOf } from '../../sim/index.ts';
+import { isSpecific } from '../../system/known/match.ts';
 import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { randomRun } from '../../tools/designs/trial.ts';
@@ -24,6 +25,8 @@ test.each(BUGS)('$design, if it $mistake, breaks $rule', async (bug) => {
 test('an early purge is a broken rule, so a run can go on to the harm', () => {
   expect(levelOf('snapshot-integrity', 'compacted-beyond-snapshot')).toBe('rule');
   expect(levelOf('snapshot-integrity')).toBe('harm');
+  const finding = { property: 'snapshot-integrity', facts: [], after: [] };
+  expect(isSpecific({ ...finding, rule: 'compacted-beyond-snapshot' })).toBe(true);
 });
 
 test('each design has a bug', () => {
