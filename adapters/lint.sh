@@ -21,11 +21,11 @@ lint_go() {
 }
 
 lint_rust() {
-  for crate in rust raft-rs; do
-    cargo fmt --check --manifest-path "$crate/Cargo.toml"
+  for workspace in . rust; do
+    cargo fmt --check --all --manifest-path "$workspace/Cargo.toml"
     # In the folder and the profile of the build, so that its macros and build scripts are reused.
-    cargo clippy --quiet --release --locked --all-targets --target-dir raft-rs/target \
-      --manifest-path "$crate/Cargo.toml" -- --deny warnings
+    cargo clippy --quiet --release --locked --workspace --all-targets --all-features \
+      --target-dir target --manifest-path "$workspace/Cargo.toml" -- --deny warnings
   done
 }
 

@@ -12,6 +12,8 @@ use super::store::Store;
 use super::{network, translate::*};
 use crate::version::{self, Raft, Receiver, look, seeded};
 
+const UNDER_WAY: &str = "a change is under way";
+
 #[derive(Clone)]
 pub struct Node {
     raft: Raft,
@@ -81,7 +83,10 @@ impl Node {
                 self.store.host.report(|out| out.reads.push(Read { request, index }));
             }
             Call::Change { members, .. } => {
-                let now = members_of(look(&self.metrics).membership_config.membership());
+                let now = self.store.newest_members();
+                if !now.outgoing.is_empty() {
+                    return Err(UNDER_WAY.into());
+                }
                 self.unless_appended(None, self.change(members::steps(&now, &members))).await?;
             }
             Call::Snapshot { snapshot, .. } => {
@@ -111,7 +116,7 @@ impl Node {
     }
 
     async fn change(&self, steps: Vec<Step>) -> Outcome {
-        let _alone = self.changing.try_lock().map_err(|_| "a change is under way")?;
+        let _alone = self.changing.try_lock().map_err(|_| UNDER_WAY)?;
         if steps.is_empty() {
             return Err("these are the members already".into());
         }

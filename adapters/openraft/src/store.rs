@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use openraft::{EntryPayload, LogState};
 use serde::{Deserialize, Serialize};
 use whitewater::tasks::{Host, lock};
-use whitewater::{Role, Start, Status, Write};
+use whitewater::{Members, Role, Start, Status, Write};
 
 use super::translate::*;
 use crate::storage::Io;
@@ -118,6 +118,15 @@ impl Store {
 
     pub fn entries(&self, range: impl RangeBounds<u64>) -> Vec<Entry> {
         self.contents().log.range(range).map(|(_, entry)| entry.clone()).collect()
+    }
+
+    pub fn newest_members(&self) -> Members {
+        let it = self.contents();
+        let in_log = it.log.values().rev().find_map(|entry| match &entry.payload {
+            EntryPayload::Membership(membership) => Some(membership),
+            _ => None,
+        });
+        in_log.or(it.memberships.last().map(Stored::membership)).map(members_of).unwrap_or_default()
     }
 
     pub fn log_state(&self) -> LogState<Types> {

@@ -56,6 +56,9 @@ pub enum Can {
     ExactSnapshots,
     StalledDisks,
     LostMessages,
+    ProbingHeartbeats,
+    PromptAnswers,
+    SteadyQuorumChecks,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
