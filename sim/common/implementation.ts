@@ -42,7 +42,6 @@ export const CAPABILITIES = {
   'no-op': 'begin each term with an empty entry',
   'plain-terms': 'count its terms one by one',
   'given-logs': 'start with an empty or a made-up log',
-  pipelining: 'send a peer another message while one is unanswered',
   'reused-ids': 'add a node again that was removed',
   demotions: 'make a voter a learner',
   'telling-removed': 'tell a node that it was removed',

@@ -2,6 +2,7 @@
 // with a hundred seeds.
 
 import { describe, expect, it } from 'vitest';
+import { isInSuite } from '../../cli/suite/score.ts';
 import { failureOf, scenarios } from './scenarios.ts';
 
 describe.each(scenarios)('$name', ({ text, tests, problems }) => {
@@ -12,6 +13,10 @@ describe.each(scenarios)('$name', ({ text, tests, problems }) => {
     expect(second).toMatch(/^(seed \d+)?$/);
     const paragraphs = text.trimEnd().split(/\n\n+/).slice(1);
     for (const paragraph of paragraphs) expect(paragraph).toMatch(/^(# |test "|source ")/);
+  });
+
+  it('names the source of each test of the suite', () => {
+    for (const { source } of tests.filter(isInSuite)) expect(source).toMatch(/^(paper|thesis) \S/);
   });
 
   it('passes', () => {
