@@ -173,8 +173,8 @@ Examples:
 
 const MERGE_HELP = `
 The totals, hash, findings and exit status are those of the same campaign on one
-machine. If the shards had --adapter, --bug or --known, give the same here to see
-the steps and the cause of each bug.
+machine. If the shards had --adapter, --bug or --known, give the same here to
+see the steps and the cause of each bug.
 
 Examples:
   whitewater merge shard-1 shard-2 --out merged

@@ -24,11 +24,11 @@ export function markdownReporter(_engine: unknown, { out }: Host): CampaignRepor
     coverage: nothing,
     end: (summary) => {
       const { campaign, totals, interrupted, status } = summary;
-      const { skipped, accepted } = totals;
+      const { skipped, accepted, continued } = totals;
       const isClean = bugs.length + failing.length === 0;
       const { implementation } = campaign;
       const on = implementation === undefined ? '' : ` on ${escaped(implementation)}`;
-      const made = `${counted(totals.runs - (isClean ? skipped + accepted : 0), 'random run')}${on}`;
+      const made = `${counted(totals.runs - (isClean ? skipped + accepted + continued : 0), 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;
       const [first, ...others] = bugs;
       const names = others.map(({ shrunk, plan, known, smallest }) => {
@@ -38,6 +38,7 @@ export function markdownReporter(_engine: unknown, { out }: Host): CampaignRepor
       const title = [
         isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
         ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
+        ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
       ].join(', ');
       out.write(

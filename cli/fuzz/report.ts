@@ -32,7 +32,7 @@ import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from './options.ts';
 import type { DifferentRun } from './progress-file.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
-import { type FailedRun, hashText, type Totals } from './totals.ts';
+import { type FailedRun, hashText, heldIn, type Totals } from './totals.ts';
 
 /** How a campaign begins. */
 export interface CampaignHead extends FuzzOptions {
@@ -149,7 +149,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
       });
     },
     end: ({ campaign: _campaign, totals, ...rest }) => {
-      const { runs, ticks, failed, skipped, accepted } = totals;
+      const { runs, ticks, failed, skipped, accepted, continued } = totals;
       line({
         type: 'summary',
         runs,
@@ -157,6 +157,7 @@ export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
         failed,
         skipped,
         accepted,
+        continued,
         hash: hashText(totals),
         ...rest,
         ...OLD_FIELDS.summary,
@@ -283,11 +284,12 @@ function stateOf(outcomes: readonly SavedOutcome[]): string | null {
 
 function summaryLine(summary: CampaignSummary, style: Style): string {
   const { totals, bugs, savedFailing, different, interrupted, campaign, milliseconds } = summary;
-  const { runs, failed, skipped, accepted, ticks } = totals;
-  const held = `${grouped(runs - failed - skipped - accepted)} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
+  const { runs, failed, skipped, accepted, continued, ticks } = totals;
+  const held = `${grouped(heldIn(totals))} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
   const parts = [style.good(held)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed by ${counted(bugs, 'bug')}`));
   if (accepted > 0) parts.push(style.remark(`${grouped(accepted)} ended by known findings`));
+  if (continued > 0) parts.push(style.remark(`${grouped(continued)} went on past known findings`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
   if (savedFailing > 0) {
     parts.push(style.bad(`${counted(savedFailing, 'saved file')} still failing`));

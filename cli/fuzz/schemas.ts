@@ -8,6 +8,7 @@ import { NUMBER_OVERRIDES } from '../../fuzz/index.ts';
 import { Coverage, EDITION_NAMES } from '../../sim/index.ts';
 import { ticketIn } from './campaign.ts';
 import { isLast, type Range, type Search, type Summary } from './summary.ts';
+import { heldIn } from './totals.ts';
 
 export function closed(properties: TProperties): TSchema {
   return Type.Object(properties, { additionalProperties: false });
@@ -75,6 +76,7 @@ const Counts = Type.Record(Text, Count);
 export const SummarySchema = closed({
   totals: closed({
     ...{ runs: Count, ticks: Count, failed: Count, skipped: Count, accepted: Count },
+    continued: Count,
     seen: Type.Record(Type.Integer(), Count, { additionalProperties: false }),
     gaps: Type.Array(
       closed({
@@ -113,11 +115,11 @@ export function contradictionIn(
   { from, to }: Range,
   { campaign, bail }: Search,
 ): string | undefined {
-  const { runs, failed, skipped, accepted, bugs, coverage } = summary.totals;
+  const { runs, failed, bugs, coverage } = summary.totals;
   if (runs === 0 || runs > to - from || (runs < to - from && !isLast(summary, bail)))
     return `it has ${runs} runs instead of ${to - from}`;
   const byBugs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
-  if (failed + skipped + accepted > runs || byBugs !== failed) return 'its counts do not add up';
+  if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
   const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';

@@ -146,7 +146,7 @@ function totalsOf(
   patterns: readonly KnownPattern[] = [],
 ): Totals {
   const result = run.result();
-  const { ticks, hash, failure, coverage, verdict } = result;
+  const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
   const { entries, isAccepted } = matchOf(patterns, result);
   const failed = failure === undefined || isAccepted ? null : failedRun(campaign, index, run);
   return {
@@ -155,6 +155,7 @@ function totalsOf(
     failed: failed === null ? 0 : 1,
     skipped: verdict === 'skipped' ? 1 : 0,
     accepted: isAccepted ? 1 : 0,
+    continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     gaps: countedGaps(result),
     digest: digestOf(index, hash),

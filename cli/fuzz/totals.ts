@@ -52,6 +52,8 @@ export interface Totals {
   readonly skipped: number;
   /** Runs that ended with a known finding. They are not among those that failed. */
   readonly accepted: number;
+  /** Runs that broke a known rule or expectation, and then passed. They did not hold. */
+  readonly continued: number;
   /** By entry of the known findings: the runs that showed it. */
   readonly seen: Readonly<Record<string, number>>;
   readonly gaps: readonly CountedGap[];
@@ -70,6 +72,7 @@ export const NOTHING: Totals = {
   failed: 0,
   skipped: 0,
   accepted: 0,
+  continued: 0,
   seen: {},
   gaps: [],
   digest: [0, 0],
@@ -89,6 +92,11 @@ export function hashText({ digest }: Totals): string {
   return digest.map((half) => half.toString(16).padStart(8, '0')).join('');
 }
 
+/** Runs that were made, and broke nothing. */
+export function heldIn({ runs, failed, skipped, accepted, continued }: Totals): number {
+  return runs - failed - skipped - accepted - continued;
+}
+
 /** The totals of two groups of runs. */
 export function sumOf(one: Totals, other: Totals): Totals {
   const [a, b] = one.digest;
@@ -104,6 +112,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     failed: one.failed + other.failed,
     skipped: one.skipped + other.skipped,
     accepted: one.accepted + other.accepted,
+    continued: one.continued + other.continued,
     seen,
     gaps: joinedGaps(one.gaps, other.gaps),
     digest: [(a + c) >>> 0, (b + d) >>> 0],

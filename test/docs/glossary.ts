@@ -112,7 +112,7 @@ export const EXITS: Glossary<keyof typeof EXIT> = {
   failed:
     'A test failed, a history is not linearizable, or `fmt --check` found an unformatted file.',
   usage:
-    'A mistake in the command line or in a file, a file that cannot be read or written, or only skipped tests.',
+    'A mistake in the command line or in a file, a file that cannot be read or written, a missing shard, a queue that does not work, or only skipped tests.',
   internal: 'A bug in Whitewater, or a run that differs when it is repeated.',
   interrupted: 'Stopped by Ctrl-C, or the output was closed, as in `… \\| head -1`.',
 };

@@ -17,17 +17,19 @@ test('a worker, the command and Redis are killed with signal 9, and the hash is 
   const redis = await startedRedis();
   const client = clientOf(redis);
   const folder = folderWith({});
-  const line = `fuzz --queue ${redis.url} --runs 600 --ticks 30 --nodes 3 --json --out .`;
+  const line = `fuzz --queue ${redis.url} --ticks 30 --nodes 3 --json --out . --runs`;
+  // It cannot end before all have been killed.
+  const endless = `${line} 1000000`;
   const advance = async (): Promise<void> => {
     const before = runsIn(folder);
-    await until(() => runsIn(folder) > before + 30);
+    await until(() => runsIn(folder) > before + 10);
   };
   const count = async (kind: string): Promise<number> => {
     const [key] = await client.keys(`whitewater:*:${kind}`);
     return key === undefined ? 0 : client.llen(key);
   };
 
-  const first = started(folder, line);
+  const first = started(folder, endless);
   await first.says(
     /waiting for a worker; start one on each machine: npx whitewater worker --queue/,
   );
@@ -44,7 +46,7 @@ test('a worker, the command and Redis are killed with signal 9, and the hash is 
   first.child.kill('SIGKILL');
   await first.ended;
   const saved = runsIn(folder);
-  const second = started(folder, line);
+  const second = started(folder, endless);
   await advance();
 
   await redis.kill();
@@ -53,12 +55,17 @@ test('a worker, the command and Redis are killed with signal 9, and the hash is 
   await advance();
   // Without its append-only file, Redis would come back like this.
   await client.flushall();
-
-  const { status, out, err } = await second.ended;
+  await advance();
+  await advance();
+  second.child.kill('SIGINT');
+  const { out, err } = await second.ended;
   expect(JSON.parse(out.split('\n')[0])).toMatchObject({ resumed: saved, queue: redis.url });
   expect(err).toMatch(/is back/);
-  expect(resultOf({ out })).toEqual((await alone({ runs: 600, ticks: '30', nodes: '3' })).result);
-  expect(status).toBe(0);
+
+  const runs = runsIn(folder) + 20;
+  const last = await started(folder, `${line} ${runs}`).ended;
+  expect(resultOf(last)).toEqual((await alone({ runs, ticks: '30', nodes: '3' })).result);
+  expect(last.status).toBe(0);
   expect(readdirSync(folder)).toEqual([]);
 
   // A worker can be stopped while Redis is away.

@@ -32,6 +32,23 @@ test.each(['fuzz', 'worker'])('%s without Redis, or with a wrong password', asyn
   expect(await refusal(`${command} --queue ${right}/99`)).toMatch(/DB index is out of range/);
 });
 
+test('only the queue needs its packages, and says how to install them', async () => {
+  const folder = folderWith({
+    'hide.mjs': `import { register } from 'node:module'; register('./hook.mjs', import.meta.url);`,
+    'hook.mjs': `export const resolve = (name, context, next) =>
+      next(/^(bullmq|ioredis)$/.test(name) ? 'not-installed' : name, context);`,
+  });
+  const env = { NODE_OPTIONS: '--import ./hide.mjs' };
+  const { url } = await reservedRedis();
+  expect((await started(folder, `fuzz -j 1 --shard 1/2 ${SMALL}`, env).ended).status).toBe(0);
+  expect(await started(folder, `fuzz --queue ${url}`, env).ended).toMatchObject({
+    status: 2,
+    err: expect.stringMatching(
+      /are not installed\nhint: .*npm install --save-dev bullmq@6 ioredis@6/,
+    ),
+  });
+});
+
 test('a password and TLS work from the environment, and the password appears nowhere', async () => {
   const keys = folderWith({});
   const [key, certificate] = [join(keys, 'key.pem'), join(keys, 'certificate.pem')];

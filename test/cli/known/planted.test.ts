@@ -15,19 +15,17 @@ const EARLY_ACK = resolve('fixtures/bugs/ack-append-before-fsync');
 
 const json = <Data>(...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8')) as Data;
 
+const COMMON = {
+  known: 'known.json',
+  edition: '0.5',
+  json: true,
+  cause: false,
+  shrink: false,
+} as const;
+const SETUP = { ...localSetup(undefined, true), loadModules };
+
 async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
-  const common = {
-    known: 'known.json',
-    edition: '0.5',
-    json: true,
-    cause: false,
-    shrink: false,
-  } as const;
-  const done = await campaign(
-    hostIn(folder),
-    { ...common, ...options },
-    { ...localSetup(undefined, true), loadModules },
-  );
+  const done = await campaign(hostIn(folder), { ...COMMON, ...options }, SETUP);
   const lines = objectsIn(done);
   return { ...done, summary: lines.at(-1)!, bugs: lines.filter(({ type }) => type === 'bug') };
 }
@@ -121,4 +119,21 @@ test('the ticket of a run that went on past a known rule replays with the list',
     accepted: false,
     failure: { finding },
   });
+});
+
+test('a run that went on past a known rule did not hold', async () => {
+  const folder = folderWith({});
+  const options = { bug: EARLY_ACK, runs: 6, ticks: '60' };
+  await fuzz(folder, { ...options, updateKnown: true, out: 'first' });
+  const { summary } = await fuzz(folder, { ...options, out: 'json' });
+  const { continued, failed, accepted } = summary as Record<string, number>;
+  expect(continued).toBeGreaterThan(0);
+  const words = `, ${continued} went on past known findings`;
+  for (const reporter of ['text', 'markdown'] as const) {
+    const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
+    const { out } = await campaign(hostIn(folder), typed, SETUP);
+    expect(out).toContain(words);
+    if (reporter === 'text')
+      expect(out).toContain(`\n${6 - failed - accepted - continued} of 6 runs`);
+  }
 });
