@@ -18,14 +18,13 @@ import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
-import { designOf } from './common/design.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
 import type { Tolerated } from './common/finding.ts';
 import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
 import type { Packet } from './common/packet.ts';
-import { ImplementationFailure, Unsupported } from './common/implementation.ts';
+import { derivedOptions, ImplementationFailure, Unsupported } from './common/implementation.ts';
 import { IS_PLANTED } from './common/planted.ts';
 import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
@@ -189,10 +188,7 @@ export class World implements WorldView {
 
   private createServer(id: NodeId, initial: Configuration): Server {
     const options = completeOptions({ ...this.setup.options, ...this.raft.about.fixed });
-    const { heartbeatsPerTimeout } = designOf(this.raft.about);
-    if (heartbeatsPerTimeout > 0) {
-      options.heartbeatTicks = Math.ceil(options.electionTimeoutTicksMin / heartbeatsPerTimeout);
-    }
+    Object.assign(options, derivedOptions(options, this.raft.about));
     const server = new Server(id, options, initial);
     server.seed(this.seed);
     return server;

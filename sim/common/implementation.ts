@@ -95,14 +95,22 @@ export function leasesAllReads({ can }: Implementation, { leaseReads }: Options)
 export function unfollowed(
   before: Options,
   after: Options,
-  { options }: Implementation,
+  about: Implementation,
 ): string | undefined {
   // Twice the shortest timeout stands for the range that a library chooses itself.
   const isDouble = after.electionTimeoutTicksMax === 2 * after.electionTimeoutTicksMin;
   const names = (Object.keys(after) as (keyof Options)[]).filter(
     (name) => name !== 'electionTimeoutTicksMax' || !isDouble,
   );
-  return names.find((name) => before[name] !== after[name] && options?.has(name) === false);
+  const unasked = { ...before, ...derivedOptions(after, about) };
+  return names.find((name) => unasked[name] !== after[name] && about.options?.has(name) === false);
+}
+
+/** The options that an implementation works out from others. */
+export function derivedOptions(options: Options, { design }: Implementation): Partial<Options> {
+  const heartbeats = design?.heartbeatsPerTimeout ?? 0;
+  if (heartbeats === 0) return {};
+  return { heartbeatTicks: Math.ceil(options.electionTimeoutTicksMin / heartbeats) };
 }
 
 /** `etcd raft 3.7.0`. */

@@ -12,7 +12,7 @@ import {
 } from '../../core/index.ts';
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
-import { unfollowed, Unsupported } from '../common/implementation.ts';
+import { derivedOptions, unfollowed, Unsupported } from '../common/implementation.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
@@ -134,13 +134,14 @@ export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boole
 export function setOptions(world: World, id: NodeId, options: Partial<Options>): readonly string[] {
   const server = world.node(id);
   const before = completeOptions(server.options);
-  const changed = { ...before, ...options };
+  const derived = derivedOptions({ ...before, ...options }, world.raft.about);
+  const changed = { ...before, ...derived, ...options };
   const problems = optionProblems(changed);
   if (problems.length > 0) return problems;
   const lacking = unfollowed(before, changed, world.raft.about);
   if (server.core === null && lacking !== undefined)
     throw new Unsupported(`its \`${lacking}\` cannot change`);
-  Object.assign(server.options, options);
+  Object.assign(server.options, derived, options);
   if (server.core !== null) world.raft.setOptions(server.core, completeOptions(changed));
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);
