@@ -25,8 +25,6 @@ func (n *node) Do(call *protocol.Call) error {
 		return n.change(call.Members)
 	case "transfer":
 		return n.raft.LeadershipTransferToServer(namesOf(call.To)).Error()
-	case "configure":
-		return n.configure(call.Options)
 	case "snapshot":
 		n.machine.offer(call.Snapshot)
 		return n.raft.Snapshot().Error()
@@ -34,16 +32,6 @@ func (n *node) Do(call *protocol.Call) error {
 		return errors.New("the library compacts only when it takes a snapshot")
 	}
 	panic("unknown call " + call.Call)
-}
-
-func (n *node) configure(options protocol.Options) error {
-	if options.PreVote != n.options.PreVote || options.BatchEntriesMax != n.options.BatchEntriesMax {
-		return errors.New("the library can reload only its timeouts")
-	}
-	config := n.raft.ReloadableConfig()
-	config.HeartbeatTimeout = time.Duration(options.ElectionTimeoutTicksMin) * time.Second / time.Duration(n.options.ElectionTimeoutTicksMin)
-	config.ElectionTimeout = config.HeartbeatTimeout
-	return n.raft.ReloadConfig(config)
 }
 
 func refusalOf(future raft.Future) error {

@@ -24,7 +24,7 @@ func main() {
 	goroutines.Run(protocol.About{
 		Name:    "hashicorp raft",
 		Version: version(),
-		Can:     []string{"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "changing-options"},
+		Can:     []string{"changes", "learners", "transfer", "reads", "snapshots", "lost-messages"},
 		Options: []string{"preVote", "batchEntriesMax"},
 		Fixed:   map[string]bool{"checkQuorum": true},
 		Contract: &protocol.Contract{

@@ -17,7 +17,6 @@ type node struct {
 	raft    *raft.Raft
 	store   *store
 	machine *machine
-	options protocol.Options
 	status  protocol.Status
 	reading map[string]bool
 }
@@ -25,7 +24,6 @@ type node struct {
 func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
 	config, store := configOf(host, call.Options), openStore(host, call)
 	n := &node{host: host, store: store, machine: &machine{host: host, store: store}, reading: map[string]bool{}}
-	n.options = call.Options
 	n.transport = &transport{host: host, rpcs: make(chan raft.RPC)}
 	if !call.Joins {
 		err := raft.BootstrapCluster(config, store, store, store, n.transport, configurationOf(call.Members))
