@@ -105,7 +105,7 @@ to connect yours, and \`docs/protocol.md\` in Whitewater's package has the rules
 ${sections.join('\n')}
 ## In CI
 
-[The workflow](${WORKFLOW}) runs these commands on GitHub. Its comments say
-where it gets Whitewater from.
+[The workflow](${WORKFLOW}) runs the first list of commands on GitHub, so change it if you use
+another adapter. Its comments say where it gets Whitewater from.
 `;
 }

@@ -15,6 +15,7 @@ function answersOf(propose: string, ...calls: readonly (string | object)[]): unk
     'adapter.mjs': `
       import { adapterFor, serve } from '${KIT}';
       import { randomBytes, randomUUID } from 'node:crypto';
+      import { promisify } from 'node:util';
       import { setTimeout as sleep } from 'node:timers/promises';
       await serve(adapterFor({}, (host) => ({
         report(out) { out.view = 'the same'; },
@@ -47,7 +48,8 @@ test('time passes only in ticks, on every clock, and prints do not disturb the a
   const library = `
     console.log('noise'); process.stdout.write('more');
     clearTimeout(setTimeout(() => host.log('cleared'), 10));
-    await sleep(250);
+    await sleep(150);
+    await promisify(setTimeout)(100);
     await new Promise((go) => setImmediate(go));
     host.log([new Date().toISOString(), performance.now(), process.hrtime.bigint(), process.hrtime()].join(' '));`;
   expect(answersOf(library, 'propose', 'tick')).toEqual([

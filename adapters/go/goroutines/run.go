@@ -7,6 +7,7 @@ import (
 	cryptorand "crypto/rand"
 	"math"
 	"math/rand/v2"
+	"os"
 	"runtime/debug"
 
 	"whitewater/protocol"
@@ -33,6 +34,7 @@ func Run(about protocol.About, start Start) {
 	takeOverRuntime()
 	about.Protocol = 2
 	input, output := protocol.Pipes()
+	os.Stdout = os.Stderr // for what the library prints
 	protocol.Serve(input, output, about, func(call *protocol.Call) (protocol.Node, error) {
 		return startNode(start, call), nil
 	})

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"os"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -39,6 +40,7 @@ func Run(about About, start func(call *Call) (Node, error)) {
 	debug.SetGCPercent(1000) // there is little to collect, but often
 	runtime.GOMAXPROCS(1)
 	input, output := Pipes()
+	os.Stdout = os.Stderr // for what the library prints
 	Serve(input, output, about, start)
 }
 

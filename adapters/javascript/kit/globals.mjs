@@ -40,18 +40,7 @@ function replace(owners, name, simulated) {
   }
 }
 
-for (const kind of ['Timeout', 'Interval']) {
-  replace([globalThis, timers], `set${kind}`, ({ clock }, callback, delay, ...values) => {
-    const whole = Math.max(1, Math.trunc(delay) || 1);
-    return new Timer(clock, () => callback(...values), whole, kind === 'Interval');
-  });
-}
-replace([globalThis, timers], 'setImmediate', ({ clock }, callback, ...values) => {
-  return new Timer(clock, () => callback(...values), 0, false);
-});
-for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate']) {
-  replace([globalThis, timers], name, ({ clock }, timer) => clock.timers.delete(Number(timer)));
-}
+// These come first, because `promisify` finds them on the functions below.
 replace([promises], 'setTimeout', (_, delay, value, options) => {
   /** @type {AbortSignal | undefined} */
   const signal = options?.signal;
@@ -64,6 +53,18 @@ replace([promises], 'setTimeout', (_, delay, value, options) => {
 replace([promises], 'setImmediate', (_, value) => {
   return new Promise((resolve) => timers.setImmediate(resolve, value));
 });
+for (const kind of ['Timeout', 'Interval']) {
+  replace([globalThis, timers], `set${kind}`, ({ clock }, callback, delay, ...values) => {
+    const whole = Math.max(1, Math.trunc(delay) || 1);
+    return new Timer(clock, () => callback(...values), whole, kind === 'Interval');
+  });
+}
+replace([globalThis, timers], 'setImmediate', ({ clock }, callback, ...values) => {
+  return new Timer(clock, () => callback(...values), 0, false);
+});
+for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate']) {
+  replace([globalThis, timers], name, ({ clock }, timer) => clock.timers.delete(Number(timer)));
+}
 replace([globalThis.AbortSignal], 'timeout', (_, delay) => {
   const controller = new globalThis.AbortController();
   const error = new globalThis.DOMException('The operation timed out', 'TimeoutError');
