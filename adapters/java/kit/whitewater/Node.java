@@ -48,7 +48,10 @@ public interface Node {
   /** For a library that counts ticks. Timers of {@link Host#newExecutor} need no call. */
   default void tick() {}
 
-  /** Completes with the index from which the read may be answered. */
+  /**
+   * Completes with the index from which the read may be answered. A lease may confirm it only if
+   * the option {@code leaseReads} is on, too.
+   */
   default CompletionStage<Long> read(boolean byLease) {
     throw missing("read");
   }

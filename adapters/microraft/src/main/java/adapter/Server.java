@@ -47,12 +47,14 @@ final class Server implements Node, RaftNodeExecutor, Transport {
   private final ScheduledExecutorService executor;
   private final Machine machine;
   private final RaftNode raft;
+  private final boolean hasLeases;
 
   /** Only read: the public reports have no pre-candidates, no nextIndex and no entries. */
   private final RaftState state;
 
   Server(Host host, Call start, RaftConfig config) {
     this.host = host;
+    hasLeases = start.options.leaseReads;
     executor = host.newExecutor(1);
     Store store = new Store(host, start);
     machine = new Machine(host, store, index -> state().log().getLogEntry(index));
@@ -135,7 +137,7 @@ final class Server implements Node, RaftNodeExecutor, Transport {
 
   @Override
   public CompletionStage<Long> read(boolean byLease) {
-    QueryPolicy policy = byLease ? QueryPolicy.LEADER_LEASE : QueryPolicy.LINEARIZABLE;
+    QueryPolicy policy = byLease && hasLeases ? QueryPolicy.LEADER_LEASE : QueryPolicy.LINEARIZABLE;
     return raft.query(Model.Operation.READ, policy, Optional.empty(), Optional.empty())
         .exceptionally(Server::refuse)
         .thenApply(Ordered::getCommitIndex);

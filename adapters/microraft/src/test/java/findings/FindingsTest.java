@@ -4,12 +4,18 @@ import static findings.Group.LOST;
 import static io.microraft.RaftConfig.DEFAULT_RAFT_CONFIG;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftConfig;
+import io.microraft.exception.CannotReplicateException;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.TriggerLeaderElectionRequest;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +45,7 @@ class FindingsTest {
     group.run(100);
     group.network =
         (from, to, message) ->
-            from + to == 3 && from * to == 2 && !group.value(1).equals("new") ? 1 : LOST;
+            Set.of(from, to).equals(Set.of(1, 2)) && !group.value(1).equals("new") ? 1 : LOST;
     group.write(1, "new");
 
     // n0 comes back, and wins with the vote of n3 alone.
@@ -114,6 +120,22 @@ class FindingsTest {
     group.await(() -> group.leads(1) || group.leads(2));
     group.write(group.leads(1) ? 1 : 2, "new");
     assertEquals("old", group.readByLease(0));
+  }
+
+  @Test
+  void secondSnapshotCutsOffFollower() {
+    Group group = settled(DEFAULT_RAFT_CONFIG, 3, 0);
+    group.await(group.node(0).takeSnapshot());
+    group.partition(2);
+    group.write(0, "new");
+    group.await(group.node(0).takeSnapshot());
+    group.partition();
+    assertFalse(group.happensWithin(10 * MINUTE, () -> group.value(2).equals("new")));
+
+    CompletableFuture<?> transfer = group.node(0).transferLeadership(new Group.Id(2));
+    assertFalse(group.happensWithin(10 * MINUTE, transfer::isDone));
+    Exception refusal = assertThrows(CompletionException.class, () -> group.write(0, "newer"));
+    assertInstanceOf(CannotReplicateException.class, refusal.getCause());
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -197,7 +198,8 @@ final class Group {
       if (busyUntil > now) {
         events.add(new Event(busyUntil, event.number(), this, event.task()));
       } else {
-        event.task().run();
+        // Like the library's own executor, this keeps an exception in a future that nobody reads.
+        new FutureTask<>(event.task(), null).run();
       }
     }
 
