@@ -39,7 +39,7 @@ adapter.once('error', ({ code, message }) => report({ error: code ?? message }))
 adapter.once('exit', endAll);
 adapter.once('close', (code, signal) => report({ code, signal }));
 
-const sameCore = new SameCore(linux(thread, adapter));
+const sameCore = new SameCore(linux(process.ppid, thread, adapter));
 if (thread !== '') setInterval(() => sameCore.look(), LOOK_MS);
 
 setInterval(() => {

@@ -1,6 +1,7 @@
 // Keeps a thread of the simulator and its adapter on one core. They take turns thousands of times a
 // second, and Linux would wake each on another idle core, which takes longer than most calls. If other
-// work gets into their way there, or they stop talking, they are let go. Needs /proc and `taskset`.
+// work gets into their way there, or they stop talking, they are let go. On a machine without an idle
+// core, nothing is done. Needs /proc and `taskset`.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -10,15 +11,18 @@ import { performance } from 'node:perf_hooks';
 const TURNS_MIN = 100;
 /** The share of the time in which one of the two must run for them to stay. */
 const SHARE_MIN = 0.75;
+/** The share of one core that must be idle for them to be bound. */
+const IDLE_MIN = 0.25;
 /** The most looks that pass before the next attempt. */
-const PAUSE_MAX = 32;
+const PAUSE_MAX = 16;
 
 /** @typedef {{ readonly id: string, readonly ms: number, readonly turns: number }} Usage */
 
 /**
  * @typedef {object} Scheduler What is needed of the system.
- * @property {() => { at: number, core: string, simulator: Usage, adapter: readonly Usage[] }} observe
- *   The time, the simulator's core, and what its thread and those of the adapter have used so far.
+ * @property {() => { at: number, idle: number, core: string, simulator: Usage, adapter: readonly Usage[] }} observe
+ *   The time and the idle time of all cores in milliseconds, the simulator's core, and what its
+ *   thread and those of the adapter have used so far.
  * @property {(core: string, partner: string) => void} bind
  * @property {() => void} free
  */
@@ -61,18 +65,17 @@ export class SameCore {
     const [last, now] = [this.#last, this.#scheduler.observe()];
     this.#last = now;
     if (last === undefined) return;
+    const time = now.at - last.at;
     const own = since([last.simulator], now.simulator);
     const [partner] = now.adapter
       .map((thread) => since(last.adapter, thread))
       .sort((a, b) => b.turns - a.turns);
     if (this.#partner === '') {
       if (Math.min(own.turns, partner.turns) < TURNS_MIN) return;
+      if (now.idle - last.idle < IDLE_MIN * time) return;
       this.#partner = partner.id;
       this.#scheduler.bind(now.core, partner.id);
-    } else if (
-      partner.id === this.#partner &&
-      own.ms + partner.ms >= SHARE_MIN * (now.at - last.at)
-    ) {
+    } else if (partner.id === this.#partner && own.ms + partner.ms >= SHARE_MIN * time) {
       this.#nextPause = 0;
     } else {
       this.release();
@@ -93,13 +96,14 @@ function since(earlier, { id, ms, turns }) {
 }
 
 /**
- * Linux, for a thread of the parent of this process, and an adapter.
+ * Linux, for a thread of the simulator's process, and an adapter.
+ * @param {number} simulator
  * @param {string} thread
  * @param {import('node:child_process').ChildProcess} adapter
  * @returns {Scheduler}
  */
-export function linux(thread, adapter) {
-  const [own, theirs] = [`/proc/${process.ppid}/task`, `/proc/${adapter.pid}/task`];
+export function linux(simulator, thread, adapter) {
+  const [own, theirs] = [`/proc/${simulator}/task`, `/proc/${adapter.pid}/task`];
   const read = (/** @type {string} */ path) => readFileSync(path, 'latin1');
   const taskset = (/** @type {string[]} */ ...words) =>
     void execFileSync('taskset', words, { stdio: 'ignore' });
@@ -115,6 +119,7 @@ export function linux(thread, adapter) {
   return {
     observe: () => ({
       at: performance.now(),
+      idle: 10 * Number(read('/proc/stat').split(/ +/, 5)[4]),
       core: core(),
       simulator: usage(own, thread),
       adapter: readdirSync(theirs).map((id) => usage(theirs, id)),

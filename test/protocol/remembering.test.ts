@@ -33,7 +33,7 @@ function distant(create: () => Answer, length = 100) {
 }
 
 function run(raft: RaftFactory, text: string): dsl.TestResult {
-  return dsl.runTest(dsl.parseFile('test.raft', text).tests[0]!, { raft });
+  return dsl.runTest(dsl.parseFile('test.raft', text).tests[0], { raft });
 }
 
 function shrunk(raft: RaftFactory, text: string): string {

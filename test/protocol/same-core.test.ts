@@ -1,20 +1,38 @@
-// When a thread and its adapter are kept on one core, on a machine that the test makes up.
+// When a thread and its adapter are kept on one core.
 
-import { expect, test } from 'vitest';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
 
 const file = new URL('../../system/adapter/same-core.js', import.meta.url).href;
-const { SameCore } = (await import(file)) as {
+const { SameCore, linux } = (await import(file)) as {
+  linux: (
+    simulator: number,
+    thread: string,
+    adapter: ChildProcess,
+  ) => {
+    observe(): { core: string; idle: number; adapter: { id: string; turns: number }[] };
+    bind(core: string, partner: string): void;
+    free(): void;
+  };
   SameCore: new (scheduler: object) => { look(): void; release(): void };
 };
 
-/** The two talk in so many turns between two looks, and get this share of the time. */
+/** A machine that is made up. The two talk in so many turns between two looks, and get this share of the time. */
 function machine() {
-  const state = { turns: 2000, share: 0.95, partner: 'b', orders: [] as string[], fails: false };
+  const state = {
+    turns: 2000,
+    share: 0.95,
+    idle: 1,
+    partner: 'b',
+    orders: [] as string[],
+    fails: false,
+  };
   const used = Object.fromEntries(['own', 'a', 'b'].map((id) => [id, { id, ms: 0, turns: 0 }]));
-  let at = 0;
+  let [at, idle] = [0, 0];
   const sameCore = new SameCore({
     observe: () =>
-      structuredClone({ at, core: '3', simulator: used.own, adapter: [used.a, used.b] }),
+      structuredClone({ at, idle, core: '3', simulator: used.own, adapter: [used.a, used.b] }),
     bind(core: string, partner: string) {
       state.orders.push(`${partner} to ${core}`);
       if (state.fails) throw new Error('there is no taskset');
@@ -26,6 +44,7 @@ function machine() {
     Object.assign(state, change, { orders: [] });
     for (let done = 0; done < count; done++) {
       at += 250;
+      idle += 250 * state.idle;
       for (const thread of [used.own, used[state.partner]]) {
         thread.ms += 125 * state.share;
         thread.turns += state.turns;
@@ -50,12 +69,16 @@ test('threads that hardly talk are not bound', () => {
   expect(look(100, { turns: 0, share: 0 })).toEqual(['free']);
 });
 
-test('on a busy machine, they are let go at once, and attempts become rare', () => {
+test('without an idle core, they are not bound', () => {
+  expect(machine().look(100, { idle: 0.1 })).toEqual([]);
+});
+
+test('on a busy core, they are let go at once, and attempts become rare', () => {
   const { look } = machine();
   look(10);
   expect(look(1, { share: 0.5 })).toEqual(['free']);
   look(100);
-  expect(look(340).filter((order) => order !== 'free')).toHaveLength(10);
+  expect(look(180).filter((order) => order !== 'free')).toHaveLength(10);
   expect(look(40, { share: 0.95 }).at(-1)).toBe('b to 3');
 });
 
@@ -69,4 +92,24 @@ test('they are let go when the adapter ends', () => {
 
 test('an order that fails is undone, and not tried again', () => {
   expect(machine().look(100, { fails: true })).toEqual(['b to 3', 'free']);
+});
+
+const hasTaskset = process.platform === 'linux' && spawnSync('taskset', ['-V']).status === 0;
+
+test.runIf(hasTaskset)('Linux binds both, and gives them their cores back', () => {
+  const both = [spawn('sleep', ['600']), spawn('sleep', ['600'])];
+  onTestFinished(() => both.forEach((each) => each.kill()));
+  const cores = (): (string | undefined)[] =>
+    both.map(
+      ({ pid }) => /allowed_list:\s*(.*)/.exec(readFileSync(`/proc/${pid!}/status`, 'utf8'))?.[1],
+    );
+  const before = cores();
+  const scheduler = linux(both[0].pid!, `${both[0].pid!}`, both[1]);
+  const { core, idle, adapter } = scheduler.observe();
+  expect(idle).toBeGreaterThanOrEqual(0);
+  expect(adapter.map(({ id }) => id)).toEqual([`${both[1].pid!}`]);
+  scheduler.bind(core, adapter[0].id);
+  expect(cores()).toEqual([core, core]);
+  scheduler.free();
+  expect(cores()).toEqual(before);
 });
