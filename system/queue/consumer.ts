@@ -63,6 +63,8 @@ export async function consume(
   void renew().then(options.onReady);
   if (!signal.aborted) await once(signal, 'abort');
   clearInterval(timer);
-  await connection.close(Promise.all([worker.close(), leave(redis, id)]));
+  // Without a connection, BullMQ's orderly end would wait for ever.
+  const isForced = redis.status !== 'ready';
+  await connection.close(Promise.all([worker.close(isForced), isForced || leave(redis, id)]));
   broken.signal.throwIfAborted();
 }

@@ -70,6 +70,7 @@ test('a worker, the command and Redis are killed with signal 9, and the hash is 
 
   // A worker can be stopped while Redis is away.
   await redis.kill();
+  await survivor.says(/is back[^]*lost the connection/);
   survivor.child.kill('SIGTERM');
   expect(await survivor.ended).toMatchObject({ status: 130 });
 });

@@ -123,8 +123,10 @@ test('the ticket of a run that went on past a known rule replays with the list',
 
 test('a run that went on past a known rule did not hold', async () => {
   const folder = folderWith({});
-  const options = { bug: EARLY_ACK, runs: 6, ticks: '60' };
-  await fuzz(folder, { ...options, updateKnown: true, out: 'first' });
+  const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
+  // Each round lists the next rule that the bug breaks.
+  for (const out of ['first', 'second', 'third'])
+    await fuzz(folder, { ...options, updateKnown: true, out });
   const { summary } = await fuzz(folder, { ...options, out: 'json' });
   const { continued, failed, accepted } = summary as Record<string, number>;
   expect(continued).toBeGreaterThan(0);
@@ -134,6 +136,6 @@ test('a run that went on past a known rule did not hold', async () => {
     const { out } = await campaign(hostIn(folder), typed, SETUP);
     expect(out).toContain(words);
     if (reporter === 'text')
-      expect(out).toContain(`\n${6 - failed - accepted - continued} of 6 runs`);
+      expect(out).toContain(`\n${10 - failed - accepted - continued} of 10 runs`);
   }
 });
