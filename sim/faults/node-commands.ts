@@ -13,6 +13,7 @@ import {
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
 import { derivedOptions, unfollowed, Unsupported } from '../common/implementation.ts';
+import { waitsForDisk } from '../liveness/pace.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
@@ -57,6 +58,7 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
   const breaksLease = world.edition.campaignsBreakLeases;
   const whole = { preVote: core.options.preVote, force: false, breaksLease, ...manner };
   if (whole.force || whole.breaksLease) world.listeners.leases.hurried(server);
+  if (whole.force && waitsForDisk(world, server)) server.mayForceLate = true;
   world.guarded(() =>
     callNode(world, server, core, (out) => {
       world.raft.campaign(core, whole, out);

@@ -81,9 +81,10 @@ export class DisruptionWatch implements Listener {
     this.contacts.push(contactLike());
   }
 
-  voteRequested(server: Server, node: NodeView, { from, term }: VoteRequest): void {
+  voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
+    const { from } = request;
     // Voters accept a forced campaign even while they are in contact with their leader.
-    const isForced = this.world.nodes[from].forcedTerms.includes(term);
+    const isForced = this.world.nodes[from].wasForced(request);
     const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
     this.mustIgnore =
       !isForced && isFollowing && from !== this.leader && this.ignoresCandidates(server, node);

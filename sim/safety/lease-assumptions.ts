@@ -97,8 +97,8 @@ export class LeaseWatch implements Listener {
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
-  voteRequested(server: Server, _core: NodeView, { from, term, force }: VoteRequest): void {
-    if (force && this.world.nodes[from].forcedTerms.includes(term)) this.hurried(server);
+  voteRequested(server: Server, _core: NodeView, request: VoteRequest): void {
+    if (request.force && this.world.nodes[request.from].wasForced(request)) this.hurried(server);
   }
 
   /** Checks that no clock runs too slowly for its leases. */

@@ -163,6 +163,8 @@ export class Server {
   campaigns: readonly number[] = [];
   /** Terms for which a scenario made it campaign by force. */
   forcedTerms: number[] = [];
+  /** Whether it was told so during a write. A library may then obey later, in a term that is not known. */
+  mayForceLate = false;
   /** By kind of core event: how often it happened here. */
   eventCounts = new Map<CoreEvent['kind'], number>();
   /** Tick in which the present role began. */
@@ -218,6 +220,11 @@ export class Server {
   get state(): Role['kind'] | Exclude<Condition, 'up'> {
     if (this.core !== null) return this.core.role.kind;
     return this.condition === 'up' ? 'down' : this.condition;
+  }
+
+  /** Whether its request for votes follows from `campaign … by force`. */
+  wasForced({ term, force }: { readonly term: number; readonly force: boolean }): boolean {
+    return this.forcedTerms.includes(term) || (force && this.mayForceLate);
   }
 
   /** A copy that continues the same way. */

@@ -97,7 +97,7 @@ describe('a defect', () => {
 
 test.each([
   [['elektions'], /the suite has no topic elektions[^]*the topics are: clients, commit/],
-  [['recovery'], /only for the implementation that ships/],
+  [['read-only'], /only for the implementation that ships/],
   [['commit', '--grep', 'logs of the paper'], /no test's name contains/],
 ])('%s is a mistake', async (words, pattern) => {
   const { status, err } = await whitewater(folderWith({}), ['suite', ...words]);

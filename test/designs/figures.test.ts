@@ -8,7 +8,7 @@ import { loadBug, plantBug, plantInCore } from '../../tools/planting/index.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { planted } from './planted.ts';
 
-const figures = suiteTests(/figure-[78]/);
+const figures = suiteTests(/figure-[78](-e)?\.raft/);
 const [figure8] = suiteTests(/figure-8\.raft/);
 const bug = loadBug('fixtures/bugs/commit-old-term-by-count');
 
