@@ -63,8 +63,8 @@ export async function fuzzCommand(
       queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));
     const saveShard =
       shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
-    const runner =
-      fleet?.runner ?? new ThreadRunner({ campaign, bail }, { workers, auditors, jobs, signal });
+    const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
+    const runner = fleet?.runner ?? new ThreadRunner({ campaign, bail }, threads);
     reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
     fleet?.greet();
     return await conduct({ ...tools, runner, journal: folder, saveShard }, before);

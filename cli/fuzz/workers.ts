@@ -9,6 +9,7 @@ import {
   workerFile,
 } from '../../system/workers/index.ts';
 import { TASKS } from './tasks.ts';
+import { usefulJobs } from './useful-jobs.ts';
 
 type Tasks = typeof TASKS;
 export type TaskName = keyof Tasks;
@@ -36,10 +37,13 @@ export interface Setup {
   loadModules(tested: EngineOptions, folder: string): Promise<Modules>;
   /** The workers stop when the signal comes. */
   openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal): Workers;
+  /** How many of the jobs are to make runs. Without it, all. */
+  readonly usefulJobs?: typeof usefulJobs;
 }
 
 export const THREADS: Setup = {
   loadModules,
+  usefulJobs,
   openWorkers(jobs, tested, signal) {
     const pool = new WorkerPool<Asked, never>({ ...threadsFor(tested), jobs });
     signal.addEventListener('abort', () => pool.stop(), { once: true });

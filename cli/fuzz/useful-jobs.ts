@@ -1,0 +1,22 @@
+// How many threads make a campaign faster. V8 compiles the simulator for each thread anew, in the
+// background, and that takes as long as some 1,500 runs. If all cores make runs, it delays them.
+
+import { availableParallelism } from 'node:os';
+import type { FuzzOptions } from './options.ts';
+
+/** Runs of the usual length for which a thread pays even without a free core for its compiler. */
+const RUNS_PER_THREAD = 2_000;
+const USUAL_TICKS = 250;
+const USUAL_MILLISECONDS = 5;
+
+type Work = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | 'overrides'>;
+
+/** At most `jobs`. A short campaign on the core leaves half of the cores to the compiler. */
+export function usefulJobs(work: Work, cores = availableParallelism()): number {
+  const { jobs, adapter, range, timeMs, overrides } = work;
+  if (adapter !== undefined) return jobs;
+  const byNumber = (range.to - range.from) * Math.max(1, (overrides.ticks ?? 0) / USUAL_TICKS);
+  const byTime = (jobs * timeMs) / USUAL_MILLISECONDS;
+  const paying = Math.floor(Math.min(byNumber, byTime) / RUNS_PER_THREAD);
+  return Math.min(jobs, Math.max(1, cores >> 1, paying));
+}
