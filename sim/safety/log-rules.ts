@@ -10,6 +10,7 @@ import { entryText } from '../common/describe-entry.ts';
 import { checkRemoval } from './commit-rules.ts';
 import type { History } from './history.ts';
 import { checkConfiguration } from './member-rules.ts';
+import { chainAfter } from './seen-entries.ts';
 
 /** A log changed from `changedFrom` on. */
 export function checkLogChange(
@@ -70,9 +71,10 @@ export function checkEntries(
     const entry = node.log.entryAt(index);
     if (entry === undefined) continue;
     const previous = server.chain[index - 1];
-    const chain = history.seen.chainOf(previous, entry);
+    const known = history.seen.sharedChain(previous, entry);
+    const chain = known ?? chainAfter(previous, entry);
     server.chain[index] = chain;
-    const first = history.seen.chainFirstSeen(previous, entry, chain, server.id);
+    const first = known ?? history.seen.chainFirstSeen(previous, entry, chain, server.id);
     if (first !== undefined && first !== chain && !differs) {
       differs = true;
       reportMismatch(history, server, node, entry);

@@ -24,9 +24,14 @@ export class SeenEntries {
 
   /** The chained hash of a log that ends with `entry`. Nodes share entries and hashes. */
   chainOf(previous: number, entry: Entry): number {
+    return this.sharedChain(previous, entry) ?? chainAfter(previous, entry);
+  }
+
+  /** The same, if the first log with an entry at this index had this very entry and the same start. */
+  sharedChain(previous: number, entry: Entry): number | undefined {
     const { index } = entry;
-    if (this.entry[index] === entry && this.previous[index] === previous) return this.chain[index];
-    return chainAfter(previous, entry);
+    const isShared = this.entry[index] === entry && this.previous[index] === previous;
+    return isShared ? this.chain[index] : undefined;
   }
 
   /** The hash of the first log that had an entry at this position; undefined when this is it. */

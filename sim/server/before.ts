@@ -32,7 +32,7 @@ export class Before {
     this.commitIndex = node.commitIndex;
     this.lastIndex = node.log.lastIndex;
     this.lastTerm = node.log.lastTerm;
-    this.configuration = node.configuration;
+    if (this.configuration !== node.configuration) this.configuration = node.configuration;
     this.matchIndex =
       peer >= 0 && node.role.kind === 'leader' ? (node.role.matchIndex[peer] ?? -1) : -1;
   }

@@ -44,6 +44,9 @@ export class StateMachine {
   /** What each session, and the value of the last command, add to the digest. */
   private sessionDigests = new Map<number, number>();
   private dataDigest = 0;
+  /** The client of the last command. The digest of its session is here, and not yet in the map. */
+  private lastClient = -1;
+  private lastDigest = 0;
   /** The machine in the place of the keys; null for the built-in one. */
   private own: OwnState | null = null;
 
@@ -72,7 +75,7 @@ export class StateMachine {
     if (check.kind === 'expired') return EXPIRED;
     const result =
       this.own === null ? this.execute(entry.command) : this.executeOwn(this.own, entry);
-    this.noteSession(request, responseOf(result));
+    this.noteSession(request, result === DONE ? '' : responseOf(result));
     return result;
   }
 
@@ -160,8 +163,13 @@ export class StateMachine {
 
   private updateDigest(client: number, sequence: number, response: string): void {
     const digest = sessionDigest(client, sequence, response);
-    this.digest ^= (this.sessionDigests.get(client) ?? 0) ^ digest;
-    this.sessionDigests.set(client, digest);
+    if (client !== this.lastClient) {
+      if (this.lastClient >= 0) this.sessionDigests.set(this.lastClient, this.lastDigest);
+      this.lastClient = client;
+      this.lastDigest = this.sessionDigests.get(client) ?? 0;
+    }
+    this.digest ^= this.lastDigest ^ digest;
+    this.lastDigest = digest;
   }
 
   private execute(text: string): Applied {
