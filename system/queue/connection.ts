@@ -146,10 +146,7 @@ async function endsWithin(work: Promise<unknown>, milliseconds: number): Promise
 
 async function loadPackages(): Promise<[typeof Bull, typeof Redis]> {
   try {
-    // Both are CommonJS, and Node does not find all their exports by name.
-    const bull = (await import('bullmq')) as unknown as { default: typeof Bull };
-    const ioredis = (await import('ioredis')) as unknown as { default: { Redis: typeof Redis } };
-    return [bull.default, ioredis.default.Redis];
+    return [await import('bullmq'), (await import('ioredis')).Redis];
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw error;
     throw new UsageError(

@@ -17,9 +17,10 @@ import { loadModules } from '../../system/engine-loader.ts';
 import { Address } from '../../system/queue/address.ts';
 import { consume, type Done } from '../../system/queue/consumer.ts';
 import { Pulse } from '../../system/workers/index.ts';
+import { grouped } from '../../view/index.ts';
 import { progress, root, wholeNumber } from './processes.ts';
 import { RedisServer } from './redis.ts';
-import { ratioText, spreadOf, table, thousands } from './report.ts';
+import { ratioText, spreadOf, table } from './report.ts';
 
 /** Jobs that the simulated workers take at once. */
 const SIMULATED_JOBS = 64;
@@ -45,6 +46,10 @@ writeFileSync(
     console.log(JSON.stringify({ cpuSeconds: (user + system) / 1e6 }));
   });`,
 );
+
+function whole(value: number): string {
+  return grouped(Math.round(value));
+}
 
 function start(line: string, ...nodeWords: string[]) {
   const words = [...nodeWords, join(root, 'bin/whitewater.js'), ...line.split(' ')];
@@ -88,7 +93,7 @@ async function compareWorkers(runs: number, rounds: number): Promise<void> {
     if (fleet.hash !== threads.hash) throw new Error('the workers came to another hash');
     ratios.push(threads.seconds / fleet.seconds);
     const times = [threads, fleet].map(({ seconds }) => `${seconds.toFixed(1)} s`);
-    rows.push([`round ${round}`, ...times, thousands(runs / threads.cpuSeconds)]);
+    rows.push([`round ${round}`, ...times, whole(runs / threads.cpuSeconds)]);
   }
   console.log(table(rows).join('\n'));
   console.log(`speed of two workers, as a share of --jobs 2: ${ratioText(spreadOf(ratios))}\n`);
@@ -121,20 +126,23 @@ async function measureQueue(ranges: number): Promise<void> {
     (await read('used_cpu_user')) + (await read('used_cpu_sys'));
   const measure = async (count: number) => {
     const before = await redisSeconds();
-    const made = await fuzz(`--queue ${server.url} --runs ${count * JOB_RUNS_MAX}`);
+    const made = await Promise.race([
+      fuzz(`--queue ${server.url} --runs ${count * JOB_RUNS_MAX}`),
+      workers.then(() => Promise.reject(new Error('the simulated workers have ended'))),
+    ]);
     const megabytes = (await read('used_memory_peak')) / 1e6;
     return { ...made, count, megabytes, redisSeconds: (await redisSeconds()) - before };
   };
   try {
     const [small, large] = [await measure(Math.ceil(ranges / 10)), await measure(ranges)];
     const rate = (time: 'seconds' | 'cpuSeconds' | 'redisSeconds'): string =>
-      thousands((large.count - small.count) / (large[time] - small[time]));
+      whole((large.count - small.count) / (large[time] - small[time]));
     const rows = [
       [`ranges of ${JOB_RUNS_MAX} runs a second, with all on this machine`, rate('seconds')],
       ['ranges for each second of CPU in the command', rate('cpuSeconds')],
       ['ranges for each second of CPU in Redis', rate('redisSeconds')],
       ...[small, large].map(({ count, megabytes }) => [
-        `peak memory of Redis after ${thousands(count * JOB_RUNS_MAX)} runs`,
+        `peak memory of Redis after ${whole(count * JOB_RUNS_MAX)} runs`,
         `${megabytes.toFixed(1)} MB`,
       ]),
     ];
