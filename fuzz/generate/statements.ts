@@ -58,7 +58,9 @@ function withNumbers<Part>(part: Part, numbers: readonly string[]): Part {
     // Without `|| 0`, V8 would box this field; see the parser.
     if (copy['kind'] === 'number') copy['value'] = Number(copy['text']) || 0;
   } else {
-    for (const name in copy) if (name !== 'span') copy[name] = withNumbers(copy[name], numbers);
+    for (const name of Object.keys(copy)) {
+      if (name !== 'span') copy[name] = withNumbers(copy[name], numbers);
+    }
   }
   return copy as Part;
 }

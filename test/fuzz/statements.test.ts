@@ -1,11 +1,9 @@
 // The generator parses few of its lines, but each means what the parser says.
 
-import { expect, it, vi } from 'vitest';
-import { parseStatement } from '../../dsl/index.ts';
+import { expect, it } from 'vitest';
+import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
 import { statementOf } from '../../fuzz/generate/statements.ts';
-import { RandomRun } from '../../fuzz/index.ts';
-
-vi.mock('../../fuzz/generate/statements.ts', { spy: true });
+import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 
 const withoutSpans = (data: unknown) =>
   JSON.stringify(data, (key, value: unknown) => (key === 'span' ? undefined : value));
@@ -25,12 +23,14 @@ it.each([
 ])('reads `%s` as the parser does', expectParsed);
 
 it('reads every line of random runs as the parser does', () => {
+  const lines = new Set<string>();
   for (let seed = 0; seed < 60; seed++) {
     const spec = { seed: `lines.${seed}`, profile: 'everything', overrides: {} } as const;
-    const run = new RandomRun({ ...spec, edition: '0.6' });
+    const { test } = new RandomRun({ ...spec, edition: '0.6' });
+    const run = new TestRun(test, { random: createRandomPort(), record: true });
     while (!run.advance(10_000)) continue;
+    for (const line of printStatements(run.recording.statements)) lines.add(line);
   }
-  const lines = new Set(vi.mocked(statementOf).mock.calls.map(([line]) => line));
   expect(lines.size).toBeGreaterThan(1000);
   for (const line of lines) expectParsed(line);
 });
