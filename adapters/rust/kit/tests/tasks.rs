@@ -45,7 +45,7 @@ impl Library for Puppet {
                 self.say(self.0.request(request).await?);
             }
             "draw" => self.say(random()),
-            "log" => tracing::info!(term = 3, "elected"),
+            "log" => tracing::warn!(term = 3, "elected"),
             "panic" => drop(tokio::spawn(async { panic!("in a task") })),
             "spin" => loop {
                 tokio::task::yield_now().await;
@@ -147,7 +147,7 @@ fn random_numbers_follow_from_the_seed_whatever_other_nodes_draw() {
 
 #[test]
 fn only_a_verbose_node_logs() {
-    assert_eq!(propose(&mut start(0, 1), "log").log, ["INFO: elected term=3"]);
+    assert_eq!(propose(&mut start(0, 1), "log").log, ["WARN: elected term=3"]);
     assert_eq!(answer_to("log"), json!({}));
 }
 
