@@ -52,6 +52,9 @@ const packages = {
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
 const LOADS_TOOLS = '^system/clone\\.ts$';
 
+/** The one file that may load BullMQ and ioredis, which users of a queue install as optional peers. */
+const LOADS_QUEUE = '^system/queue/connection\\.ts$';
+
 /** The parts of web/ that run in Node, in a clone. */
 const WEB_TOOLS = '^web/(build|check)/';
 /** What the command and the page exchange. */
@@ -177,7 +180,10 @@ module.exports = {
       severity: 'error',
       comment:
         'Only what is installed with the package; tools/ works in a clone, so it may use more.',
-      from: { path: `^(${product.join('|')})/|^index\\.ts$`, pathNot: ['^tools/', WEB_TOOLS] },
+      from: {
+        path: `^(${product.join('|')})/|^index\\.ts$`,
+        pathNot: ['^tools/', WEB_TOOLS, LOADS_QUEUE],
+      },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },
     {

@@ -77,7 +77,7 @@ export class FleetRunner implements Runner {
     this.underWay.add(first);
     const answered = await first.finally(() => this.underWay.delete(first));
     if (answered.kind === 'answer' || range.to - range.from > 1) return answered;
-    const second = Promise.allSettled([this.alone, ...this.underWay]).then(() =>
+    const second = Promise.allSettled([Promise.resolve(this.alone), ...this.underWay]).then(() =>
       this.askForRuns('alone', range),
     );
     const turn: Promise<unknown> = Promise.allSettled([second]).then(() => {

@@ -52,7 +52,7 @@ export class ProcessPool<Order, Answer> {
       };
       const onError = (error: Error): void => end({ kind: 'lost', error, victim: 'process' });
       const onExit = (code: number | null, signal: string | null): void =>
-        onError(new Error(signal === null ? `exit status ${code}` : `signal ${signal}`));
+        onError(new Error(signal === null ? `exit status ${String(code)}` : `signal ${signal}`));
       child.on('message', onAnswer).on('exit', onExit).on('error', onError);
       send(child, { order });
     });

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Progress } from '../../cli/fuzz/progress-file.ts';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
@@ -10,7 +11,8 @@ import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
 /** The runs that a campaign has saved as done. */
 function runsIn(folder: string): number {
   const name = readdirSync(folder).find((one) => one.endsWith('.progress.json'));
-  return name === undefined ? 0 : JSON.parse(readFileSync(join(folder, name), 'utf8')).totals.runs;
+  if (name === undefined) return 0;
+  return (JSON.parse(readFileSync(join(folder, name), 'utf8')) as Progress).totals.runs;
 }
 
 test('a worker, the command and Redis are killed with signal 9, and the hash is the same', async () => {

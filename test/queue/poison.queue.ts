@@ -19,7 +19,7 @@ function poisonedSeed(): string {
     if (call.call === 'start') seeds.push(call.seed);
     return answer(call);
   };
-  const raft = new Adapter(() => connectionTo(() => watched as never));
+  const raft = new Adapter(() => connectionTo(() => watched));
   const overrides = { ticks: 10 };
   new RandomRun(
     { seed: '1.2', profile: 'everything', overrides, edition: '0.6' },
@@ -53,7 +53,11 @@ test.each([
   }
   const lines = resultOf(await command.ended);
   expect(lines.filter(({ type }) => type === 'run')).toMatchObject([
-    { index: 2, ticket: expect.stringMatching(/:1\.2:/), message: expect.stringMatching(message) },
+    {
+      index: 2,
+      ticket: expect.stringMatching(/:1\.2:/) as unknown,
+      message: expect.stringMatching(message) as unknown,
+    },
   ]);
   expect(lines.at(-1)).toMatchObject({ runs, failed: 1, status: 1 });
 });

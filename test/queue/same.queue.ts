@@ -48,7 +48,10 @@ test('a time limit ends a campaign, with or without a worker', async () => {
   const redis = await startedRedis();
   const line = `fuzz --queue ${redis.url} --ticks 10 --json --seconds`;
   const idle = await started(folderWith({}), `${line} 1`).ended;
-  expect(idle).toMatchObject({ status: 2, err: expect.stringContaining('nothing was tested') });
+  expect(idle).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('nothing was tested') as unknown,
+  });
   worker(redis);
   await started(folderWith({}), `fuzz --queue ${redis.url} --runs 1 --ticks 10`).ended;
   const timed = await started(folderWith({}), `${line} 2`).ended;

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { expect, onTestFinished, test } from 'vitest';
+import type { WorkerCard } from '../../system/queue/roster.ts';
 import { filesIn } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { clientOf, coreProgram, reservedRedis, started, startedRedis, worker } from './fleet.ts';
@@ -45,7 +46,7 @@ test('only the queue needs its packages, and says how to install them', async ()
     status: 2,
     err: expect.stringMatching(
       /are not installed\nhint: .*npm install --save-dev bullmq@6 ioredis@6/,
-    ),
+    ) as unknown,
   });
 });
 
@@ -78,7 +79,10 @@ test('a password and TLS work from the environment, and the password appears now
   const working = started(folder, ['worker', '-j', '1', '--stderr-out', 'log', ...adapter], env);
   const line = [...`fuzz --queue --json --out . ${SMALL}`.split(' '), ...adapter];
   const done = await started(folder, line, env).ended;
-  expect(done).toMatchObject({ status: 0, out: expect.stringContaining('"runs":4,"ticks"') });
+  expect(done).toMatchObject({
+    status: 0,
+    out: expect.stringContaining('"runs":4,"ticks"') as unknown,
+  });
   working.child.kill('SIGTERM');
   const files = filesIn(folder);
   expect(files.log).toContain('NODE_EXTRA_CA_CERTS');
@@ -96,7 +100,7 @@ test('a full Redis ends the command, which continues once there is room', async 
   await client.config('SET', 'maxmemory', '1');
   expect(await command.ended).toMatchObject({
     status: 2,
-    err: expect.stringMatching(/is full\nhint: .*maxmemory.*\nthen repeat this command/),
+    err: expect.stringMatching(/is full\nhint: .*maxmemory.*\nthen repeat this command/) as unknown,
   });
   expect(await refusal(line)).toMatch(/is full\nhint: /);
   expect(await refusal(`worker --queue ${redis.url}`)).toMatch(/is full\nhint: /);
@@ -112,7 +116,7 @@ test('a Redis that stays away ends the command', async () => {
   await redis.kill();
   expect(await command.ended).toMatchObject({
     status: 2,
-    err: expect.stringMatching(/has not answered for 2 seconds.*\nhint: start it/),
+    err: expect.stringMatching(/has not answered for 2 seconds.*\nhint: start it/) as unknown,
   });
 });
 
@@ -134,7 +138,9 @@ test('invalid results and jobs are refused', async () => {
   const real = worker(redis, '--json');
   await real.says(/checksum/);
   const [id] = await connection.smembers('whitewater:workers');
-  const { queue: name } = JSON.parse((await connection.get(`whitewater:workers:${id}`))!);
+  const { queue: name } = JSON.parse(
+    (await connection.get(`whitewater:workers:${id}`))!,
+  ) as WorkerCard;
   const options = { connection, prefix: 'whitewater' };
   const queue = new Queue(name, options);
   await queue.add('foreign', { version: 1, adapter: './program' });

@@ -64,7 +64,9 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');
   expect(await merge(parts, names)).toMatchObject({
     status: 2,
-    err: expect.stringMatching(/older.raft was saved before.*\nhint: add .*--bug FOLDER/),
+    err: expect.stringMatching(
+      /older.raft was saved before.*\nhint: add .*--bug FOLDER/,
+    ) as unknown,
   });
 });
 
@@ -88,7 +90,9 @@ test('known findings are counted over all shards, and the list must be the same'
   cpSync(one, parts, { recursive: true });
   const alone = await campaign(hostIn(one), options, setup);
   expect(resultOf(alone).at(-1)).toMatchObject({
-    knownFindings: { seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) },
+    knownFindings: {
+      seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
+    },
   });
   const names = await shards(parts, 2, options, setup);
   expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));

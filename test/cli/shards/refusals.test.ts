@@ -22,7 +22,7 @@ test.each([
   ['--shard 1/8 --known k.json --update-known', /\nhint: add --update-known to .* merge/],
 ])('fuzz %s', async (words, sentence) => {
   const ended = await whitewater(folderWith({}), ['fuzz', ...words.split(' ')]);
-  expect(ended).toEqual({ status: 2, out: '', err: expect.stringMatching(sentence) });
+  expect(ended).toEqual({ status: 2, out: '', err: expect.stringMatching(sentence) as unknown });
 });
 
 test('missing shards are named, with the command that makes the first', async () => {
@@ -58,12 +58,17 @@ async function oneShard(options: Options = CLEAN) {
   const folder = folderWith({});
   await shards(folder, 1, options);
   const [name, text] = Object.entries(filesIn(folder, 's1')).find(([one]) => /json$/.test(one))!;
-  const { format: _format, version: _version, checksum: _sum, ...file } = JSON.parse(text);
+  const {
+    format: _format,
+    version: _version,
+    checksum: _sum,
+    ...file
+  } = JSON.parse(text) as ShardFile & Record<string, unknown>;
   const mergeWith = (other: string) => {
     writeFileSync(join(folder, 's1', name), other);
     return merge(folder, ['.']);
   };
-  return { folder, text, file: file as ShardFile, mergeWith };
+  return { folder, text, file, mergeWith };
 }
 
 test('a merge with another implementation than that of the shards is refused', async () => {
@@ -79,7 +84,9 @@ test('a shard that is cut off or changed is refused, but not one that is only fo
   for (const other of [...cuts, text.replace('"failed":0', '"failed":1')]) {
     expect(await mergeWith(other)).toEqual({
       ...{ status: 2, out: '' },
-      err: expect.stringMatching(/s1\/\S+ is cut off or damaged: .*\nhint: copy it again/),
+      err: expect.stringMatching(
+        /s1\/\S+ is cut off or damaged: .*\nhint: copy it again/,
+      ) as unknown,
     });
   }
   expect((await mergeWith('null')).err).toContain('is not a shard');
@@ -91,7 +98,7 @@ test('a shard that is cut off or changed is refused, but not one that is only fo
 test('a shard with a right checksum must still make sense, and cannot name a file or a program', async () => {
   const { folder, file, mergeWith } = await oneShard({ bug, runs: 14, ticks: '60', shrink: false });
   const changed = (from: RegExp, to: string): string =>
-    shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)));
+    shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)) as ShardFile);
   const cases = [
     [changed(/"property":"[^"]*"/g, '"property":"../x"'), 'first.property: expected string to'],
     [changed(/"seed":"1"/, '"seed":"../1"'), 'whole.campaign.seed: expected string to'],
