@@ -29,6 +29,8 @@ export const PROGRAMS: readonly Program[] = [
   built('etcd raft', 'etcd', '3.5.4'),
   built('hashicorp/raft', 'hashicorp', '1.8.0'),
   built('raft-rs', 'raft-rs', '0.7.0'),
+  built('openraft', 'openraft', '0.9.26'),
+  built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
 ];
