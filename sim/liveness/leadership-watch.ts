@@ -16,6 +16,7 @@ import { designOf } from '../common/design.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasHalf, hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import type { Listener, Request } from '../listener.ts';
+import { blockedCommit } from '../safety/quorum-rules.ts';
 import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -116,7 +117,9 @@ export class LeadershipWatch implements Listener {
     const newest = server.configurations.at(-1);
     if (newest === undefined || newest.configuration.voters.includes(server.id)) return;
     const { index, configuration } = newest;
-    const isRemoved = index <= core.commitIndex && !isJoint(configuration);
+    const isWriting = this.world.out.write.needed || server.disk.pending.length > 0;
+    const blocked = isWriting ? blockedCommit(this.world, core, newest, core.log.lastIndex) : 0;
+    const isRemoved = index <= Math.max(core.commitIndex, blocked) && !isJoint(configuration);
     if (isRemoved || this.hasOtherReason(server, core)) return;
     this.world.reportViolation({
       property: 'orderly-removal',

@@ -16,6 +16,7 @@ import {
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { History } from './history.ts';
+import { blockedCommit } from './quorum-rules.ts';
 
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
 const LINGERING_TIMEOUTS = 4;
@@ -75,6 +76,7 @@ export function checkConfiguration(
     history.givenIndex,
     node.commitIndex,
     node.waitingCommit ?? 0,
+    isJoint(before.configuration) ? blockedCommit(history.world, node, before, index - 1) : 0,
   );
   const open = configuration === null ? changeBetween(node, committed, index) : before.index;
   const position = positionName(index, entry.term);

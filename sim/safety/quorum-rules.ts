@@ -144,6 +144,26 @@ function isOpenJoint(
   return !hasMajority(configuration, (id) => stores(history.world.nodes[id], entry));
 }
 
+/**
+ * Where storage blocks, a leader can commit a configuration and begin the write that follows from that
+ * before its status shows the commit. Then the disks decide (5.4.2). Returns an index from that of the
+ * configuration to `upTo` that they prove to be committed, or 0.
+ */
+export function blockedCommit(
+  { nodes, raft }: History['world'],
+  { log, currentTerm }: NodeView,
+  { index: from, configuration }: ConfigurationAt,
+  upTo: LogIndex,
+): LogIndex {
+  if (raft.about.can.has('concurrent-writes')) return 0;
+  for (let index = from; index <= upTo; index++) {
+    const entry = log.entryAt(index);
+    if (entry?.term !== currentTerm) continue;
+    return hasMajority(configuration, (id) => stores(nodes[id], entry)) ? index : 0;
+  }
+  return 0;
+}
+
 /** Half of the voters are enough only if no node without the entry can be elected by its own members. */
 function checkOverlap(history: History, server: Server, entry: Entry): void {
   const others = history.world.nodes.filter((one) => !one.disk.wiped && !stores(one, entry));
