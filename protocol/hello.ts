@@ -46,13 +46,14 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   };
 }
 
-function designIn({ contract = {} }: HelloAnswer): Design {
+function designIn({ contract = {}, fixed }: HelloAnswer): Design {
   const { firstEntry = 'none' } = contract;
   return {
     removedLeader: contract.removedLeader ?? 'steps-down',
     commitQuorum: contract.commitQuorum ?? 'majority',
     joiners: contract.joiners ?? (firstEntry === 'none' ? 'first-members' : 'empty'),
     firstEntry,
+    termStart: fixed?.noOp === true ? 'no-op' : 'command',
     snapshots: contract.snapshots ?? 'host',
     rpcTimeout: contract.rpcTimeout ?? 0,
     heartbeatsPerTimeout: contract.heartbeatsPerTimeout ?? 0,

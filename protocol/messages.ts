@@ -340,7 +340,9 @@ export const HelloAnswerSchema = object(
         {
           preVote: flag('Default: off.'),
           checkQuorum: flag('Default: off.'),
-          noOp: flag('Whether a new leader appends an empty entry. Default: on.'),
+          noOp: flag(
+            'Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of made-up logs begin with one too.',
+          ),
           jointConsensus: flag('Whether even a change of one voter is joint. Default: off.'),
         },
         'Settings that are not in `options`, because they are always like this.',

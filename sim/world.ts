@@ -17,6 +17,7 @@ import {
 import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
 import type { Rejoining } from './clients/operators.ts';
+import { designOf } from './common/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
 import type { Tolerated } from './common/finding.ts';
@@ -171,7 +172,7 @@ export class World implements WorldView {
   }
 
   private begin(): void {
-    formatDisks(this.nodes, this.setup.logs ?? []);
+    formatDisks(this.nodes, this.setup.logs ?? [], designOf(this.raft.about));
     for (const { disk } of this.nodes) this.entriesAsked += disk.lastIndex;
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));

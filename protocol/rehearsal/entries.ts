@@ -11,7 +11,7 @@ import {
   withLeader,
 } from './conversation.ts';
 import type { RehearsalHost } from './host.ts';
-import { ensure, shown } from './mismatch.ts';
+import { ensure, Mismatch, shown } from './mismatch.ts';
 import type { RehearsalNode, StoredState } from './node.ts';
 
 export const ENTRIES: readonly Conversation[] = [
@@ -147,28 +147,48 @@ export const ENTRIES: readonly Conversation[] = [
     section: 'restarts',
     run(cluster) {
       const disk = takesGivenLogs(cluster) ? givenDisk(cluster) : undefined;
-      const disks = disk === undefined ? writtenDisks(cluster) : [disk, disk, disk];
-      for (const [id, each] of disks.entries()) cluster.start(id, each);
-      const leader = nextLeader(cluster);
-      const { term } = leader.status;
-      ensure(
-        term > (disk?.term ?? 0),
-        `n${leader.id} leads term ${term}, which its disk had already`,
-      );
-      propose(cluster, leader, '1.3 c');
-      ensureApplied(cluster, ['1.1 a', '1.2 b', '1.3 c']);
+      try {
+        continueFrom(cluster, disk);
+      } catch (error) {
+        const { protocol, fixed, options } = cluster.hello;
+        const isUndeclared = protocol > 1 && fixed?.noOp === undefined && !options.includes('noOp');
+        if (!(error instanceof Mismatch) || disk === undefined || !isUndeclared) throw error;
+        throw new Mismatch(error.message, error.advice ?? DECLARE_NO_OP);
+      }
     },
   },
 ];
 
-/** A log that the library could have written: each term begins as its leaders begin one. */
+const DECLARE_NO_OP =
+  'if a term of your library’s log can only begin with an empty entry, declare `fixed.noOp: true` in the answer to `hello`';
+
+function continueFrom(cluster: RehearsalHost, disk: Partial<StoredState> | undefined): void {
+  const disks = disk === undefined ? writtenDisks(cluster) : [disk, disk, disk];
+  for (const [id, each] of disks.entries()) cluster.start(id, each);
+  const leader = nextLeader(cluster);
+  const { term } = leader.status;
+  ensure(term > (disk?.term ?? 0), `n${leader.id} leads term ${term}, which its disk had already`);
+  propose(cluster, leader, '1.3 c');
+  ensureApplied(cluster, ['1.1 a', '1.2 b', '1.3 c']);
+  for (const { index, term: applied } of leader.answers.flatMap(
+    ({ committed = [] }) => committed,
+  )) {
+    const given = disk?.entries?.at(index - 1)?.term ?? applied;
+    ensure(
+      applied === given,
+      `n${leader.id} applied ${index}@${applied}, but its disk had ${index}@${given}`,
+    );
+  }
+}
+
+/** Terms begin as in the given logs of tests. Version 1 cannot ask for empty entries, so it gets them. */
 function givenDisk({ hello }: RehearsalHost): Partial<StoredState> {
   const entries: AdapterEntry[] = [];
   for (const [term, data] of [
     [1, '1.1 a'],
     [3, '1.2 b'],
   ] as const) {
-    if (hello.fixed?.noOp !== false)
+    if (hello.fixed?.noOp ?? hello.protocol === 1)
       entries.push({ index: entries.length + 1, term, kind: 'no-op' });
     entries.push({ index: entries.length + 1, term, data });
   }

@@ -12,6 +12,8 @@ export interface Design {
   readonly joiners: 'empty' | 'first-members';
   /** `members`: each of the first members begins its log with an entry that names them. */
   readonly firstEntry: 'none' | 'members';
+  /** What each term of a given log begins with. Some logs can only change their term in a `no-op`. */
+  readonly termStart: 'command' | 'no-op';
   /** Which side decides when a snapshot is taken, and how much of the log is removed. */
   readonly snapshots: 'host' | 'library';
   /**
@@ -29,6 +31,7 @@ const PAPER: Design = {
   commitQuorum: 'majority',
   joiners: 'empty',
   firstEntry: 'none',
+  termStart: 'command',
   snapshots: 'host',
   rpcTimeout: 0,
   heartbeatsPerTimeout: 0,

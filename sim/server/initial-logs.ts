@@ -9,6 +9,7 @@ import {
   NOBODY,
   type Term,
 } from '../../core/index.ts';
+import type { Design } from '../common/design.ts';
 import type { Server } from './server.ts';
 
 /** The terms of a log's entries, from index 1 on. */
@@ -52,17 +53,21 @@ function clashingIndex(one: LogShape, other: LogShape): number {
 }
 
 /** Writes the given logs onto fresh disks. Equal prefixes share their entries. */
-export function formatDisks(nodes: readonly Server[], logs: readonly LogShape[]): void {
+export function formatDisks(
+  nodes: readonly Server[],
+  logs: readonly LogShape[],
+  design: Design,
+): void {
   if (logs.length === 0) return;
   const term = Math.max(0, ...logs.map((log) => log.at(-1) ?? 0));
   const shared = new Map<string, Entry>();
   for (const server of nodes) {
-    const entries = buildLog(logs[server.id] ?? [], shared);
+    const entries = buildLog(logs[server.id] ?? [], shared, design);
     server.disk.format({ term, votedFor: NOBODY, snapshot: null, base: LOG_START, entries });
   }
 }
 
-function buildLog(terms: LogShape, shared: Map<string, Entry>): Entry[] {
+function buildLog(terms: LogShape, shared: Map<string, Entry>, { termStart }: Design): Entry[] {
   const entries: Entry[] = [];
   let path = '';
   for (const [offset, term] of terms.entries()) {
@@ -70,8 +75,10 @@ function buildLog(terms: LogShape, shared: Map<string, Entry>): Entry[] {
     let entry = shared.get(path);
     if (entry === undefined) {
       const previous = entries.at(-1)?.checksum ?? 0;
-      const content = { command: `e${offset + 1}`, configuration: null, request: NO_REQUEST };
-      entry = makeEntry(previous, offset + 1, term, { kind: 'command', ...content });
+      const kind = term === terms[offset - 1] ? 'command' : termStart;
+      const command = kind === 'command' ? `e${offset + 1}` : '';
+      const content = { kind, command, configuration: null, request: NO_REQUEST };
+      entry = makeEntry(previous, offset + 1, term, content);
       shared.set(path, entry);
     }
     entries.push(entry);

@@ -318,7 +318,10 @@ export interface Fixed {
   preVote?: boolean;
   /** Default: off. */
   checkQuorum?: boolean;
-  /** Whether a new leader appends an empty entry. Default: on. */
+  /**
+   * Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of
+   * made-up logs begin with one too.
+   */
   noOp?: boolean;
   /** Whether even a change of one voter is joint. Default: off. */
   jointConsensus?: boolean;

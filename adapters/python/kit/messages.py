@@ -308,7 +308,8 @@ class Fixed(TypedDict, total=False):
     preVote: bool
     # Default: off.
     checkQuorum: bool
-    # Whether a new leader appends an empty entry. Default: on.
+    # Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of
+    # made-up logs begin with one too.
     noOp: bool
     # Whether even a change of one voter is joint. Default: off.
     jointConsensus: bool

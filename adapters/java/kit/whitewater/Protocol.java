@@ -329,7 +329,10 @@ public final class Protocol {
     /** Default: off. */
     public Boolean checkQuorum;
 
-    /** Whether a new leader appends an empty entry. Default: on. */
+    /**
+     * Whether a new leader appends an empty entry. Default: on. If you declare {@code true}, the
+     * terms of made-up logs begin with one too.
+     */
     public Boolean noOp;
 
     /** Whether even a change of one voter is joint. Default: off. */
