@@ -48,7 +48,7 @@ export const BUGS: readonly DesignBug[] = [
   {
     design: 'always-check-quorum',
     mistake: 'leads without a quorum',
-    edit: ['leader.ts', '!hasMajority(node.members, isHeard)', 'false'],
+    edit: ['leader.ts', '!isCommitQuorum(node, leader, isHeard)', 'false'],
     rule: 'leads-without-quorum',
     shownBy: 1,
   },
