@@ -45,6 +45,8 @@ interface Transfer {
    * then. The leader may abort such a transfer and append more, so that the target loses.
    */
   readonly lastIndex?: LogIndex;
+  /** The order left before the target had that entry. Then the target may wait for it, and give up. */
+  readonly isEarly?: boolean;
 }
 
 /** Remembers which nodes answered which leader. */
@@ -101,7 +103,8 @@ export class LeadershipWatch implements Listener {
     const { core } = this.world.nodes[from];
     if (core === null || !isUnopposed(this.world, core, target)) return;
     const { lastIndex } = core.log;
-    this.transfers[from] ??= { target, term, startedAt: this.world.now, lastIndex };
+    const isEarly = this.world.node(target).core?.log.termAt(lastIndex) !== core.log.lastTerm;
+    this.transfers[from] ??= { target, term, startedAt: this.world.now, lastIndex, isEarly };
   }
 
   /** Whether another node than `target` was ordered to campaign in a term, or an old order may arrive. */
@@ -185,7 +188,8 @@ export class LeadershipWatch implements Listener {
   }
 
   /** The old leader ends a transfer after the shortest election timeout. */
-  private checkTransfer(server: Server, { target, term, startedAt, lastIndex }: Transfer): void {
+  private checkTransfer(server: Server, transfer: Transfer): void {
+    const { target, term, startedAt, lastIndex, isEarly } = transfer;
     const { world } = this;
     const { core, name } = world.node(target);
     // The target may already have transferred leadership to another node in the same tick.
@@ -197,6 +201,7 @@ export class LeadershipWatch implements Listener {
     // Messages lost shortly before the transfer may be missing at the target.
     const since = startedAt - longest - rpcTicksOf(world, server.options);
     if (hasLed || !isUndisturbedSince(world, since)) return;
+    if (isEarly === true && core?.currentTerm === term) return;
     if (lastIndex !== undefined && mayHaveAppended(world, lastIndex + 1, term)) return;
     world.reportViolation({
       property: 'convergence',

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failedConversations } from '../../tools/designs/trial.ts';
+import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 
 test.each([
@@ -44,4 +45,21 @@ function waitsForContact(): Answerer {
 
 test('`check-adapter` lets a leader refuse commands until it has heard from its followers', () => {
   expect(failedConversations(waitsForContact)).toEqual([]);
+});
+
+test('a target that is ordered to campaign before it has the log may decline', async () => {
+  const hasty = await planted({
+    design: 'blocking',
+    mistake: 'does not wait for the target',
+    edit: ['leader.ts', 'if (peers.get(transfer.to)?.match !== node.log.last.index) return;', ''],
+    rule: 'transfer-fails',
+    shownBy: 1,
+  });
+  const declining = (): Answerer => {
+    const answer = hasty();
+    const isOrder = (body: unknown) => JSON.stringify(body).includes('timeout-now');
+    return (call) => (call.call === 'step' && isOrder(call.body) ? {} : answer(call));
+  };
+  const text = `cluster of 3\nelect 0\ndelay 2 on 0 -> 1\ntick 60\nclient a\ntick until 0 has a\ntransfer leadership to 1\ntick 60`;
+  expect(runText(declining, text).failure?.message).toBeUndefined();
 });
