@@ -50,10 +50,7 @@ test('`check-adapter` lets a leader refuse commands until it has heard from its 
 test('a target that is ordered to campaign before it has the log may decline', async () => {
   const hasty = await planted({
     design: 'blocking',
-    mistake: 'does not wait for the target',
     edit: ['leader.ts', 'if (peers.get(transfer.to)?.match !== node.log.last.index) return;', ''],
-    rule: 'transfer-fails',
-    shownBy: 1,
   });
   const declining = (): Answerer => {
     const answer = hasty();
