@@ -197,5 +197,5 @@ export {
   NEWEST_EDITION,
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
-export { rpcTicksOf } from './liveness/pace.ts';
+export { rpcTicksOf } from './server/pace.ts';
 export { reportEndlessExchange } from './bounds.ts';

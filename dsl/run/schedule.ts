@@ -7,7 +7,7 @@ import type { Change } from './changes.ts';
 import type { Place } from './frames.ts';
 import { withValues } from './recording.ts';
 import type { Run, RunState } from './run.ts';
-import { numberOf, ticksOf } from './scope.ts';
+import { ticksOf } from './scope.ts';
 
 /** A change that ends by itself. */
 interface TimedChange extends Change {

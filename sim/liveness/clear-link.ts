@@ -4,7 +4,7 @@
 import type { NodeId } from '../../core/index.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { rpcTicksOf } from './pace.ts';
+import { rpcTicksOf } from '../server/pace.ts';
 
 /** Ticks between two looks of a watch. Most requests and entries are done before the first. */
 export const INTERVAL = 4;

@@ -11,7 +11,7 @@ import type { Listener, PeerResponse } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { clearTicks, INTERVAL, isClear } from './clear-link.ts';
-import { rpcTicksOf, waitsForDisk } from './pace.ts';
+import { rpcTicksOf, waitsForDisk } from '../server/pace.ts';
 import { commitFacts } from './stall-facts.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */

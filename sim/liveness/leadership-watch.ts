@@ -16,12 +16,11 @@ import { designOf } from '../common/design.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { hasHalf, hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import type { Listener, Request } from '../listener.ts';
-import { blockedCommit } from '../safety/quorum-rules.ts';
 import type { Before } from '../server/before.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { hasUnknownChange } from './isolated-quorum.ts';
-import { rpcTicksOf, waitsForDisk } from './pace.ts';
+import { rpcTicksOf, waitsForDisk } from '../server/pace.ts';
 
 /** What a leader's quorum check depends on. Any change gives the leader its full time again. */
 interface Leadership {
@@ -121,7 +120,7 @@ export class LeadershipWatch implements Listener {
     if (newest === undefined || newest.configuration.voters.includes(server.id)) return;
     const { index, configuration } = newest;
     const isWriting = this.world.out.write.needed || server.disk.pending.length > 0;
-    const blocked = isWriting ? blockedCommit(this.world, core, newest, core.log.lastIndex) : 0;
+    const blocked = isWriting ? this.world.checker.blockedCommit(core, newest) : 0;
     const isRemoved = index <= Math.max(core.commitIndex, blocked) && !isJoint(configuration);
     if (isRemoved || this.hasOtherReason(server, core)) return;
     this.world.reportViolation({

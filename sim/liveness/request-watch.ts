@@ -22,7 +22,7 @@ import type { Listener, PeerResponse, Request } from '../listener.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { clearTicks, INTERVAL } from './clear-link.ts';
-import { waitsForDisk } from './pace.ts';
+import { waitsForDisk } from '../server/pace.ts';
 import {
   endOfClearLinks,
   leads,

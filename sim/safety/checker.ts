@@ -3,6 +3,7 @@
 import type {
   AppendRequest,
   AppendResponse,
+  ConfigurationAt,
   Entry,
   LogIndex,
   NodeId,
@@ -37,7 +38,7 @@ import {
   checkOwnVote,
   checkTerm,
 } from './promise-rules.ts';
-import { checkElectors } from './quorum-rules.ts';
+import { blockedCommit, checkElectors } from './quorum-rules.ts';
 import {
   checkApplied,
   checkApplying,
@@ -87,6 +88,11 @@ export class SafetyChecker extends History implements Listener {
   }
 
   /** The disk is empty, but the node must still not vote twice. */
+  /** An index from that of a configuration on whose commit a leader's blocking write hides, or 0. */
+  blockedCommit(leader: NodeView, from: ConfigurationAt): LogIndex {
+    return blockedCommit(this.world, leader, from, leader.log.lastIndex);
+  }
+
   rejoinedUnsafely({ id }: Server): void {
     this.durable[id] = NO_VOTE;
   }

@@ -32,5 +32,5 @@ const FINDINGS = {
 it.each(Object.entries(FINDINGS))('%s is found as %s', async (id, expected) => {
   const planted = await plantBug(loadBug(join(BUGS, id)));
   const found = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true }).failure?.finding;
-  expect(`${found?.rule}: ${found?.facts.join(' ')}`).toBe(expected);
+  expect(`${found!.rule}: ${found!.facts.join(' ')}`).toBe(expected);
 });

@@ -8,7 +8,7 @@ const RESPONSES = ['append-response', 'snapshot-response'] as const;
 
 const idsIn = (text = ''): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const same = (one: readonly number[], other: readonly number[]): boolean =>
-  [...new Set(one)].sort().join() === [...new Set(other)].sort().join();
+  one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));
 /** Counts of a node's own ticks are those of the trace only while its clock runs as usual. */
 const hasOwnTime = (w: Witness, id: number): boolean => w.faults(/^(clock|pause)/, id).length > 0;
 const isQuorum = (w: Witness, id: number, nodes: readonly number[]): boolean =>

@@ -123,10 +123,8 @@ func TestLeaderOfTheSameTermTwice(t *testing.T) {
 	one.node.Propose([]byte("y"))
 	deliver(1, 2, 3)
 
-	for index := uint64(2); index <= 3; index++ {
-		t.Logf("index %d: %q %q %q", index, one.applied[index], peers[2].applied[index], peers[3].applied[index])
-		if one.applied[index] != peers[2].applied[index] {
-			t.Errorf("nodes 1 and 2 applied different commands at index %d", index)
-		}
+	// Like the other reproductions, this passes for as long as the defect is there.
+	if first, second := one.applied[3], peers[2].applied[3]; first != "y" || second != "x" {
+		t.Errorf("nodes 1 and 2 applied %q and %q at index 3, so the defect did not show", first, second)
 	}
 }
