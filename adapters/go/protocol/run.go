@@ -85,7 +85,9 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 		}
 		// Several calls may come at once. Their answers go back together.
 		if in.Buffered() == 0 {
-			out.Flush()
+			if err := out.Flush(); err != nil {
+				log.Fatal(err)
+			}
 		}
 	}
 }
