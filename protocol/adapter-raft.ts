@@ -14,6 +14,7 @@ import {
   type Options,
   Output,
   type ReadManner,
+  type ReadStart,
   type RequestId,
   sameConfiguration,
   type Snapshot,
@@ -178,16 +179,18 @@ export class AdapterRaft implements Raft {
     return { ok: true } as const;
   }
 
-  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output) {
-    const { remote } = mirrored(node);
+  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output): ReadStart {
+    const { remote, mirror } = mirrored(node);
     const request = remote.beginRead(id);
     const call = readOf(mirrored(node), request, manner === 'lease');
     const why = act(node, call, out, id);
-    if (why === undefined) return { ok: true } as const;
+    if (why === undefined) return { ok: true };
     remote.endRead(request);
+    if (node.role.kind !== 'leader')
+      return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may refuse reads for a while, such as before its first commit.
-    if (node.role.kind === 'leader') return { ok: false, reason: 'refused', why } as const;
-    return { ok: false, reason: 'not-leader', leader: node.leaderId } as const;
+    mirror.notify({ kind: 'failed', request: id, why });
+    return { ok: true };
   }
 
   campaign(node: Node, { force }: CampaignManner, out: Output): void {

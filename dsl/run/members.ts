@@ -39,7 +39,10 @@ export function askThrough(
   ask: (through: Through) => number,
 ): number | Problem {
   const through = node === null ? null : oneNode(node, scope);
-  return typeof through === 'object' && through !== null ? through : ask({ through });
+  if (typeof through === 'object' && through !== null) return through;
+  // It may be a node that only a later line adds.
+  if (through !== null) scope.world.makeRoom(through);
+  return ask({ through });
 }
 
 /** Asks for a change of the members. Returns the number of the operator that does. */

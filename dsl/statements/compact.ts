@@ -1,15 +1,23 @@
 import { faults } from '../../sim/index.ts';
 import { eachMember, refusal } from '../run/members.ts';
 import { numberOf } from '../run/scope.ts';
-import { after, count, node, optional, statement } from '../syntax/index.ts';
+import type { Operand } from '../syntax/ast.ts';
+import { NOWHERE } from '../syntax/tokens.ts';
+import { after, count, made, node, optional, statement } from '../syntax/index.ts';
+
+/** Stands for all that the node has applied. Programs rely on `to` being an operand, so it is not null. */
+const APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
+const isApplied = (index: Operand): boolean => index.kind === 'number' && index.text === '';
+
+const to = made(
+  optional(after('to', count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX'))),
+  (index) => index ?? APPLIED,
+  (index) => (isApplied(index) ? null : index),
+);
 
 export const compact = statement({
   family: 'snapshots',
-  syntax: [
-    'compact',
-    { node },
-    { to: optional(after('to', count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX'))) },
-  ],
+  syntax: ['compact', { node }, { to }],
   help: 'Takes a snapshot and drops the log that it covers.',
   options: { 'to INDEX': 'drops the log only up to this entry' },
   example: 'compact 0 to 10',
@@ -17,7 +25,7 @@ export const compact = statement({
   act: ({ node, to }, run) =>
     eachMember(node, run, (id) => {
       const { core, state } = run.world.node(id);
-      const index = to === null ? Math.max(1, core?.lastApplied ?? 0) : numberOf(to, run);
+      const index = isApplied(to) ? Math.max(1, core?.lastApplied ?? 0) : numberOf(to, run);
       if (faults.compact(run.world, id, index)) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;

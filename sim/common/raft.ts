@@ -56,6 +56,7 @@ export interface Raft extends Pick<
   | 'compactLog'
   | 'copyNode'
   | 'forgetLeader'
+  | 'readIndex'
   | 'setElectionTimeout'
   | 'step'
   | 'stepDown'
@@ -66,7 +67,6 @@ export interface Raft extends Pick<
   /** Only if the nodes mirror a library that keeps its own data. */
   readonly library?: Library;
   readonly propose: Refusable<Core['propose']>;
-  readonly readIndex: Refusable<Core['readIndex']>;
   readonly changeConfiguration: Refusable<Core['changeConfiguration']>;
   readonly transferLeadership: Refusable<Core['transferLeadership']>;
   restoreNode(

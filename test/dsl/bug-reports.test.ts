@@ -56,6 +56,12 @@ test.each([
   expect([failure?.message, ...(failure?.why ?? [])].join()).toContain(why);
 });
 
+test('a request through a node that is added only later gets no answer', () => {
+  expect(outcomeOf(run(`${LED}allow error timed-out: remove 2 through 3\ntick 600\nadd 3`))).toBe(
+    'passed',
+  );
+});
+
 test.each(['0.match', '0.match.leader', '0.match.1.2'])('`%s` names no peer', (path) => {
   expect(problems(`cluster of 3\ncheck ${path} is 1`)).toHaveLength(1);
 });

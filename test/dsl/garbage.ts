@@ -120,7 +120,8 @@ export function exercise(text: string, label: string): number {
   }
   formatSource('garbage.raft', text);
   const steps = looks - before;
-  const most = 100 + 10 * text.length;
+  // A hint costs up to 40 more readings of a short line.
+  const most = 2_000 + 10 * text.length;
   expect(steps, `${label}: the parser looks at tokens again and again:\n${text}`).toBeLessThan(
     most,
   );

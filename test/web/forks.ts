@@ -56,9 +56,11 @@ export function checkForks(text: string, count: number): string[] {
     const events = eventsOf(result.text);
 
     const kept = old.filter(({ kind }) => kind !== 'phase');
+    // A message may arrive after the old run began its recovery, which the fork postpones.
+    const recovery = old.find(({ kind }) => kind === 'phase')?.i ?? Infinity;
     const past = (all: readonly TraceEvent[]): string =>
       all
-        .slice(0, result.event)
+        .slice(0, isRecovery ? result.event : Math.min(result.event, recovery))
         .map(({ tick, node, kind, cause, text: words }) =>
           isRecovery ? `${tick} ${kind}` : `${tick} ${node} ${cause} ${words}`,
         )
