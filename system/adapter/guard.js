@@ -14,6 +14,7 @@ import { linux, SameCore } from './same-core.js';
 const GRACE_MS = 200;
 /** Milliseconds between two looks at the cores. */
 const LOOK_MS = 250;
+const FIRST_LOOKS_MS = [10, 50];
 /** Characters of standard error that are kept for reports. */
 const KEPT = 200_000;
 /** Characters of standard error from which the user is warned, and from which its file stops growing. */
@@ -40,7 +41,11 @@ adapter.once('exit', endAll);
 adapter.once('close', (code, signal) => report({ code, signal }));
 
 const sameCore = new SameCore(linux(process.ppid, thread, adapter));
-if (thread !== '') setInterval(() => sameCore.look(), LOOK_MS);
+if (thread !== '') {
+  // An adapter is replaced after each panic, so it may not live for many looks.
+  for (const ms of FIRST_LOOKS_MS) setTimeout(() => sameCore.look(), ms);
+  setInterval(() => sameCore.look(), LOOK_MS);
+}
 
 setInterval(() => {
   if (isBusy) return;

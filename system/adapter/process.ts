@@ -108,8 +108,10 @@ export class AdapterProcess implements Connection {
     this.isStopped = isStopped;
     this.taps = taps;
     const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
-    const [stdin, to] = openPipe(join(folder, 'in'), constants.O_NONBLOCK);
-    const [from, stdout] = openPipe(join(folder, 'out'));
+    const [input, output] = [join(folder, 'in'), join(folder, 'out')];
+    execFileSync('mkfifo', [input, output]);
+    const [stdin, to] = openPipe(input, constants.O_NONBLOCK);
+    const [from, stdout] = openPipe(output);
     rmSync(folder, { recursive: true });
     this.to = to;
     this.from = from;
@@ -314,7 +316,6 @@ function unclear(problem: string): AdapterFailure {
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
 function openPipe(path: string, flags = 0): [number, number] {
-  execFileSync('mkfifo', [path]);
   // Either end waits for the other, so a third one, which is both, comes first.
   const both = openSync(path, constants.O_RDWR);
   const ends: [number, number] = [
