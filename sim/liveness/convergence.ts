@@ -329,7 +329,8 @@ export class Convergence {
 
   /** Learners that have the whole log and were to be promoted, but are not voters yet. */
   private stagedMembers({ core: { role, configuration, log } }: RunningServer): readonly NodeId[] {
-    if (role.kind !== 'leader') return [];
+    // A promotion is a change of the members, so it waits until an operator ends the joint ones.
+    if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
     return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);
   }
 
