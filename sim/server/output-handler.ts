@@ -20,7 +20,13 @@ import { rememberEvent } from './core-events.ts';
 import type { PendingWrite } from './disk.ts';
 import { afterOutput, beforeConfirming } from './host-duties.ts';
 import { takeNotices } from './notices.ts';
-import { answerApplied, answerInstalled, answerReads, takeReadOutcome } from './request-handler.ts';
+import {
+  answerApplied,
+  answerInstalled,
+  answerReads,
+  answerSkippedChanges,
+  takeReadOutcome,
+} from './request-handler.ts';
 import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 
@@ -86,6 +92,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */
 function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
   const { before, hash } = world;
+  if (server.applier.isSlow) answerSkippedChanges(world, server, before.commitIndex);
   restoreMachine(world, server, snapshot);
   server.applier.beginAt(snapshot.index);
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);

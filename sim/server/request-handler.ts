@@ -266,6 +266,14 @@ export function answerInstalled(world: World, server: Server, snapshot: Snapshot
   answerChanges(world, server, configurationIndex, configuration);
 }
 
+/** A state machine that lags never applies the changes that a snapshot covers, and may have undone since. */
+export function answerSkippedChanges(world: World, server: Server, commitIndex: LogIndex): void {
+  for (const { index, configuration } of server.configurations) {
+    if (index > server.machine.lastApplied && index <= commitIndex)
+      answerChanges(world, server, index, configuration);
+  }
+}
+
 function answerProposal(
   world: World,
   server: Server,
