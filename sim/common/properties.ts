@@ -290,6 +290,7 @@ const LEVELS_OF_RULES = new Map<string, Level>([
   ['transfer-fails', 'expectation'],
   ['leads-without-quorum', 'expectation'],
   ['no-promotion', 'expectation'],
+  ['orders-non-voter', 'expectation'],
   // An application notices only if the node crashes before the snapshot is stored.
   ['compacted-beyond-snapshot', 'rule'],
   // No node can be elected again.

@@ -34,6 +34,7 @@ export function checkElectors(history: History, server: Server, node: NodeView, 
   if (needsOwnVote || (disk.term === term && disk.votedFor === id))
     checkVote(history, id, term, id);
   if (isElected((voter) => voter === id || voted(voter))) {
+    if (node.currentTerm === term) checkRecentMembers(history, server, node, voted);
     return checkArrival(history, server, term, possible);
   }
   const voters = new Set([...configuration.voters, ...configuration.outgoing]);
@@ -45,6 +46,34 @@ export function checkElectors(history: History, server: Server, node: NodeView, 
     message: `${server.name} leads term ${term} without the votes of a quorum of ${configurationText(configuration)}`,
     expected: `votes of a quorum of ${configurationText(configuration)}`,
     observed: `votes of ${endpointNames([...voters].filter(voted))}`,
+  });
+}
+
+/**
+ * Where members count once they are applied, a node may be elected by older ones than its log has.
+ * Its voters must still meet every quorum of the newer ones, or those can elect a second leader.
+ */
+function checkRecentMembers(history: History, server: Server, node: NodeView, voted: Counts): void {
+  if (history.world.raft.about.membersCountOn !== 'apply') return;
+  const { log, configuration, configurationIndex, currentTerm: term } = node;
+  const newer = history.configurations.findLast(
+    ({ index }) =>
+      index > configurationIndex &&
+      index <= log.lastIndex &&
+      log.termAt(index) === history.committed.at(index)?.term,
+  );
+  const campaign = history.world.evidence?.campaignOf(server.id);
+  const isKnown = campaign?.term === term && !campaign.pre;
+  const isAbsent: Counts = (voter) =>
+    voter !== server.id && !(isKnown ? campaign.everGranted[voter] : voted(voter));
+  if (newer === undefined || !hasMajority(newer.configuration, isAbsent)) return;
+  history.report('elected-by-quorum', server.id, {
+    rule: 'elected-by-old-members',
+    facts: newer.index > node.commitIndex ? ['commit-unknown'] : [],
+    about: { term, index: newer.index },
+    message: `${server.name} is elected in term ${term} by ${configurationText(configuration)}, although entry ${newer.index} of its log has made the members ${configurationText(newer.configuration)}`,
+    expected: 'a node applies the changes that it knows to be committed before it campaigns',
+    observed: `the nodes whose votes it lacks are a quorum of ${configurationText(newer.configuration)}`,
   });
 }
 

@@ -1,10 +1,11 @@
-// Checks that changes of the members which no implementation may accept take no effect. The other
-// requests that must be refused break another rule if they do: a second change during one,
-// a proposal at a follower, a transfer to a node without a vote.
+// Checks that changes of the members and transfers which no implementation may accept take no effect.
+// The other requests that must be refused break another rule if they do: a second change during one,
+// or a proposal at a follower.
 
-import type { CoreEvent, LogIndex } from '../../core/index.ts';
+import type { CoreEvent, LogIndex, TimeoutNow } from '../../core/index.ts';
 import { configurationText } from '../common/describe-requests.ts';
-import { isJoint } from '../common/majority.ts';
+import { endpointName } from '../common/endpoint.ts';
+import { isJoint, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Listener, Request, WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
@@ -50,6 +51,25 @@ export class RefusalWatch implements Listener {
         step,
         'the members stay joint until `leave joint`',
       );
+  }
+
+  /**
+   * A leader accepts no commands while it hands over, so it must not wait for a node that cannot be
+   * elected (thesis 3.10). A former voter may have had its vote when the transfer began.
+   */
+  handedOver({ from, to, term }: TimeoutNow): void {
+    const { core, name, configurations } = this.world.nodes[from];
+    if (core?.role.kind !== 'leader' || core.currentTerm !== term) return;
+    if ([core, ...configurations].some(({ configuration }) => mayVote(configuration, to))) return;
+    this.world.reportViolation({
+      property: 'only-voters-campaign',
+      node: from,
+      rule: 'orders-non-voter',
+      about: { nodes: [to], term },
+      message: `${name} hands over to ${endpointName(to)}, which is not a voter of ${configurationText(core.configuration)}`,
+      expected: 'a transfer to a node without a vote is refused',
+      observed: 'it tells that node to campaign',
+    });
   }
 
   /** A leader has appended an entry at `index` to leave a joint configuration, so it must have had one. */

@@ -39,6 +39,19 @@ export const BUGS: readonly DesignBug[] = [
     ],
   },
   {
+    design: 'paper',
+    mistake: 'hands over to a learner',
+    edit: ['requests.ts', ' || !isVoter(node.members, to)', ''],
+    rule: 'orders-non-voter',
+    shownBy: [
+      'cluster of 3 with 1 learners',
+      'elect 0',
+      'tick until all follow 0',
+      'allow error not-a-voter: transfer leadership to 3',
+      'tick 9',
+    ],
+  },
+  {
     design: 'always-pre-vote',
     mistake: 'campaigns without pre-votes',
     edit: ['election.ts', 'node.options.preVote && !forced', 'false'],

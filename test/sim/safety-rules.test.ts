@@ -5,6 +5,7 @@ import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
+import { checkElectors } from '../../sim/safety/quorum-rules.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 
@@ -104,6 +105,23 @@ it('a second change is reported where members count once applied', () => {
     return world.violation?.rule;
   });
   expect(rules).toEqual([undefined, 'earlier-change-open']);
+});
+
+it.each([
+  [1, []],
+  [2, ['elected-by-old-members']],
+])('a node that is %i added voters behind is elected by the old ones', (behind, rules) => {
+  const additions = [3, 4].slice(0, behind).map((id) => `add ${id}\ntick 9`);
+  const world = worldAfter(
+    `cluster of 3\ncampaign 0\nsettle\n${additions.join('\n')}\nhold vote-response\ncampaign 1 by force\nsettle\ndeliver next vote-response from 2`,
+  );
+  Object.assign(world, { raft: { about: { ...CORE.about, membersCountOn: 'apply' } } });
+  const server = world.node(1);
+  const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
+  server.configurations = [old];
+  const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
+  checkElectors(world.checker, server, node, node.currentTerm);
+  expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
 });
 
 it.each([
