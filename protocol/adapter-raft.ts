@@ -329,10 +329,13 @@ function takeFailure(node: Node, request: RequestId): string | undefined {
   return undefined;
 }
 
-/** A snapshot that leaves the node as it is. Null if the library has seen it, and does not ask for it. */
+/**
+ * A snapshot that leaves the node as it is. Null if it was offered before, and the library does not ask
+ * for it. A library may well take a snapshot of a state that it has just installed.
+ */
 function offerOf(node: MirroredNode, data: string): Snapshot | null {
-  const { mirror, lastApplied, snapshot, log } = node;
-  const isNews = lastApplied > Math.max(mirror.offeredSnapshot, snapshot?.index ?? 0);
+  const { mirror, lastApplied, log } = node;
+  const isNews = lastApplied > mirror.offeredSnapshot;
   if (!(isNews || mirror.wantsSnapshot) || log.termAt(lastApplied) === undefined) return null;
   return takeSnapshot({ ...node, snapshot: null }, data, new Output());
 }

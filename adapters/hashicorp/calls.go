@@ -47,26 +47,42 @@ func refusalOf(future raft.Future) error {
 	return nil // the next leader may still commit it
 }
 
-// read follows section 6.4 of the thesis, for which the library offers CommitIndex and VerifyLeader.
 func (n *node) read(request string) error {
 	if n.reading[request] {
 		return nil
 	}
 	n.reading[request] = true
 	defer delete(n.reading, request)
+	index, err := n.readIndex()
+	if err == nil {
+		n.host.Out.Reads = append(n.host.Out.Reads, protocol.Read{Request: request, Index: index})
+	}
+	return err
+}
+
+// barrierIndex says how far the FSM has got when Barrier returns, because an application reads it then.
+func (n *node) barrierIndex() (uint64, error) {
+	future := n.raft.Barrier(0)
+	if err := future.Error(); err != nil {
+		return 0, err
+	}
+	return n.machine.applied + uint64(len(n.machine.nextNoOps(future.(raft.IndexFuture).Index()))), nil
+}
+
+// verifiedIndex follows section 6.4 of the thesis, for which the library offers CommitIndex and VerifyLeader.
+func (n *node) verifiedIndex() (uint64, error) {
 	for n.raft.State() == raft.Leader && n.store.termAt(n.raft.CommitIndex()) != n.raft.CurrentTerm() {
 		time.Sleep(n.host.Tick)
 	}
 	index := n.raft.CommitIndex()
 	term := n.store.termAt(index)
 	if err := n.raft.VerifyLeader().Error(); err != nil {
-		return err
+		return 0, err
 	}
 	if n.raft.CurrentTerm() != term {
-		return raft.ErrLeadershipLost
+		return 0, raft.ErrLeadershipLost
 	}
-	n.host.Out.Reads = append(n.host.Out.Reads, protocol.Read{Request: request, Index: index})
-	return nil
+	return index, nil
 }
 
 // change finds the call that leads to these members. It holds only for the present ones.

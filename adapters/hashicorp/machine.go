@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -14,10 +15,11 @@ import (
 )
 
 type machine struct {
-	host    *goroutines.Host
-	store   *store
-	applied uint64
-	offered *protocol.Snapshot // the present state, if Whitewater has offered it
+	host     *goroutines.Host
+	store    *store
+	applied  uint64
+	restored uint64             // the index of the last snapshot that was loaded
+	offered  *protocol.Snapshot // the present state, if Whitewater has offered it
 	// Entries wait unless they are within the limit, or a received snapshot is queued behind them.
 	limit, hurried uint64
 	raised         chan struct{}
@@ -66,13 +68,23 @@ func (m batchingMachine) ApplyBatch(logs []*raft.Log) []any {
 
 // applyNoOps hands out the entries that the library applies without its FSM.
 func (m *machine) applyNoOps(upTo uint64) {
-	for m.applied < upTo && m.mayApply(m.applied+1) {
-		log := m.store.log.at(m.applied + 1)
-		if log == nil || log.Type != raft.LogNoop {
-			return
+	for _, log := range m.nextNoOps(upTo) {
+		if m.mayApply(log.Index) {
+			m.handOut(log)
 		}
-		m.handOut(log)
 	}
+}
+
+// nextNoOps are the entries after the applied ones that change no state.
+func (m *machine) nextNoOps(upTo uint64) (logs []*raft.Log) {
+	for index := m.applied + 1; index <= upTo; index++ {
+		log := m.store.log.at(index)
+		if log == nil || log.Type != raft.LogNoop && log.Type != raft.LogBarrier {
+			break
+		}
+		logs = append(logs, log)
+	}
+	return logs
 }
 
 func (m *machine) handOut(log *raft.Log) {
@@ -81,20 +93,24 @@ func (m *machine) handOut(log *raft.Log) {
 }
 
 func (m *machine) Restore(reader io.ReadCloser) error {
-	m.applied, m.offered = reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index, nil
+	m.restored = reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index
+	m.applied, m.offered = m.restored, nil
 	return nil
 }
 
 // offer takes a state for Snapshot. The library would give one that ends with a no-op the index of
 // an earlier entry, which Whitewater has not offered.
 func (m *machine) offer(snapshot *protocol.Snapshot) {
-	if last := m.store.log.at(m.applied); snapshot.Index == m.applied && last != nil && last.Type != raft.LogNoop {
+	last := m.store.log.at(m.applied)
+	if snapshot.Index == m.applied && (m.applied == m.restored || last != nil && last.Type != raft.LogNoop) {
 		m.offered = snapshot
 	}
 }
 
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
-	if m.offered == nil {
+	// The library may already have passed a barrier, and would name its index.
+	isBarrier := func(log *raft.Log) bool { return log.Type == raft.LogBarrier }
+	if m.offered == nil || slices.ContainsFunc(m.nextNoOps(math.MaxUint64), isBarrier) {
 		return nil, errors.New("the simulator has not offered the state at this index")
 	}
 	return state(m.offered.Data), nil

@@ -28,6 +28,7 @@ func main() {
 			{Name: "trailingLogs", Max: 20, Usual: 2},
 			{Name: "commitTimeoutMilliseconds", Min: 50, Max: 200, Usual: 50},
 			{Name: "batchApplyCh", Max: 1},
+			{Name: "barrierReads", Max: 1},
 			{Name: "restoreCommittedLogs", Max: 1, Scripted: true},
 			{Name: "monotonicLogs", Max: 1, Shared: true},
 			{Name: "batchingFsm", Max: 1, Usual: 1},

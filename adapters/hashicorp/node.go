@@ -19,6 +19,8 @@ type node struct {
 	machine *machine
 	status  protocol.Status
 	reading map[string]bool
+	// readIndex waits until a read is allowed.
+	readIndex func() (uint64, error)
 }
 
 func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
@@ -31,6 +33,10 @@ func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, erro
 	var fsm raft.FSM = n.machine
 	if call.Setting("batchingFsm") == 1 {
 		fsm = batchingMachine{n.machine}
+	}
+	n.readIndex = n.verifiedIndex
+	if call.Setting("barrierReads") == 1 {
+		n.readIndex = n.barrierIndex
 	}
 	store.onReceived = func() { n.machine.hurry(n.raft.AppliedIndex()) }
 	if !call.Joins {

@@ -46,11 +46,16 @@ func membersOf(c raft.Configuration) *protocol.Members {
 	return members
 }
 
+// barrier is the data of a no-op that is a LogBarrier.
+const barrier = "barrier"
+
 func entryOf(log *raft.Log) protocol.Entry {
 	entry := protocol.Entry{Index: log.Index, Term: log.Term}
 	switch log.Type {
 	case raft.LogNoop:
 		entry.Kind = "no-op"
+	case raft.LogBarrier:
+		entry.Kind, entry.Data = "no-op", barrier
 	case raft.LogConfiguration:
 		entry.Kind, entry.Data = "configuration", textOf(log.Data)
 		entry.Members = membersOf(raft.DecodeConfiguration(log.Data))
@@ -65,6 +70,9 @@ func logOf(entry protocol.Entry) *raft.Log {
 	switch entry.Kind {
 	case "no-op":
 		log.Type = raft.LogNoop
+		if entry.Data == barrier {
+			log.Type = raft.LogBarrier
+		}
 	case "configuration":
 		log.Type, log.Data = raft.LogConfiguration, bytesOf(entry.Data)
 	default:
