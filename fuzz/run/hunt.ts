@@ -2,7 +2,7 @@
 // the bug but not without it. Neither the hunt nor the generator knows which bug is planted.
 
 import type { TestResult } from '../../dsl/index.ts';
-import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
+import { answersTo, type EditionName, findProperty, type PropertyId } from '../../sim/index.ts';
 import type { RandomRun } from './random-run.ts';
 import type { RunSpec } from './spec.ts';
 
@@ -26,6 +26,8 @@ export interface HuntOptions {
   readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
   readonly first?: number;
+  /** The edition of the runs. Default '0.5'. */
+  readonly edition?: EditionName;
 }
 
 /** A run that failed. */
@@ -121,11 +123,12 @@ export class Hunt {
   }
 
   private start(): RandomRun {
-    const { seed, first = 0, clean, assertions = false } = this.options;
+    const { seed, first = 0, clean, assertions = false, edition } = this.options;
     const spec = {
       seed: `${seed}.${first + this.runs}`,
       profile: 'everything',
       overrides: {},
+      ...(edition !== undefined && { edition }),
     } as const;
     this.runs += 1;
     return new this.engine.RandomRun(spec, { lenient: clean !== undefined && !assertions });

@@ -1,6 +1,7 @@
 // The thread of the zoo: plants a bug, hunts it, shrinks what was caught.
 
 import { Hunt, Shrinker } from '../../fuzz/index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { type Pulse, serve } from '../../system/workers/index.ts';
 import {
   type Bug,
@@ -51,10 +52,11 @@ function engineWith(bug: Bug | null): Promise<PlantedEngine> {
 /** A violated property says more than an assertion of the core, so assertions get their turn last. */
 function hunt(engine: PlantedEngine, clean: PlantedEngine, order: HuntOrder, pulse: Pulse): Answer {
   const { bug, seed, first, seconds } = order;
-  if (bug === null) return pursue(new Hunt(engine, { seed, first }), order, pulse);
-  const lenient = pursue(new Hunt(engine, { seed, first, clean }), order, pulse);
+  const runs = { seed, first, edition: NEWEST_EDITION };
+  if (bug === null) return pursue(new Hunt(engine, runs), order, pulse);
+  const lenient = pursue(new Hunt(engine, { ...runs, clean }), order, pulse);
   if (lenient.find !== null || lenient.seconds < seconds) return lenient;
-  const hunting = new Hunt(engine, { seed, first, clean, assertions: true });
+  const hunting = new Hunt(engine, { ...runs, clean, assertions: true });
   const strict = pursue(hunting, { ...order, seconds: seconds * ASSERTIONS_SHARE }, pulse);
   if (strict.find === null) return lenient;
   return {
