@@ -97,6 +97,8 @@ export const FAULT_HELP = {
   'other-options': 'A node restarts with other options or settings.',
   'joint-stays': 'A cluster stays in a joint configuration, and later leaves it by order.',
   'bad-requests': 'Operators and clients ask for what a correct implementation must refuse.',
+  'overtaken-writes': 'A write of entries or of a snapshot ends only after the term has changed.',
+  'second-terms': 'A leader loses its office with requests open, and soon leads again.',
 } as const;
 
 /** A fault or an operation, by name. */

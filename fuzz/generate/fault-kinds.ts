@@ -24,6 +24,8 @@ export interface FaultKind {
   /** How often it occurs in these runs, compared with other kinds. */
   readonly weight: number;
   readonly choose: Fault;
+  /** Whether it is several faults in a row. */
+  readonly isSequence: boolean;
 }
 
 type Row = readonly [Family, likelihood: number, weight: number, choose: Fault];
@@ -104,12 +106,15 @@ const TABLE: Readonly<Record<RandomFault, Row>> = {
   'other-options': ['nodes', 12, 2, hosts.otherOptions],
   'joint-stays': ['operators', 15, 4, sequences.withLeader(sequences.jointStays)],
   'bad-requests': ['operators', 15, 3, sequences.withLeader(sequences.badRequests)],
+  'overtaken-writes': ['disks', 20, 4, sequences.withLeader(sequences.overtakenWrites)],
+  'second-terms': ['nodes', 25, 5, sequences.withLeader(sequences.secondTerms)],
 };
 
 /** The kinds that only editions with varied hosts draw, unless a test names them. */
 const OF_VARIED_HOSTS: readonly RandomFault[] = [
   ...(['lagging-apply', 'unapplied-changes', 'partial-writes', 'storage-errors'] as const),
   ...(['unreachable-peers', 'other-options', 'joint-stays', 'bad-requests'] as const),
+  ...(['overtaken-writes', 'second-terms'] as const),
 ];
 
 /** Whether the runs of an edition draw a kind. */
@@ -158,6 +163,14 @@ export function canDoFault(about: Implementation, fault: RandomFault): boolean {
   return lacking(NEEDS[fault] ?? [], about) === undefined;
 }
 
+const SEQUENCES: readonly RandomFault[] = [
+  ...(['lagging-followers', 'stale-leaders', 'repeated-crashes', 'late-messages'] as const),
+  ...(['disturbed-transfers', 'returning-members', 'split-reconfigurations'] as const),
+  ...(['paused-leaders', 'sole-voters', 'damaged-records', 'near-timeouts'] as const),
+  ...(['lost-acknowledgements', 'mid-tick-cuts', 'degraded-leaders', 'unapplied-changes'] as const),
+  ...(['joint-stays', 'overtaken-writes', 'second-terms'] as const),
+];
+
 /** All kinds. */
 export const FAULT_KINDS: readonly FaultKind[] = Object.entries(TABLE).map(
   ([name, [family, likelihood, weight, choose]]) => ({
@@ -166,6 +179,7 @@ export const FAULT_KINDS: readonly FaultKind[] = Object.entries(TABLE).map(
     likelihood,
     weight,
     choose,
+    isSequence: SEQUENCES.includes(name as RandomFault),
   }),
 );
 

@@ -106,13 +106,15 @@ function drawFaults(
   // Some runs have almost every kind, others almost none.
   const width = dice('width').pick([30, 60, 100, 100, 160]);
   const kinds = dice('faults');
+  // The hardest bugs need a sequence of faults, and single faults mostly disturb it.
+  const emphasis = edition.favoursSequences ? dice('emphasis').pick([1, 4, 8, 16, 32]) : 1;
   return FAULT_KINDS.flatMap((kind, place) => {
     const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / 100));
     const isDrawn =
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&
       isDrawnIn(edition, kind.name);
-    const factor = kinds.pick([1, 1, 2, 4]);
+    const factor = kinds.pick([1, 1, 2, 4]) * (kind.isSequence ? emphasis : 1);
     return isDrawn || words.includes(kind.name) ? [[kind, kind.weight * factor] as const] : [];
   });
 }

@@ -31,6 +31,8 @@ export interface Edition {
    * errors, a library's own settings, and requests that must be refused.
    */
   readonly variesHosts: boolean;
+  /** Most random runs choose sequences of faults far more often than single ones. */
+  readonly favoursSequences: boolean;
   /** In an action, `follower` is one follower. Otherwise it is all of them, like `followers`. */
   readonly singularsPickOne: boolean;
   /** `show state` calls a learner `learner`. Otherwise it is a `follower`. */
@@ -50,6 +52,7 @@ const EDITION_0_5: Edition = {
   electsWithoutCampaigns: false,
   stopsEndlessExchanges: false,
   variesHosts: false,
+  favoursSequences: false,
   singularsPickOne: false,
   showsLearners: false,
   spareEvents: 10_000_000,
@@ -68,6 +71,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     electsWithoutCampaigns: true,
     stopsEndlessExchanges: true,
     variesHosts: true,
+    favoursSequences: true,
     singularsPickOne: true,
     showsLearners: true,
     spareEvents: 20_000,

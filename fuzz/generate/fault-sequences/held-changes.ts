@@ -7,6 +7,8 @@ import { type Context, ids, leaderAndOthers, running, type Step } from '../conte
 import { outsidersOf, reconfigurations } from '../operations.ts';
 import { aftermath, compaction, election, LONG_WAITS, requests, wait, waitUntil } from './parts.ts';
 
+const NODES_MAX = 7;
+
 /** Where members count once they are applied, a node that lags must not go by the old ones for long. */
 export function unappliedChanges(context: Context): Step {
   const { dice } = context;
@@ -14,11 +16,12 @@ export function unappliedChanges(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const slow = dice.chance(30) ? [leader.id] : dice.some(others);
-  const change = [reconfigurations, 'settle'];
+  // Only after two changes of voters in the same direction may old and new quorums miss each other.
+  const change = [dice.pick([reconfigurations, anotherVoter]), 'settle'];
   return [
     `pause apply on ${slow.join(' ')}`,
     change,
-    dice.chance(60) && [wait(context), change],
+    dice.chance(75) && [wait(context), change],
     wait(context),
     dice.chance(25) && [`crash ${slow[0]}`, `restart ${slow[0]}`],
     dice.chance(40) && `isolate ${leader.id} for ${dice.between(10, 60)}`,
@@ -56,6 +59,17 @@ export function jointStays(context: Context): Step {
     dice.chance(30) && [`crash ${restarted}`, `restart ${restarted}`],
     dice.chance(70) && [wait(context, LONG_WAITS), 'leave joint'],
   ];
+}
+
+/** Adds a voter, and gives the leader some time to apply that. */
+function anotherVoter(context: Context): Step {
+  const { world } = context;
+  const id = newcomersOf(context).at(0) ?? world.nodes.length;
+  const isDone = (later: Context): boolean => {
+    const configuration = later.world.leader()?.core?.configuration;
+    return configuration?.voters.includes(id) === true && !isJoint(configuration);
+  };
+  return id < NODES_MAX && [`add ${id}`, waitUntil(isDone, 8)];
 }
 
 /** Nodes that the implementation can add. */

@@ -1,0 +1,44 @@
+// A disk holds a write back while the cluster moves on to another term. When the write ends, its node
+// must neither take it for newer than it is, nor forget what it has stored.
+
+import type { NodeId } from '../../../core/index.ts';
+import { type Context, ids, leaderAndOthers, running, type Step } from '../context.ts';
+import { compaction, election, requestsToLeader, wait, waitUntil } from './parts.ts';
+
+export function overtakenWrites(context: Context): Step {
+  const { dice, world } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null) return null;
+  const { leader, others } = cluster;
+  const isSnapshot = world.raft.about.can.has('snapshots') && dice.chance(50);
+  const id = !isSnapshot && dice.chance(30) ? leader.id : dice.pick(others);
+  const rest = ids(running(context)).filter((other) => other !== id);
+  return [
+    isSnapshot
+      ? heldSnapshot(context, id, leader.id)
+      : [`disk ${id} full`, requestsToLeader(context), wait(context, [-1, 1, 3])],
+    id === leader.id && `isolate ${id} for ${dice.between(5, 30)}`,
+    election(dice.chance(20) ? [id] : rest.filter((other) => other !== leader.id), 85),
+    dice.chance(50) && requestsToLeader,
+    wait(context),
+    dice.chance(30) && [`disk ${id} completes 1 write`, wait(context)],
+    `disk ${id} works`,
+    wait(context),
+    isSnapshot && dice.chance(40) && `snapshot ${id}`,
+  ];
+}
+
+/** A follower falls behind the start of its leader's log, and begins to write the snapshot that it gets. */
+function heldSnapshot(context: Context, id: NodeId, leader: NodeId): Step {
+  const isWriting = ({ world }: Context): boolean =>
+    world.node(id).disk.pending.some(({ snapshot }) => snapshot !== null);
+  const { electionTimeoutTicksMin } = context.world.node(leader).options;
+  return [
+    `isolate ${id}`,
+    [requestsToLeader(context), 'settle', requestsToLeader(context), 'tick 3'],
+    compaction([leader]),
+    `disk ${id} full`,
+    `heal ${id}`,
+    waitUntil(isWriting, electionTimeoutTicksMin),
+  ];
+}
