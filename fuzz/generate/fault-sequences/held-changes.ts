@@ -48,7 +48,7 @@ export function jointStays(context: Context): Step {
     [(later) => election(ids(running(later))), 3],
     [(later) => [requests(later), 'settle', compaction(ids(running(later)))], 3],
     [left.length > 0 && `isolate ${left.join(' ')} for ${dice.between(10, 60)}`, 2],
-    [(later) => aftermath(later, later.world.leader()?.id ?? voters[0]), 2],
+    [(later) => aftermath(later, later.world.leader()?.id ?? kept.at(0) ?? left[0]), 2],
   ]);
   const restarted = dice.pick(configuration.voters);
   return [
