@@ -8,7 +8,7 @@ import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
-import { snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
+import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
 
 /** The duties before a node learns that a write is durable. A removed leader may not survive that. */
 export function beforeConfirming(world: World, server: Server, core: Node): void {
@@ -18,9 +18,9 @@ export function beforeConfirming(world: World, server: Server, core: Node): void
 
 /** The duties after the output of a call was carried out. */
 export function afterOutput(world: World, server: Server, core: Node): void {
-  const { about, library } = world.raft;
+  const { about } = world.raft;
   if (world.halted) return;
-  if (library?.wantsSnapshot(core) === true) snapshotNow(world, server, core);
+  if (isSnapshotWanted(world, server, core)) snapshotNow(world, server, core);
   if (server.core !== core) return;
   if (world.settings.snapshotEvery > 0) snapshotByPolicy(world, server, core);
   if (server.core !== core) return;

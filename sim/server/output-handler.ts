@@ -29,6 +29,7 @@ import {
 } from './request-handler.ts';
 import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
+import { isSnapshotWanted } from './snapshot-policy.ts';
 
 /** Code of what the hash covers of a call: a node that changed; the node's id is added to it. */
 const HASH_STEP = 102;
@@ -86,7 +87,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     }
   }
   if (!out.isEmpty) carryOut(world, server, core);
-  else if (library?.wantsSnapshot(core) === true) afterOutput(world, server, core);
+  else if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
 }
 
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */

@@ -36,11 +36,19 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
   } else if (isDue) compactNow(world, server, core, core.lastApplied - snapshotKeep);
 }
 
+/** Whether a library has asked for a snapshot, and can get one now. */
+export function isSnapshotWanted(world: World, server: Server, core: Node): boolean {
+  return world.raft.library?.wantsSnapshot(core) === true && !isBehindLibrary(world, server);
+}
+
+/** A library that takes snapshots by itself expects the state after all that it has handed out. */
+function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
+  return applier.waiting.length > 0 && designOf(raft.about).snapshots === 'library';
+}
+
 /** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
 export function snapshotNow(world: World, server: Server, core: Node): boolean {
-  // A library that takes snapshots by itself expects the state after all that it has handed out.
-  if (server.applier.waiting.length > 0 && designOf(world.raft.about).snapshots === 'library')
-    return false;
+  if (isBehindLibrary(world, server)) return false;
   return world.call(server, core, (out) => {
     const state = server.machine.toText();
     const snapshot = world.raft.takeSnapshot(core, state, out);
