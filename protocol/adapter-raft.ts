@@ -31,10 +31,10 @@ import {
   unfollowed,
   UNPLACED,
   Unsupported,
-  wouldElectItself,
 } from '../sim/index.ts';
 import type { Adapter } from './adapter.ts';
 import { AdapterFailure } from './connection.ts';
+import { standsStill } from './former-names.ts';
 import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
@@ -93,7 +93,7 @@ export class AdapterRaft implements Raft {
   }
 
   tick(node: Node, _electionTimeout: number, out: Output): void {
-    if (wouldElectItself(node)) return;
+    if (standsStill(node)) return;
     const { remote, mirror } = mirrored(node);
     mirror.writesInRow = 0;
     mirror.unheardTicks += 1;
@@ -200,7 +200,7 @@ export class AdapterRaft implements Raft {
 
   campaign(node: Node, { force }: CampaignManner, out: Output): void {
     const manner = force && this.about.can.has('forced-campaigns') ? { force } : {};
-    if (!wouldElectItself(node)) act(node, { call: 'campaign', ...manner }, out);
+    if (!standsStill(node)) act(node, { call: 'campaign', ...manner }, out);
   }
 
   setElectionTimeout(node: Node, ticks: number): void {

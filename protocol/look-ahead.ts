@@ -1,7 +1,8 @@
 // Makes the calls that the world expects next in one round trip. See sim/look-ahead.ts.
 
 import type { Message, Node, RequestId } from '../core/index.ts';
-import { type Ahead, type AheadPacket, wouldElectItself } from '../sim/index.ts';
+import type { Ahead, AheadPacket } from '../sim/index.ts';
+import { standsStill } from './former-names.ts';
 import type { Adapter } from './adapter.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import type { Carried } from './mirror/packets.ts';
@@ -19,7 +20,7 @@ export function workAhead(
   ticking: readonly Node[],
   writing: readonly Node[],
 ): void {
-  const clocks = ticking.filter((node) => !isAhead(node) && !wouldElectItself(node));
+  const clocks = ticking.filter((node) => !isAhead(node) && !standsStill(node));
   if (steps.length + clocks.length === 0) return;
   const trip = new RoundTrip();
   for (const { node, packet, isDurable } of steps.filter((step) => !isAhead(step.node))) {
