@@ -14,6 +14,7 @@ import type {
   OperationWords,
   ViolationWindow,
 } from '../../linearizability/index.ts';
+import { leasesAllReads } from '../common/implementation.ts';
 import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
 
@@ -69,8 +70,12 @@ export class ClientHistory implements Listener {
     const { request, submittedAt, operation } = ended;
     this.count += 1;
     const sending = this.sendings.get(request.client) ?? { tick: submittedAt, order: 0 };
-    const isByLease = operation.ask.kind === 'read' && operation.ask.manner === 'lease';
-    const isDoubtful = isByLease && this.world.listeners.leases.doubtUntil >= sending.tick;
+    const { ask } = operation;
+    const { listeners, nodes, raft } = this.world;
+    const isDoubtful =
+      ask.kind === 'read' &&
+      listeners.leases.doubtUntil >= sending.tick &&
+      (ask.manner === 'lease' || nodes.some(({ options }) => leasesAllReads(raft.about, options)));
     this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
   }
 

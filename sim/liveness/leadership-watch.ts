@@ -140,7 +140,9 @@ export class LeadershipWatch implements Listener {
     const { id, disk, ownTicks } = server;
     const { out, now, lastFaultAt, raft } = this.world;
     const { can } = raft.about;
-    const reason = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
+    const given = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
+    // A library that has waited for its disk may show only the campaign that followed.
+    const reason = given ?? (core.isMirror === true ? 'unknown' : undefined);
     if (server.hasStorageError) return true;
     if (reason === 'requested') return lastFaultAt === now;
     if (reason === 'stalled-disk') return disk.pending.length > 0;

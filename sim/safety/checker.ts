@@ -60,13 +60,15 @@ import {
 export class SafetyChecker extends History implements Listener {
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
-  /** Whether a removed leader may step down later. */
+  /** Whether a removed leader may step down later, or show only later that it has. */
   private readonly mayLinger: boolean;
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
     super(world);
     this.off = new Set(off);
-    this.mayLinger = designOf(world.raft.about).removedLeader === 'steps-down-later';
+    const { about } = world.raft;
+    this.mayLinger =
+      designOf(about).removedLeader === 'steps-down-later' || !about.can.has('concurrent-writes');
   }
 
   /** Whether a property is checked. */

@@ -111,6 +111,8 @@ export class DisruptionWatch implements Listener {
 
   heardLeader(server: Server, { currentTerm }: NodeView, term: Term): void {
     if (term !== this.term || term !== currentTerm || this.isBusy(server)) return;
+    // A connection may hold a request back behind one that was lost, so that the library never sees it.
+    if (this.hasRpcs && !hasResponse(this.world)) return;
     this.contacts[server.id].heardAt = server.ownTicks;
   }
 
@@ -317,6 +319,7 @@ export class DisruptionWatch implements Listener {
       property: 'no-disruption',
       node: server.id,
       rule,
+      facts: this.factsOf(server),
       about: { nodes: [this.leader], term: this.term },
       message: `${server.name} ${what} although a quorum is in contact with ${endpointName(this.leader)}, leader of term ${this.term}`,
       expected: `the term stays ${this.term} while a quorum is in contact with its leader`,
@@ -324,7 +327,8 @@ export class DisruptionWatch implements Listener {
     });
   }
 
-  private checkStepDown({ id, name, ownTicks }: Server, node: NodeView): void {
+  private checkStepDown(server: Server, node: NodeView): void {
+    const { id, name, ownTicks } = server;
     if (id !== this.leader || node.currentTerm !== this.term || this.isOutdated) return;
     const span = node.options.electionTimeoutTicksMin;
     // With a new configuration, other nodes count than at the leader's last check.
@@ -338,11 +342,17 @@ export class DisruptionWatch implements Listener {
       property: 'no-disruption',
       node: id,
       rule: 'steps-down-with-quorum',
+      facts: this.factsOf(server),
       about: { term: this.term },
       message: `${name} steps down in term ${this.term} although a quorum answered it within ${span} ticks`,
       expected: 'a leader that a quorum answers continues to lead',
       observed: `${name} is a ${node.role.kind}`,
     });
+  }
+
+  /** An order to campaign that reached a node after its sender was replaced may explain a disruption. */
+  private factsOf({ oldOrderInTerm }: Server): string[] {
+    return oldOrderInTerm === this.term ? ['old-order'] : [];
   }
 
   tickEnded(): void {
@@ -379,6 +389,12 @@ export class DisruptionWatch implements Listener {
     const contacts = this.contacts.map(contactLike);
     return Object.assign(new DisruptionWatch(world), this, { world, contacts });
   }
+}
+
+function hasResponse({ out }: WorldView): boolean {
+  return [...out.messages, ...out.messagesAfterWrite].some(
+    ({ kind }) => kind === 'append-response' || kind === 'snapshot-response',
+  );
 }
 
 function loseContact(contact: Contact): void {

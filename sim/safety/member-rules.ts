@@ -32,13 +32,17 @@ export function noteRequest(history: History, node: NodeView, change: MemberChan
 
 /** Begins the list with the configuration of the snapshot or of the cluster's start. */
 export function startConfigurations(
-  { world }: History,
+  history: History,
   server: Server,
   { snapshot, configurations }: NodeView,
 ): void {
-  const { about } = world.raft;
-  if (about.membersCountOn === 'apply') server.configurations = configurations.slice(-1);
-  else if (snapshot !== null) {
+  const { about } = history.world.raft;
+  if (about.membersCountOn === 'apply') {
+    server.configurations = configurations.slice(-1);
+    // A node may apply changes as it starts, even before any other has.
+    const newest = Math.max(snapshot?.index ?? 0, history.configurations.at(-1)?.index ?? 0);
+    history.configurations.push(...configurations.filter(({ index }) => index > newest));
+  } else if (snapshot !== null) {
     const { configuration, configurationIndex: index } = snapshot;
     server.configurations = [{ index, configuration }];
   } else if (designOf(about).joiners === 'first-members')
@@ -182,8 +186,11 @@ export function checkRemovedLeader(history: History, server: Server, node: NodeV
   const newest = configurations.at(-1);
   if (newest === undefined || newest.index > node.commitIndex) return;
   if (mayVote(newest.configuration, id)) return;
-  const { removedLeader, rpcTimeout } = designOf(history.world.raft.about);
+  const { about } = history.world.raft;
+  const { removedLeader, rpcTimeout } = designOf(about);
   if (removedLeader === 'keeps-leading') return;
+  // A write that blocks, such as that of a snapshot, may come between the commit and that entry.
+  if (node.lastApplied < newest.index && !about.can.has('concurrent-writes')) return;
   let when = 'when';
   if (removedLeader === 'steps-down-later') {
     // In this design, a leader that became a learner is still a member, and was not removed.

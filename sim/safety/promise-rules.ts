@@ -77,7 +77,8 @@ export function checkOwnVote(history: History, server: Server, term: Term): void
 
 /**
  * The entries that a node acknowledges are on its disk. A late answer of an earlier term may name
- * those that it had stored then and a later leader has removed, as if the network had delayed it.
+ * those that it had stored then and a later leader has removed, as if the network had delayed it. So
+ * may one for entries that waited for an earlier write, and were replaced before their own began.
  */
 export function checkDurable(
   history: History,
@@ -86,6 +87,8 @@ export function checkDurable(
 ): void {
   const { lastIndex } = server.disk;
   if (matchIndex <= lastIndex) return;
+  const hasWaited = matchIndex <= (server.gotWhileWriting.get(term) ?? 0);
+  if (hasWaited && server.disk.readableTerm > term) return;
   let { left } = history.durable[server.id];
   while (left !== undefined && left.term > term) left = left.before;
   if (left?.term === term && matchIndex <= left.lastIndex) return;

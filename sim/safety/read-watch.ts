@@ -99,11 +99,14 @@ export class ReadWatch implements Listener {
     const answered = peers.filter((peer) => evidence.confirmed(id, peer) > start.messageId);
     const isLate = (peer: NodeId): boolean =>
       peer === id || evidence.hasAnswered(node, peer, start.answers);
-    const leads = role.kind === 'leader';
+    // It may have stepped down in the same call.
+    const leads = role.kind === 'leader' || this.world.before.role === 'leader';
+    const members = [configuration, ...this.recent(id).map((former) => former.configuration)];
     let fact = 'too-few-answers';
     if (!leads) fact = 'not-the-leader';
     else if (!mayVote(configuration, id)) fact = 'leader-is-no-voter';
-    else if (quorumOf(raft.about)(configuration, isLate)) fact = 'earlier-requests-answered';
+    else if (members.some((one) => one.voters.length > 0 && quorumOf(raft.about)(one, isLate)))
+      fact = 'earlier-requests-answered';
     else if (peers.some((peer) => !mayVote(configuration, peer) && isLate(peer)))
       fact = 'non-voter-answered';
     this.world.reportViolation({

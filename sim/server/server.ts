@@ -109,6 +109,8 @@ export interface Clock {
 
 const NO_SETTINGS: SettingValues = new Map();
 
+const NOTHING_GOT: ReadonlyMap<number, LogIndex> = new Map();
+
 /** Everything the world knows of one node. Plain data; copied with the world. */
 export class Server {
   readonly id: NodeId;
@@ -174,6 +176,10 @@ export class Server {
   campaigns: readonly number[] = [];
   /** Its term when a scenario last told it to campaign; -1 if none did. */
   orderedInTerm = -1;
+  /** Its term when it last got an order to campaign from the leader of an earlier one; -1 if it never did. */
+  oldOrderInTerm = -1;
+  /** By term: the last entry that reached its library during a write. Replaced, never changed. */
+  gotWhileWriting: ReadonlyMap<number, LogIndex> = NOTHING_GOT;
   /** Terms for which a scenario made it campaign by force. */
   forcedTerms: number[] = [];
   /** Whether it was told so during a write. A library may then obey later, in a term that is not known. */

@@ -267,6 +267,32 @@ describe('a change that must be refused', () => {
   });
 });
 
+test('a library that asks for a snapshot waits until its state machine has caught up', () => {
+  const create = () => {
+    const answer = createDesign('own-snapshots');
+    return (call: Call) => {
+      const output = answer(call) as { committed?: unknown };
+      return output.committed === undefined ? output : { ...output, wantsSnapshot: true };
+    };
+  };
+  const text = `${LED}set snapshot.every to 50\nclient b c d\ntick 9
+    pause apply on 0 for 20\nclient 2 sends e\ntick 40\ncheck 0 has applied e`;
+  expect(outcomeOf(run(text, { raft: new Adapter(() => connectionTo(create)) }))).toBe('passed');
+});
+
+test('a stopped clock excuses every read of a library that uses its lease for all', () => {
+  const { can } = answerer()({ call: 'hello', protocol: 2 } as Call) as HelloAnswer;
+  const { raft } = twisted({ can: can.filter((one) => one !== 'lease-reads') }, (call, answer) =>
+    answer(call.call === 'read' ? { ...call, lease: true } : call),
+  );
+  const text = `cluster of 3 with leases on\nelect 0\nclient 1 writes x = 1\ntick 9
+    pause 0\ncut 0 <-> {1 2}\nelect 1\nclient 1 writes x = 2 to 1\ntick 9\nresume 0
+    client 2 reads x from 0 without redirects\ntick 3\ncheck client 2 got 1`;
+  const result = run(text, { raft });
+  expect(outcomeOf(result)).toBe('passed');
+  expect(result.gaps?.map(({ code }) => code)).toContain('lease-reads/broken-lease');
+});
+
 test('a finding names the kind of host that its run had, and a test that passes does not', () => {
   const { raft } = twisted({}, (call, answer) =>
     // It forgets how far its state machine has come.

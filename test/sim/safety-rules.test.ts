@@ -54,10 +54,14 @@ describe('while a node writes its term', () => {
 });
 
 it.each([
-  [4, []],
-  [5, ['entries-not-durable']],
-])('a late answer may confirm what was stored in its term: entry %i', (matchIndex, rules) => {
-  const world = worldAfter(`cluster of 5 with preVote off, checkQuorum off
+  [4, 0, []],
+  [5, 0, ['entries-not-durable']],
+  [5, 5, []],
+  [6, 5, ['entries-not-durable']],
+])(
+  'a late answer may confirm what its term brought: %i, if %i waited',
+  (matchIndex, got, rules) => {
+    const world = worldAfter(`cluster of 5 with preVote off, checkQuorum off
     campaign 0
     settle
     partition 0 2 | 1 3 4
@@ -70,9 +74,11 @@ it.each([
     campaign 1
     tick until 2.lastIndex is 2
     settle`);
-  const answer = { kind: 'append-response', success: true, matchIndex } as const;
-  expect(rulesOfSending(world, answer)).toEqual(rules);
-});
+    world.node(2).gotWhileWriting = new Map([[1, got]]);
+    const answer = { kind: 'append-response', success: true, matchIndex } as const;
+    expect(rulesOfSending(world, answer)).toEqual(rules);
+  },
+);
 
 it('a message that only leaders send is checked as an election', () => {
   const world = worldAfter('cluster of 3 with preVote off\nisolate 2\ncampaign 2');
