@@ -73,7 +73,7 @@ func (n *node) Report(out *protocol.Output) {
 }
 
 // role tells apart what the library calls Candidate: a node that asks for pre-votes, one that has
-// raised its term, and one that is only about to.
+// raised its term, and one that is only about to. A heartbeat can raise the term of any of them.
 func (n *node) role(term uint64, sent []protocol.Message) string {
 	switch n.raft.State() {
 	case raft.Leader:
@@ -82,12 +82,15 @@ func (n *node) role(term uint64, sent []protocol.Message) string {
 		return "follower"
 	}
 	for _, message := range sent {
-		if message.Kind == "pre-vote-request" {
+		switch message.Kind {
+		case "pre-vote-request":
 			return "pre-candidate"
+		case "vote-request":
+			return "candidate"
 		}
 	}
 	switch {
-	case term != n.status.Term:
+	case term != n.status.Term && term != n.heardTerm:
 		return "candidate"
 	case n.status.Role == "leader":
 		return "follower"

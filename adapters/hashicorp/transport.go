@@ -21,6 +21,7 @@ type transport struct {
 	host                     *goroutines.Host
 	rpcs                     chan raft.RPC
 	heartbeat                func(raft.RPC)
+	heardTerm                uint64 // the highest of a heartbeat that was served beside the main loop
 }
 
 type (
@@ -95,6 +96,7 @@ func (t *transport) Serve(body []byte) protocol.Message {
 	done := make(chan raft.RPCResponse, 1)
 	rpc := raft.RPC{Command: command, Reader: bytes.NewReader(q.SnapshotData), RespChan: done}
 	if t.hasFastPath && q.Append != nil && asked.Index == 0 && asked.Entries == 0 && asked.Commit == 0 {
+		t.heardTerm = max(t.heardTerm, asked.Term)
 		t.heartbeat(rpc)
 	} else {
 		t.rpcs <- rpc
