@@ -120,7 +120,10 @@ export class LeadershipWatch implements Listener {
     const { index, configuration } = newest;
     const isWriting = this.world.out.write.needed || server.disk.pending.length > 0;
     const blocked = isWriting ? this.world.checker.blockedCommit(core, newest) : 0;
-    const isRemoved = index <= Math.max(core.commitIndex, blocked) && !isJoint(configuration);
+    // A removed leader that steps down later may have begun another change.
+    const known = Math.max(core.commitIndex, blocked);
+    const committed = server.configurations.findLast((one) => one.index <= known);
+    const isRemoved = committed !== undefined && !mayVote(committed.configuration, server.id);
     if (isRemoved || this.hasOtherReason(server, core)) return;
     this.world.reportViolation({
       property: 'orderly-removal',

@@ -97,10 +97,12 @@ export function endOfClearLinks(
  */
 export function locate(server: Server, node: NodeView, open: Open): void {
   const { packet, wait, ledTerm, lastIndex } = open;
-  if (wait.for === 'unknown' || (wait.for === 'nothing' && wait.after === 'commit')) return;
+  if (wait.for === 'unknown') return;
+  // A late refusal names no attempt, so the host may have dropped this one in place of another.
   const proposal = server.proposals.findLast((each) => each.packet === packet);
   if (proposal !== undefined) {
-    open.wait = { for: 'commit', index: proposal.index, term: proposal.term };
+    if (wait.for !== 'nothing' || wait.after !== 'commit')
+      open.wait = { for: 'commit', index: proposal.index, term: proposal.term };
     return;
   }
   const { log } = node;
