@@ -68,9 +68,11 @@ export class Findings {
     );
     const kept = this.distinct(reports);
     const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
-    for (const file of reports.flatMap(filesIn)) {
-      const name = basename(file);
-      if (!needed.has(file) && !earlier.includes(name)) folder.remove(name);
+    // A plan may fail in another way than its shrunk form, and stays with it all the same.
+    const isEarlier = (file: string): boolean => earlier.includes(basename(file));
+    for (const files of reports.map(filesIn)) {
+      if (files.some(isEarlier)) continue;
+      for (const file of files) if (!needed.has(file)) folder.remove(basename(file));
     }
     for (const report of kept) {
       const { outcome, known } = report;
