@@ -27,7 +27,9 @@ const REQUESTS_KEPT = 16;
 /** An operator asks a node for a change. */
 export function noteRequest(history: History, node: NodeView, change: MemberChange): void {
   const { voters } = membersAfter(node.configuration, change);
-  history.askedVoters = [...history.askedVoters.slice(1 - REQUESTS_KEPT), voters];
+  // Operators ask again and again, which must not push out a request that still waits in the library.
+  const others = history.askedVoters.filter((asked) => countChanged(asked, voters) > 0);
+  history.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
 }
 
 /** Begins the list with the configuration of the snapshot or of the cluster's start. */
