@@ -69,7 +69,15 @@ export function readOnlyPeers(context: Context): Step {
   if (outsiders.length === 0) return null;
   const node = context.dice.pick(outsiders);
   const sources = ids(running(context)).filter((id) => id !== node);
-  return sources.length > 0 && `attach ${node} to ${context.dice.pick(sources)}`;
+  if (sources.length === 0) return false;
+  const attach = `attach ${node} to ${context.dice.pick(sources)}`;
+  // Where single operations are rare, two of them would hardly ever make a chain.
+  const { edition, raft } = context.world;
+  const next = outsiders.find((id) => id !== node);
+  const mayChain = edition.favoursSequences && raft.about.can.has('read-only-peers');
+  return mayChain && next !== undefined && context.dice.chance(50)
+    ? [attach, `attach ${next} to ${node}`]
+    : attach;
 }
 
 export function recoveries({ dice, world }: Context): Step {

@@ -1,7 +1,7 @@
 // Some nodes miss what the others do, and then have to catch up.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, group, ids, isOn, present, type Step } from '../context.ts';
+import { canLoseDisk, type Context, group, ids, isOn, present, type Step } from '../context.ts';
 import { outsidersOf, reconfigurations } from '../operations.ts';
 import { resumption } from '../node-faults.ts';
 import { compaction, election, requests, slowDisk, wait } from './parts.ts';
@@ -31,9 +31,25 @@ export function laggingFollowers(context: Context): Step {
     dice.chance(70) && compaction(others),
     wait(context),
     dice.chance(30) && slowDisk(context, group(lagging)),
+    mayDamage(context) && damagedSource,
     !dice.chance(15) && comeBack,
     catchingUp(context, lagging),
   ];
+}
+
+function mayDamage(context: Context): boolean {
+  const { edition, raft } = context.world;
+  return (
+    edition.favoursSequences && raft.about.can.has('damaged-memory') && isOn(context, 'corruptions')
+  );
+}
+
+/** The leader's copy of what they have missed is damaged. */
+function damagedSource(context: Context): Step {
+  const leader = context.world.leader();
+  if (leader === undefined || !canLoseDisk(context, leader.id)) return null;
+  const { base, lastIndex } = leader.disk;
+  return lastIndex > base.index && `corrupt ${leader.id} entry ${lastIndex}`;
 }
 
 /** A new member is cut off at once, so that it later receives a snapshot. */
