@@ -276,7 +276,7 @@ export class SafetyChecker extends History implements Listener {
 
   private checkRole(server: Server, node: NodeView, before: Before): void {
     const { role, currentTerm } = node;
-    if (role.kind !== before.role) checkCampaign(this, server, node);
+    if (role.kind !== before.role) checkCampaign(this, server, node, before);
     if (role.kind !== 'leader' || (before.role === 'leader' && before.term === currentTerm)) return;
     this.lingering.delete(server.id);
     this.checkVictory(server, node, currentTerm);

@@ -161,11 +161,18 @@ function checkStep(
 }
 
 /** Only voters campaign. */
-export function checkCampaign(history: History, server: Server, node: NodeView): void {
+export function checkCampaign(
+  history: History,
+  server: Server,
+  node: NodeView,
+  before: Pick<NodeView, 'configuration'>,
+): void {
   const { kind } = node.role;
   if (kind !== 'candidate' && kind !== 'pre-candidate') return;
   const [newest, previous] = server.configurations.slice(-2).reverse();
   if (newest === undefined || mayVote(newest.configuration, server.id)) return;
+  // A library that has waited for its disk may have begun before it lost its vote in the same call.
+  if (node.isMirror === true && mayVote(before.configuration, server.id)) return;
   // Until its removal is committed, a node may have to finish the change itself (thesis 4.2.2).
   const isOpen = newest.index > node.commitIndex;
   if (isOpen && previous !== undefined && mayVote(previous.configuration, server.id)) return;
