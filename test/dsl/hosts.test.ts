@@ -281,7 +281,7 @@ test('a library that asks for a snapshot waits until its state machine has caugh
 });
 
 test('a stopped clock excuses every read of a library that uses its lease for all', () => {
-  const { can } = answerer()({ call: 'hello', protocol: 2 } as Call) as HelloAnswer;
+  const { can } = answerer()({ call: 'hello', protocol: 2 }) as HelloAnswer;
   const { raft } = twisted({ can: can.filter((one) => one !== 'lease-reads') }, (call, answer) =>
     answer(call.call === 'read' ? { ...call, lease: true } : call),
   );
