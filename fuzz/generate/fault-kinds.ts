@@ -25,7 +25,7 @@ export interface FaultKind {
   readonly weight: number;
   readonly choose: Fault;
   /** Whether it is several faults in a row. */
-  readonly isSequence: boolean;
+  readonly isSequence?: boolean;
 }
 
 type Row = readonly [Family, likelihood: number, weight: number, choose: Fault];

@@ -114,7 +114,7 @@ function drawFaults(
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&
       isDrawnIn(edition, kind.name);
-    const factor = kinds.pick([1, 1, 2, 4]) * (kind.isSequence ? emphasis : 1);
+    const factor = kinds.pick([1, 1, 2, 4]) * (kind.isSequence === true ? emphasis : 1);
     return isDrawn || words.includes(kind.name) ? [[kind, kind.weight * factor] as const] : [];
   });
 }
