@@ -1,10 +1,14 @@
 // A leader is replaced while it has requests open, and soon leads again. Whatever it still keeps of
 // its first term, such as counters, waiting reads or the progress of peers, is wrong in the second.
 
-import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import type { NodeId } from '../../../core/index.ts';
+import { drawIsolatedQuorum, saltOf } from '../../../sim/index.ts';
+import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import {
   aftermath,
   election,
+  laterRead,
+  requestsToLeader,
   requestsToOldLeader,
   wait,
   waitUntil,
@@ -20,18 +24,58 @@ export function secondTerms(context: Context): Step {
   const follows = (later: Context): boolean =>
     others.includes(later.world.node(id).core?.leaderId ?? id);
   const isHandedBack = world.raft.about.can.has('transfer') && dice.chance(40);
+  const stragglers = others.length > 1 && dice.chance(30) ? dice.take(others, 1) : [];
+  const successors = others.filter((other) => !stragglers.includes(other));
+  const isEven = stragglers.length > 0;
   return [
-    `isolate ${id}`,
+    // A straggler stays in touch with all, but gets no entries of either term until the leader is back.
+    stragglers.map((straggler) => [
+      `drop all append-request to ${straggler} with entries for ${3 * options.electionTimeoutTicksMin}`,
+      requestsToLeader(context),
+      'settle',
+    ]),
+    isEven ? `cut ${id} <-> ${group(successors)}` : `isolate ${id}`,
     requestsToOldLeader(context, id),
-    wait(context, [-1, 1, 3]),
-    election(others, 85),
-    dice.chance(40) && writeThenRead(context, id),
+    wait(context, isEven ? [3, 5, 8] : [-1, 1, 3]),
+    election(successors, 85),
+    isEven ? evenLogs(id) : dice.chance(40) && writeThenRead(context, id),
     `heal ${id}`,
     waitUntil(follows, options.electionTimeoutTicksMin),
     dice.chance(20) && `pause apply on ${id} for ${dice.between(5, 20)}`,
     wait(context, [-1, -1, 2, 5]),
     isHandedBack ? `transfer leadership to ${id}` : election([id], 85),
+    isEven && 'calm',
     wait(context),
+    dice.chance(50) && recoveryWith(id),
+    dice.chance(30) && laterRead(context, id),
     aftermath(context, id),
   ];
+}
+
+/** The new leader's log gets as long as the old one's, so that only the terms tell them apart. */
+function evenLogs(old: NodeId): Step {
+  return ({ world, newValue }) => {
+    const leader = world.leader();
+    if (leader === undefined) return null;
+    const lacking = (world.node(old).core?.log.lastIndex ?? 0) - leader.core.log.lastIndex;
+    const clients = Array.from({ length: Math.min(lacking, 3) }, (_, at) => SPARE_CLIENT + at);
+    return [
+      clients.map(
+        (client) => `client ${client} sends ${newValue()} to ${leader.id} without redirects`,
+      ),
+      'settle',
+    ];
+  };
+}
+
+/** Clients with lower numbers may still wait for the old leader. */
+const SPARE_CLIENT = 8;
+
+/** A leader that cannot work goes unnoticed if it is replaced before the run ends. */
+function recoveryWith(leader: NodeId): Step {
+  return ({ dice, world }) => {
+    const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
+    const majority = drawIsolatedQuorum(world, salt, 0);
+    return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;
+  };
 }
