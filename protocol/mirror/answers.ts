@@ -145,6 +145,7 @@ function takeOutcomes(
     // A read that was asked for again may be confirmed more than once.
     const request = remote.endRead(name);
     if (request !== undefined) out.reads.push({ request, ok: true, readIndex: index });
+    else if (mirror.adapter.hello.protocol > 1) mirror.notify({ kind: 'late-read', name, index });
   }
   for (const { call, request: name, why } of output.failed ?? []) {
     const request = call === 'read' ? remote.endRead(name) : readRequest(name);
@@ -154,10 +155,11 @@ function takeOutcomes(
 }
 
 /** The reads that a node has begun are lost with its leader. Only the host knows who waits for them. */
-function refuseReads({ remote }: MirroredNode, out: Output): void {
+function refuseReads({ remote, mirror }: MirroredNode, out: Output): void {
   for (const [name, { request, hasBegun }] of remote.reads) {
     if (!hasBegun) continue;
     remote.endRead(name);
+    mirror.notify({ kind: 'read-dropped', name, request });
     out.reads.push({ request, ok: false, reason: 'not-leader' });
   }
 }

@@ -1,6 +1,14 @@
 // What a host and a library exchange besides the calls of `Raft` and their `Output`.
 
-import type { NodeId, Node, Output, RequestId, Snapshot, Term } from '../../core/index.ts';
+import type {
+  LogIndex,
+  NodeId,
+  Node,
+  Output,
+  RequestId,
+  Snapshot,
+  Term,
+} from '../../core/index.ts';
 import type { Violation } from './violation.ts';
 
 /** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
@@ -16,6 +24,10 @@ export type Notice =
   | { readonly kind: 'log' | 'view'; readonly text: string }
   /** A request that was accepted at first will not take effect. */
   | { readonly kind: 'failed'; readonly request: RequestId; readonly why: string }
+  /** The host refuses a read that the library has begun under `name`, because the leader changed. */
+  | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
+  /** The library confirms a read for which the host no longer waits. */
+  | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
   /** The library gives up because of an error of its storage that the test caused. */
   | { readonly kind: 'stopped'; readonly why: string }
   /** The library stores a snapshot that it was offered. */

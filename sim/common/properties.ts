@@ -200,7 +200,7 @@ const TEXTS = {
   },
   'confirmed-reads': {
     statement:
-      'Except by a lease, a read is allowed only after a quorum has answered requests that the leader sent after the read began. It sees all entries of earlier terms in the leader’s log.',
+      'Except by a lease, a read is allowed only after a quorum has answered requests that the leader sent after the read began. It sees all entries of earlier terms in the leader’s log, and all that were answered before it began.',
     source: 'paper section 8, thesis section 6.4; checked when the read is allowed',
     guards: ['linearizability'],
   },

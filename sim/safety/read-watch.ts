@@ -1,7 +1,7 @@
 // Checks "confirmed reads" when a read is allowed, whether or not its answer turns out to be stale.
 // Source: thesis section 6.4.
 
-import type { Configuration, LogIndex, MessageId, NodeId } from '../../core/index.ts';
+import type { Configuration, LogIndex, MessageId, NodeId, RequestId } from '../../core/index.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { endpointNames, positionName, requestName } from '../common/endpoint.ts';
 import { isSoleVoter, mayVote, quorumOf } from '../common/majority.ts';
@@ -25,7 +25,19 @@ interface Start {
   readonly messageId: MessageId;
   readonly answers: number;
   readonly committedIndex: LogIndex;
+  readonly answeredIndex: LogIndex;
 }
+
+/** A read that the host has refused, although the library may still confirm it. */
+interface Dropped {
+  /** What the library calls it. */
+  readonly name: string;
+  readonly request: RequestId;
+  readonly start: Start;
+}
+
+/** How many of them are remembered. Most are never confirmed. */
+const DROPPED_MAX = 32;
 
 export class ReadWatch implements Listener {
   private readonly world: World;
@@ -36,6 +48,10 @@ export class ReadWatch implements Listener {
 
   /** By client: its newest read. One that repeats a read may get the answer to its first attempt. */
   private starts = new Map<number, Start>();
+  /** The newest entry whose result a node has sent to a client. */
+  private answeredIndex: LogIndex = 0;
+  /** Never changed. */
+  private droppedReads: readonly Dropped[] = [];
 
   constructor(world: World) {
     this.world = world;
@@ -54,6 +70,7 @@ export class ReadWatch implements Listener {
       messageId,
       answers: evidence.answers,
       committedIndex,
+      answeredIndex: this.answeredIndex,
     });
   }
 
@@ -62,9 +79,11 @@ export class ReadWatch implements Listener {
     this.former[id] = [...this.recent(id), { configuration, until: this.world.now }];
   }
 
-  /** A response need not say which read it is for. */
   sent(packet: Packet): void {
+    if (packet.kind === 'client-response' && packet.answer.ok && packet.answer.kind === 'applied')
+      this.answeredIndex = Math.max(this.answeredIndex, packet.answer.index);
     if (packet.kind !== 'read-response' || !packet.ok) return;
+    // A response need not say which read it is for.
     const { nodes, lastMessageId } = this.world;
     const { core, options } = nodes[packet.from];
     if (core === null) return;
@@ -86,6 +105,30 @@ export class ReadWatch implements Listener {
     // A read that began earlier may have got its index from an earlier leader.
     const isOfThisTerm = core.role.kind === 'leader' && start.tick > server.roleSince;
     if (isOfThisTerm) this.checkIndex(server, core, read, start);
+  }
+
+  dropped({ options }: Server, name: string, request: RequestId): void {
+    const start = this.starts.get(request.client);
+    if (options.leaseReads || start?.sequence !== request.sequence) return;
+    this.droppedReads = [...this.droppedReads.slice(1 - DROPPED_MAX), { name, request, start }];
+  }
+
+  /** Another host would still wait for this read, and answer it from `index` on. */
+  confirmedLate({ id, name: node }: Server, name: string, index: LogIndex): void {
+    const read = this.droppedReads.find((each) => each.name === name);
+    // A recovery may give up entries.
+    if (read === undefined || this.world.generation > 0) return;
+    const { answeredIndex } = read.start;
+    if (index >= answeredIndex) return;
+    this.world.reportViolation({
+      property: 'confirmed-reads',
+      rule: 'read-outlives-leader',
+      node: id,
+      about: { requests: [read.request], index: answeredIndex },
+      message: `${node} confirms the read ${requestName(read.request)} after a change of leader, without entry ${answeredIndex}, which was answered before the read began`,
+      expected: 'a read that still waits when the leader changes is dropped, or gets a new index',
+      observed: `it is allowed from index ${index} on`,
+    });
   }
 
   /** A quorum has answered requests that left after the read began. */
@@ -167,6 +210,8 @@ export class ReadWatch implements Listener {
     copy.former = this.former.slice();
     copy.vouched = this.vouched.slice();
     copy.starts = new Map(this.starts);
+    copy.answeredIndex = this.answeredIndex;
+    copy.droppedReads = this.droppedReads;
     return copy;
   }
 }

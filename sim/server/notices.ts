@@ -17,6 +17,12 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'failed':
         refuseLate(world, server, core, notice);
         break;
+      case 'read-dropped':
+        world.listeners.reads.dropped(server, notice.name, notice.request);
+        break;
+      case 'late-read':
+        world.listeners.reads.confirmedLate(server, notice.name, notice.index);
+        break;
       case 'taken':
         world.checker.snapshotTaken(server, core, notice.snapshot);
         world.listeners.snapshots.restoring(server, notice.snapshot);

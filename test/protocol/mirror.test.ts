@@ -81,3 +81,21 @@ test('a forced campaign that breaks a lease is not held against a library', () =
     expect.stringContaining('lease reads are not checked'),
   ]);
 });
+
+test.each([
+  [1, 'read-outlives-leader'],
+  [3, undefined],
+])('a read that outlives its leader, and is confirmed from index %i on: %s', (index, rule) => {
+  const lines =
+    'cluster of 3; campaign 0; settle; isolate 0; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; ' +
+    'allow error not-leader: client 2 reads x from 0 without redirects; heal 0; tick 5; campaign 0 by force; settle';
+  let request: string | undefined;
+  const { failure } = run(lines, (answer, call) => {
+    if (call.call === 'read') request = call.request;
+    if (call.call === 'step') return { ...answer, failed: undefined };
+    if (call.call !== 'campaign' || request === undefined) return answer;
+    return { ...answer, reads: [{ request, index }] };
+  });
+  expect(request).toBeDefined();
+  expect(failure?.finding?.rule ?? failure?.message).toBe(rule);
+});
