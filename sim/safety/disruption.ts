@@ -342,7 +342,7 @@ export class DisruptionWatch implements Listener {
       property: 'no-disruption',
       node: id,
       rule: 'steps-down-with-quorum',
-      facts: this.factsOf(server),
+      facts: this.factsOf(server, ...this.world.nodes.filter(({ state }) => state === 'candidate')),
       about: { term: this.term },
       message: `${name} steps down in term ${this.term} although a quorum answered it within ${span} ticks`,
       expected: 'a leader that a quorum answers continues to lead',
@@ -351,8 +351,8 @@ export class DisruptionWatch implements Listener {
   }
 
   /** An order to campaign that reached a node after its sender was replaced may explain a disruption. */
-  private factsOf({ oldOrderInTerm }: Server): string[] {
-    return oldOrderInTerm === this.term ? ['old-order'] : [];
+  private factsOf(...servers: readonly Server[]): string[] {
+    return servers.some(({ oldOrderInTerm }) => oldOrderInTerm === this.term) ? ['old-order'] : [];
   }
 
   tickEnded(): void {
