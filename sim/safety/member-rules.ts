@@ -198,8 +198,9 @@ export function checkRemovedLeader(history: History, server: Server, node: NodeV
   const { about } = history.world.raft;
   const { removedLeader, rpcTimeout } = designOf(about);
   if (removedLeader === 'keeps-leading') return;
-  // A write that blocks, such as that of a snapshot, may come between the commit and that entry.
-  if (node.lastApplied < newest.index && !about.can.has('concurrent-writes')) return;
+  // A write that blocks may come between the commit and that entry, or hide the step-down until it ends.
+  const isBlocked = node.lastApplied < newest.index || disk.pending.length > 0;
+  if (isBlocked && !about.can.has('concurrent-writes')) return;
   let when = 'when';
   if (removedLeader === 'steps-down-later') {
     // In this design, a leader that became a learner is still a member, and was not removed.
