@@ -63,6 +63,38 @@ class FindingsTest {
   }
 
   @Test
+  void halfOfTheVotersLoseAnAcknowledgedWrite() {
+    Group group = settled(DEFAULT_RAFT_CONFIG, 6, 0);
+    group.partition(0);
+    group.node(0).changeMembership(new Group.Id(2), MembershipChangeMode.REMOVE_MEMBER, 0);
+    group.elect(4);
+
+    // n1 and n3 get no entry of this term.
+    group.partition(2, 4, 5);
+    group.write(4, "new");
+
+    // n0 counts five voters, so n1 and n3 are enough.
+    group.partition(0, 1, 3);
+    group.await(() -> group.leads(0) && group.node(0).getTerm().getTerm() > 1);
+    group.run(100);
+
+    assertEquals("new", group.value(4));
+    assertEquals("old", group.read(0));
+  }
+
+  @Test
+  void removedLeaderOfTwoBlocksTheOther() {
+    Group group = settled(DEFAULT_RAFT_CONFIG, 2, 0);
+    group.network = (from, to, message) -> message instanceof AppendEntriesRequest ? LOST : 1;
+    group.node(0).transferLeadership(new Group.Id(1));
+    group.node(0).changeMembership(new Group.Id(0), MembershipChangeMode.REMOVE_MEMBER, 0);
+    group.await(() -> !group.leads(0));
+
+    group.partition();
+    assertFalse(group.happensWithin(HOUR, () -> group.leads(0) || group.leads(1)));
+  }
+
+  @Test
   void twoOfThreeElectNoLeader() {
     Group group = settled(DEFAULT_RAFT_CONFIG, 3, 0);
     group.partition(0);

@@ -114,11 +114,17 @@ final class Group {
     await(node(number).replicate(value));
   }
 
+  String read(int number) {
+    return query(number, QueryPolicy.LINEARIZABLE);
+  }
+
   String readByLease(int number) {
+    return query(number, QueryPolicy.LEADER_LEASE);
+  }
+
+  private String query(int number, QueryPolicy policy) {
     return await(
-        node(number)
-            .<String>query(
-                Server.READ, QueryPolicy.LEADER_LEASE, Optional.empty(), Optional.empty()));
+        node(number).<String>query(Server.READ, policy, Optional.empty(), Optional.empty()));
   }
 
   <T> T await(CompletableFuture<Ordered<T>> future) {
