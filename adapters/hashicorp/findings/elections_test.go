@@ -46,6 +46,35 @@ func TestRestoringCommittedLogsLosesTheMembers(t *testing.T) {
 	})
 }
 
+// appendEntries leaves the target of a transfer a candidate, but notes its leader. runCandidate never
+// clears that, and requestPreVote refuses whoever is not that leader.
+func TestACandidateRefusesPreVotesForALeaderThatIsGone(t *testing.T) {
+	run(t, "VVV", defaults, func(c *cluster) {
+		late := make(chan func() error, 1)
+		c.intercept(func(from, to int, request any, deliver func() error) error {
+			if is[raft.TimeoutNowRequest](request) && to == 2 {
+				late <- deliver
+				return errLost
+			}
+			if is[raft.RequestVoteRequest](request) && (from == 2 || to == 2) || to == 2 && hasEntries(request) {
+				return errLost
+			}
+			return deliver()
+		})
+		// The order to n2 is delayed, so n1 takes over, and both campaign in the same term.
+		c.transfer(0, 2)
+		c.partition([]int{0, 1})
+		c.transfer(0, 1)
+		c.must((<-late)())
+		c.partition([]int{0, 1, 2})
+		c.await("n2 hears from n1", func() bool { return c.nodes[2].Leader() == address(1) })
+
+		c.partition([]int{0, 2})
+		c.rule.Store(nil)
+		c.expectNoLeader("n0 and n2 are two of three voters")
+	})
+}
+
 func (c *cluster) expectNoLeader(although string) {
 	c.Helper()
 	c.candidate.Store(anyone)
