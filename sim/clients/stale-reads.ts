@@ -148,7 +148,12 @@ export class StaleReads implements Listener {
       return hasRestarted ? 'voter-restarted' : 'quorum-answered';
     }
     const hasNonVoter = recent.some((peer) => !mayVote(configuration, peer.id));
-    return hasNonVoter ? 'non-voter-answered' : 'lease-outlasts-timeout';
+    // A leader that checks its quorum once per timeout may need no such answer to last for two.
+    const earlier = from - options.electionTimeoutTicksMin;
+    const isFormer = (peer: NodeId): boolean =>
+      peer === id || (answeredAt[peer] ?? earlier) > earlier;
+    const isNeeded = hasNonVoter && !hasMajority(configuration, isFormer);
+    return isNeeded ? 'non-voter-answered' : 'lease-outlasts-timeout';
   }
 
   copy(world: World): StaleReads {
