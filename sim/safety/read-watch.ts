@@ -48,7 +48,7 @@ export class ReadWatch implements Listener {
 
   /** By client: its newest read. One that repeats a read may get the answer to its first attempt. */
   private starts = new Map<number, Start>();
-  /** The newest entry whose result a node has sent to a client. */
+  /** The newest entry whose result a node has sent to a client. Only reads of libraries can be dropped. */
   private answeredIndex: LogIndex = 0;
   /** Never changed. */
   private droppedReads: readonly Dropped[] = [];
@@ -80,8 +80,11 @@ export class ReadWatch implements Listener {
   }
 
   sent(packet: Packet): void {
-    if (packet.kind === 'client-response' && packet.answer.ok && packet.answer.kind === 'applied')
-      this.answeredIndex = Math.max(this.answeredIndex, packet.answer.index);
+    if (packet.kind === 'client-response' && this.world.raft.library !== undefined) {
+      const { answer } = packet;
+      if (answer.ok && answer.kind === 'applied')
+        this.answeredIndex = Math.max(this.answeredIndex, answer.index);
+    }
     if (packet.kind !== 'read-response' || !packet.ok) return;
     // A response need not say which read it is for.
     const { nodes, lastMessageId } = this.world;
