@@ -16,6 +16,7 @@ import type { Progress } from './progress-file.ts';
 import { campaignReporter } from './reporters.ts';
 import { loadSubject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
+import { isBrief } from './useful-jobs.ts';
 import { type Setup, spareWorker, THREADS } from './workers.ts';
 
 /** Runs a campaign, or goes on with one that was interrupted. */
@@ -52,7 +53,7 @@ export async function fuzzCommand(
   const signal = host.interrupted;
   const workers = queue
     ? spareWorker(setup, tested, signal)
-    : setup.openWorkers(jobs, tested, signal);
+    : setup.openWorkers(jobs, tested, signal, isBrief(options));
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {

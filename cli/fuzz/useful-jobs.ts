@@ -13,10 +13,18 @@ type Work = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | 'overrid
 
 /** At most `jobs`. A short campaign on the core leaves half of the cores to the compiler. */
 export function usefulJobs(work: Work, cores = availableParallelism()): number {
-  const { jobs, adapter, range, timeMs, overrides } = work;
+  const { jobs, adapter } = work;
   if (adapter !== undefined) return jobs;
+  return Math.min(jobs, Math.max(1, cores >> 1, payingThreads(work)));
+}
+
+/** Whether a campaign is so short that V8 should spend less on compiling. */
+export function isBrief(work: Work): boolean {
+  return payingThreads(work) <= 1;
+}
+
+function payingThreads({ jobs, range, timeMs, overrides }: Work): number {
   const byNumber = (range.to - range.from) * Math.max(1, (overrides.ticks ?? 0) / USUAL_TICKS);
   const byTime = (jobs * timeMs) / USUAL_MILLISECONDS;
-  const paying = Math.floor(Math.min(byNumber, byTime) / RUNS_PER_THREAD);
-  return Math.min(jobs, Math.max(1, cores >> 1, paying));
+  return Math.floor(Math.min(byNumber, byTime) / RUNS_PER_THREAD);
 }

@@ -35,8 +35,8 @@ export interface Workers {
 /** How a campaign gets the engine under test, and workers that use it. */
 export interface Setup {
   loadModules(tested: EngineOptions, folder: string): Promise<Modules>;
-  /** The workers stop when the signal comes. */
-  openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal): Workers;
+  /** The workers stop when the signal comes. `isBrief`: they have little to do. */
+  openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal, isBrief?: boolean): Workers;
   /** How many of the jobs are to make runs. Without it, all. */
   readonly usefulJobs?: typeof usefulJobs;
 }
@@ -44,8 +44,8 @@ export interface Setup {
 export const THREADS: Setup = {
   loadModules,
   usefulJobs,
-  openWorkers(jobs, tested, signal) {
-    const pool = new WorkerPool<Asked, never>({ ...threadsFor(tested), jobs });
+  openWorkers(jobs, tested, signal, isBrief = false) {
+    const pool = new WorkerPool<Asked, never>({ ...threadsFor(tested), jobs, isBrief });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
     return workersOn(pool, tested);
   },

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
 import { type Envelope, Pulse } from './pulse.ts';
-import { V8_FLAGS } from './v8-flags.ts';
+import { BRIEF_V8_FLAGS, V8_FLAGS } from './v8-flags.ts';
 
 /** What a pool is made of. */
 export interface PoolOptions {
@@ -17,6 +17,8 @@ export interface PoolOptions {
   readonly patienceMs?: number;
   /** Bytes that the process may grow by while an order gives no beat; see `GROWTH_MAX`, the default. */
   readonly growthMax?: number;
+  /** Whether each thread has only some seconds of work. It sets V8 for the whole process. */
+  readonly isBrief?: boolean;
 }
 
 /** What became of an order. */
@@ -43,10 +45,12 @@ export class WorkerPool<Order, Answer> {
   private readonly growthMax: number;
   private readonly working = new Set<Pulse>();
 
-  constructor({ worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX }: PoolOptions) {
+  constructor(options: PoolOptions) {
+    const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX, isBrief } = options;
     this.patienceMs = patienceMs;
     this.growthMax = growthMax;
-    for (const flag of V8_FLAGS) setFlagsFromString(flag);
+    for (const flag of [...V8_FLAGS, ...(isBrief === true ? BRIEF_V8_FLAGS : [])])
+      setFlagsFromString(flag);
     this.threads = new Piscina({
       filename: worker.href,
       minThreads: 1,

@@ -6,3 +6,6 @@ export const V8_FLAGS = [
   '--no-allocation-site-pretenuring',
   '--max-valid-polymorphic-map-count=16',
 ];
+
+/** For threads that end before the compiler's longest work would pay. It costs as much as a few hundred runs. */
+export const BRIEF_V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=200'];

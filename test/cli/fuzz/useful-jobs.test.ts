@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { usefulJobs } from '../../../cli/fuzz/useful-jobs.ts';
+import { isBrief, usefulJobs } from '../../../cli/fuzz/useful-jobs.ts';
 
 const work = (runs: number, jobs: number, more = {}) => ({
   ...{ jobs, range: { from: 0, to: runs }, timeMs: Infinity, overrides: {} },
@@ -18,4 +18,12 @@ it.each([
   ['one core makes runs', work(10, 1), 1, 1],
 ])('%s', (_, given, cores, jobs) => {
   expect(usefulJobs(given, cores)).toBe(jobs);
+});
+
+it.each([
+  ['the default campaign is brief', work(1_000, 2), true],
+  ['one of many runs is not', work(4_000, 2), false],
+  ['nor one of a minute', work(Infinity, 2, { timeMs: 60_000 }), false],
+])('%s', (_, given, expected) => {
+  expect(isBrief(given)).toBe(expected);
 });
