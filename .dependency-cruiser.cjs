@@ -1,8 +1,38 @@
-// Which folder may import what. Arrows: core <- client <- sim <- explore <- dsl <- fuzz, sim <- view, api on all of these;
-// system adds files and processes; cli, web and integrations stand on top and are imported by nobody. A pure folder is
-// reached through its index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
+// Which layer may import what. Arrows: core <- core/client <- sim <- sim/explore <- dsl <- fuzz, and api on all of these.
+// apps/system adds files and processes; apps/cli, apps/web and integrations stand on top and are imported by nobody. A pure
+// layer is reached through its index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
 
-/** Folder -> the folders it may import besides itself. Those on top may import all of these. */
+/** Layer -> its folder. A layer does not include the layers that lie in its folder. */
+const FOLDERS = {
+  core: 'core',
+  client: 'core/client',
+  linearizability: 'sim/linearizability',
+  sim: 'sim',
+  explore: 'sim/explore',
+  view: 'sim/view',
+  protocol: 'sim/protocol',
+  dsl: 'dsl',
+  fuzz: 'fuzz',
+  api: 'api',
+  public: 'api/public',
+  system: 'apps/system',
+  cli: 'apps/cli',
+  web: 'apps/web',
+  integrations: 'integrations',
+  adapters: 'adapters',
+  tools: 'tools',
+};
+
+/** The pattern of the files of a layer. */
+function filesOf(layer) {
+  const folder = `${FOLDERS[layer]}/`;
+  const inner = Object.values(FOLDERS).filter((other) => other.startsWith(folder));
+  return `^${inner.map((other) => `(?!${other}/)`).join('')}${folder}`;
+}
+
+const doorOf = (layer) => `^${FOLDERS[layer]}/index\.ts$`;
+
+/** Pure layer -> the layers it may import besides itself. Those on top may import all of these. */
 const arrows = {
   core: [],
   linearizability: [],
@@ -50,29 +80,31 @@ const packages = {
 };
 
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
-const LOADS_TOOLS = '^system/clone\\.ts$';
+const LOADS_TOOLS = '^apps/system/clone\\.ts$';
 
 /** The one file that may load BullMQ and ioredis, which users of a queue install as optional peers. */
-const LOADS_QUEUE = '^system/queue/connection\\.ts$';
+const LOADS_QUEUE = '^apps/system/queue/connection\\.ts$';
 
 /** The parts of web/ that run in Node, in a clone. */
-const WEB_TOOLS = '^web/(build|check)/';
+const WEB_TOOLS = '^apps/web/(build|check)/';
 /** What the command and the page exchange. */
-const WEB_DATA = '^web/data/index\\.ts$';
+const WEB_DATA = '^apps/web/data/index\\.ts$';
 
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];
 const anyOf = (names) => `(${names.join('|')})`;
-const product = [...pure, 'system', ...top];
+const layers = Object.keys(FOLDERS);
+const ENTRY = '^index\\.ts$';
+const product = [...layers.map(filesOf), ENTRY];
 
 const arrowRules = pure.map((folder) => ({
   name: `arrow-${folder}`,
   severity: 'error',
-  comment: `${folder}/ may import ${arrows[folder].join(', ') || 'no other folder'}.`,
-  from: { path: `^${folder}/` },
+  comment: `${FOLDERS[folder]}/ may import ${arrows[folder].join(', ') || 'no other folder'}.`,
+  from: { path: filesOf(folder) },
   to: {
-    path: `^(${[...product, 'test', 'bin'].join('|')})/|^index\\.ts$`,
-    pathNot: `^${anyOf([folder, ...arrows[folder]])}/`,
+    path: [...product, '^(test|bin)/'],
+    pathNot: [folder, ...arrows[folder]].map(filesOf),
   },
 }));
 
@@ -85,15 +117,15 @@ const simRules = Object.entries(simArrows).map(([folder, others]) => {
     severity: 'error',
     comment: `sim/${folder}/ may run code of ${['common', ...others].join(', ')} in sim/.`,
     from: { path: `^sim/${folder}/` },
-    to: { path: '^sim/', pathNot: allowed, ...types },
+    to: { path: filesOf('sim'), pathNot: allowed, ...types },
   };
 });
 
 const packageRules = pure.map((folder) => ({
   name: `packages-${folder}`,
   severity: 'error',
-  comment: `${folder}/ may use ${packages[folder].join(', ') || 'no package'}.`,
-  from: { path: `^${folder}/` },
+  comment: `${FOLDERS[folder]}/ may use ${packages[folder].join(', ') || 'no package'}.`,
+  from: { path: filesOf(folder) },
   to: {
     dependencyTypesNot: ['local', 'undetermined'],
     path: '(^|/)node_modules/|^node:',
@@ -103,76 +135,72 @@ const packageRules = pure.map((folder) => ({
   },
 }));
 
+const topRules = top.map((layer) => ({
+  name: 'top-is-imported-by-nobody',
+  severity: 'error',
+  comment: 'Nothing imports cli, web, integrations or adapters, except that tools builds on cli.',
+  from: { path: product, pathNot: [filesOf(layer), '^tools/', LOADS_TOOLS, WEB_TOOLS] },
+  to: { path: filesOf(layer), pathNot: WEB_DATA },
+}));
+
+const doorRules = layers
+  .filter((layer) => layer !== 'cli' && layer !== 'system')
+  .map((layer) => ({
+    name: 'through-the-door',
+    severity: 'error',
+    comment: "Another layer is imported through its index.ts, which is the layer's door.",
+    from: { path: layers.map(filesOf), pathNot: [filesOf(layer), LOADS_TOOLS, filesOf('public')] },
+    to: { path: filesOf(layer), pathNot: [doorOf(layer), '^tools/[^/]+/index\\.ts$', WEB_DATA] },
+  }));
+
 module.exports = {
   forbidden: [
     ...arrowRules,
     ...simRules,
     ...packageRules,
+    ...topRules,
+    ...doorRules,
     {
       name: 'builtins-in-pure-folders',
       severity: 'error',
       comment: "The pure folders run in a browser: no modules of Node's own.",
-      from: { path: `^${anyOf(pure)}/` },
+      from: { path: pure.map(filesOf) },
       to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'top-is-imported-by-nobody',
-      severity: 'error',
-      comment:
-        'Nothing imports cli, web, integrations or adapters, except that tools builds on cli.',
-      from: {
-        path: `^(${product.join('|')})/|^index\\.ts$`,
-        pathNot: ['^tools/', LOADS_TOOLS, WEB_TOOLS],
-      },
-      to: {
-        path: `^${anyOf(top)}/`,
-        pathNot: ['^$1/', WEB_DATA],
-      },
     },
     {
       name: 'page-without-node',
       severity: 'error',
       comment: 'The page runs in a browser.',
-      from: { path: '^web/', pathNot: WEB_TOOLS },
+      from: { path: filesOf('web'), pathNot: WEB_TOOLS },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'page-without-system',
       severity: 'error',
       comment: 'The page and the package entry run in a browser.',
-      from: { path: '^web/|^index\\.ts$', pathNot: WEB_TOOLS },
-      to: { path: '^system/' },
+      from: { path: [filesOf('web'), ENTRY], pathNot: WEB_TOOLS },
+      to: { path: filesOf('system') },
     },
     {
       name: 'without-the-libraries-of-the-page',
       severity: 'error',
       comment:
         '`npm ci` does not install them, so neither the command nor `npm test` may need them.',
-      from: { path: '^(cli/main|integrations/.*|test/web/.*)\\.ts$' },
-      to: { path: '^web/node_modules/', reachable: true },
-    },
-    {
-      name: 'through-the-door',
-      severity: 'error',
-      comment: "Another folder is imported through its index.ts, which is the folder's door.",
-      from: { path: `^${anyOf(product)}/`, pathNot: [LOADS_TOOLS, '^public/'] },
-      to: {
-        path: `^${anyOf(product)}/`,
-        pathNot: ['^$1/', '^(cli|system)/', '^(tools/)?[^/]+/index\\.ts$', WEB_DATA],
-      },
+      from: { path: '^(apps/cli/main|integrations/.*|test/web/.*)\\.ts$' },
+      to: { path: '^apps/web/node_modules/', reachable: true },
     },
     {
       name: 'root-through-the-door',
       severity: 'error',
       comment: 'The package entry imports the doors of the folders.',
       from: { path: '^index\\.ts$' },
-      to: { path: `^${anyOf(product)}/`, pathNot: '^public/|^[^/]+/index\\.ts$' },
+      to: { path: product, pathNot: [filesOf('public'), ...layers.map(doorOf)] },
     },
     {
       name: 'product-without-tests',
       severity: 'error',
       comment: 'Tests are no part of the product.',
-      from: { path: `^(${product.join('|')})/|^index\\.ts$` },
+      from: { path: product },
       to: { path: '^test/' },
     },
     {
@@ -181,7 +209,7 @@ module.exports = {
       comment:
         'Only what is installed with the package; tools/ works in a clone, so it may use more.',
       from: {
-        path: `^(${product.join('|')})/|^index\\.ts$`,
+        path: product,
         pathNot: ['^tools/', WEB_TOOLS, LOADS_QUEUE],
       },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
@@ -200,7 +228,7 @@ module.exports = {
       comment: 'Nothing reaches this file and it reaches nothing.',
       from: {
         orphan: true,
-        path: `^${anyOf(product)}/`,
+        path: layers.map(filesOf),
         pathNot: '\\.d\\.ts$',
       },
       to: {},
@@ -226,7 +254,7 @@ module.exports = {
         '^adapters/coaty/',
         '^fixtures/(vitest-project|released)/',
         '^test/mermaid/',
-        '^editors/vscode/',
+        '^integrations/editors/vscode/',
       ],
     },
     tsPreCompilationDeps: true,

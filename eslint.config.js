@@ -8,11 +8,11 @@ import { defineConfig, globalIgnores } from 'eslint/config';
 import tseslint from 'typescript-eslint';
 
 /** Folders whose code must be a pure function of its arguments, on any machine, in any browser. */
-const PURE = '{core,client,linearizability,sim,dsl,fuzz,explore,view,api,public}/**/*.ts';
+const PURE = '{core,sim,dsl,fuzz,api}/**/*.ts';
 
 const CLOCK = 'Time is the tick: it comes in through the arguments.';
 const CHANCE = 'Draws come from the seed: use the streams of sim/.';
-const HOST = 'Nothing of the host: files, processes and timers belong to system/ and above.';
+const HOST = 'Nothing of the host: files, processes and timers belong to apps/system/ and above.';
 const ASYNC = 'A run is synchronous: the order of promises is not ours.';
 const LOCALE = 'Depends on the locale of the machine.';
 const FLOAT = 'Engines may round this differently: use an integer table.';
@@ -167,7 +167,7 @@ export default defineConfig(
   },
   {
     files: ['sim/**/*.ts'],
-    ignores: ['sim/common/raft.ts'],
+    ignores: ['sim/common/raft.ts', 'sim/{explore,protocol}/**'],
     rules: {
       '@typescript-eslint/no-restricted-imports': [
         'error',

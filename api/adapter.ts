@@ -1,6 +1,6 @@
 // Other Raft implementations than the one that ships, for clusters and scenarios of programs.
 
-import { Adapter, type Call, connectionTo } from '../protocol/index.ts';
+import { Adapter, type Call, connectionTo } from '../sim/protocol/index.ts';
 import type { RaftFactory } from '../sim/index.ts';
 import { described } from './arguments.ts';
 

@@ -1,7 +1,7 @@
 // Clients of a cluster. Each has one request in progress and a queue. Sending takes no time; the answer arrives while ticks
 // pass.
 
-import type { Client, Outcome } from '../client/index.ts';
+import type { Client, Outcome } from '../core/client/index.ts';
 import type { RequestId } from '../core/index.ts';
 import { clientOf, requestName, type World } from '../sim/index.ts';
 import { type NodeSelector, valueWord } from './words.ts';

@@ -8,7 +8,7 @@ import {
   type TestResult,
   type Verdict,
 } from '../dsl/index.ts';
-import { failureSections, printable } from '../view/index.ts';
+import { failureSections, printable } from '../sim/view/index.ts';
 
 /** Columns at which texts are wrapped. */
 const COLUMNS = 100;

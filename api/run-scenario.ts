@@ -17,7 +17,7 @@ import {
   withCause,
 } from '../dsl/index.ts';
 import { type EditionName, editionProblems, type MachineDefinition } from '../sim/index.ts';
-import { grouped, indented } from '../view/index.ts';
+import { grouped, indented } from '../sim/view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';

@@ -2,7 +2,7 @@
 // trace and the history of clients listen. To watch one more thing, write a listener and add it to
 // the list in listeners.ts.
 
-import type { Client, Ended } from '../client/index.ts';
+import type { Client, Ended } from '../core/client/index.ts';
 import type {
   CoreEvent,
   Entry,

@@ -3,7 +3,7 @@
 // arrives in tick t + latency. Everything here is plain data, so a world can be copied between any
 // two events, and the copy continues to the same hash.
 
-import type { Client } from '../client/index.ts';
+import type { Client } from '../core/client/index.ts';
 import {
   completeOptions,
   type Configuration,

@@ -1,6 +1,6 @@
 // `client 1 is answered`, `client 1 is waiting`, `client 1 got not-leader`
 
-import type { Client, Ended } from '../../client/index.ts';
+import type { Client, Ended } from '../../core/client/index.ts';
 import { NOBODY } from '../../core/index.ts';
 import { askText, clientName, requestName, whyWaiting } from '../../sim/index.ts';
 import { numberOf, type Scope } from '../run/scope.ts';

@@ -1,6 +1,6 @@
 // Nodes of statements about members, which may name nodes that do not exist yet.
 
-import type { MemberChange } from '../../client/index.ts';
+import type { MemberChange } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, operators } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';

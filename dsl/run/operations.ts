@@ -1,6 +1,6 @@
 // What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a doubt.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, refusedText } from '../../sim/index.ts';
 import type { Doubts } from '../doubts/doubts.ts';

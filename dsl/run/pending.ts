@@ -1,6 +1,6 @@
 // The requests that statements have made and that have not ended, so that each outcome is reported at its line.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import { askText, clientOf, endpointName, refusedText, type World } from '../../sim/index.ts';
 import type { Place } from './frames.ts';
 import type { Problem } from './result.ts';

@@ -1,6 +1,6 @@
 // Requests of clients, and the answers that statements wait for.
 
-import type { Ask } from '../../client/index.ts';
+import type { Ask } from '../../core/client/index.ts';
 import { clientOf, submit, type World } from '../../sim/index.ts';
 import type { NumberOperand, Operand } from '../syntax/ast.ts';
 import { noMatch } from './each-node.ts';

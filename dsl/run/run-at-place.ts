@@ -1,6 +1,6 @@
 // What a statement gets of its test. It is a class, because closures for every statement cost time.
 
-import type { Trial } from '../../explore/index.ts';
+import type { Trial } from '../../sim/explore/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { Place } from './frames.ts';

@@ -1,6 +1,6 @@
 // How a test is run.
 
-import type { Exploration, ExploreOptions, Refusal } from '../../explore/index.ts';
+import type { Exploration, ExploreOptions, Refusal } from '../../sim/explore/index.ts';
 import type {
   EditionName,
   FindingPattern,

@@ -1,6 +1,6 @@
 // A running test, as its parts and its statements see it.
 
-import type { Trial } from '../../explore/index.ts';
+import type { Trial } from '../../sim/explore/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';

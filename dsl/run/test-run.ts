@@ -1,7 +1,7 @@
 // A running test. It can stop after any number of ticks, be looked at and copied, and go on. Statements are carried out one after
 // the other; while one waits, time passes.
 
-import type { Trial } from '../../explore/index.ts';
+import type { Trial } from '../../sim/explore/index.ts';
 import {
   checkGap,
   lackIn,

@@ -1,6 +1,6 @@
 // What statements wait for, and what is reported when it does not happen.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import {
   askText,
   clientOf,

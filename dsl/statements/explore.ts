@@ -5,7 +5,7 @@ import {
   type Refusal,
   refusalOf,
   type Scope,
-} from '../../explore/index.ts';
+} from '../../sim/explore/index.ts';
 import type { Capability } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
 import type { RandomStream } from '../run/random-port.ts';

@@ -7,9 +7,9 @@ import {
   type ScenarioOptions,
   type ScenarioResult,
 } from '../../api/index.ts';
-import { openAdapter } from '../../system/adapter/command.ts';
-import { portFor, shownPath } from '../../system/files/port.ts';
-import { readText } from '../../system/files/read.ts';
+import { openAdapter } from '../../apps/system/adapter/command.ts';
+import { portFor, shownPath } from '../../apps/system/files/port.ts';
+import { readText } from '../../apps/system/files/read.ts';
 
 export { type PageOptions, writePage } from './page.ts';
 

@@ -2,9 +2,9 @@
 
 import { type Cluster, recordOf, type ScenarioResult } from '../../api/index.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { writeViewer } from '../../system/page/write.ts';
-import { packageVersion } from '../../system/version.ts';
-import { EventWindow, recordedOf, scenarioOf } from '../../web/data/index.ts';
+import { writeViewer } from '../../apps/system/page/write.ts';
+import { packageVersion } from '../../apps/system/version.ts';
+import { EventWindow, recordedOf, scenarioOf } from '../../apps/web/data/index.ts';
 
 /** What the header of a page says. */
 export interface PageOptions {

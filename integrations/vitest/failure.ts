@@ -2,8 +2,14 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { inert } from '../../system/inert.ts';
-import { failureSections, grouped, nextCommands, type Replay, visible } from '../../view/index.ts';
+import { inert } from '../../apps/system/inert.ts';
+import {
+  failureSections,
+  grouped,
+  nextCommands,
+  type Replay,
+  visible,
+} from '../../sim/view/index.ts';
 
 /** Columns at which messages are wrapped. */
 const COLUMNS = 100;

@@ -2,7 +2,7 @@
 
 import { limitProblems, type Limits } from '../../dsl/index.ts';
 import { type EditionName, editionProblems } from '../../sim/index.ts';
-import { PAGES_FOLDER } from '../../system/page/write.ts';
+import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions {

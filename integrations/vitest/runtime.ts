@@ -11,11 +11,11 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { EditionName, Gap, Level } from '../../sim/index.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
-import type { Finished } from '../../system/page/carry.ts';
-import { pageKeeper } from '../../system/page/keep.ts';
-import { inert } from '../../system/inert.ts';
-import { type Replay, replayOf, visible } from '../../view/index.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
+import type { Finished } from '../../apps/system/page/carry.ts';
+import { pageKeeper } from '../../apps/system/page/keep.ts';
+import { inert } from '../../apps/system/inert.ts';
+import { type Replay, replayOf, visible } from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Ticks after which the worker handles messages of vitest, and Ctrl-C. */

@@ -1,11 +1,11 @@
 // What clients asked for and what they were answered, as a history that can be checked.
 
-import type { Ask, Ended } from '../../client/index.ts';
+import type { Ask, Ended } from '../../core/client/index.ts';
 import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
 import { decodeCommand, itemText } from '../common/command.ts';
 import { clientName, endpointName, requestName } from '../common/endpoint.ts';
 import { checkGap } from '../common/gaps.ts';
-import { checkHistory, windowLines, windowSentence } from '../../linearizability/index.ts';
+import { checkHistory, windowLines, windowSentence } from '../linearizability/index.ts';
 import type {
   HistoryCall,
   HistoryOperation,
@@ -13,7 +13,7 @@ import type {
   HistoryValue,
   OperationWords,
   ViolationWindow,
-} from '../../linearizability/index.ts';
+} from '../linearizability/index.ts';
 import { leasesAllReads } from '../common/implementation.ts';
 import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';

@@ -1,7 +1,7 @@
 // The writes that were acknowledged to clients, but that the recovered cluster does not have. Old
 // members can add to them long after the recovery, so the note that lists them is kept up to date.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import type { Entry, LogIndex } from '../../core/index.ts';
 import { askText } from '../common/describe-requests.ts';
 import { endpointName, isProbe, requestName } from '../common/endpoint.ts';

@@ -2,7 +2,7 @@
 // of its own, so that several may be under way at once; and what only an operator with hands on the
 // machines can do: start a new node, or give a wiped one a new identity.
 
-import type { Ask, MemberChange } from '../../client/index.ts';
+import type { Ask, MemberChange } from '../../core/client/index.ts';
 import {
   type AttachOutcome,
   NO_CONFIGURATION,

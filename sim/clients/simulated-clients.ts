@@ -1,7 +1,7 @@
 // The simulated clients: what the client library wants is sent through the simulated network, in
 // ticks.
 
-import { Client, type Operation, type Outbox, type Patience } from '../../client/index.ts';
+import { Client, type Operation, type Outbox, type Patience } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
 import { NEVER } from '../common/latency.ts';

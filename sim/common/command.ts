@@ -1,7 +1,7 @@
 // The commands of the simulator's state machine, and how they travel through the core, which sees
 // only text.
 
-import type { Ask } from '../../client/index.ts';
+import type { Ask } from '../../core/client/index.ts';
 
 /** What a client asks of the state machine. */
 export type Command =

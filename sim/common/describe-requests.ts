@@ -1,6 +1,6 @@
 // What clients ask and what they are answered, in words.
 
-import type { Answer, Ask, MemberChange, Refusal } from '../../client/index.ts';
+import type { Answer, Ask, MemberChange, Refusal } from '../../core/client/index.ts';
 import { type Configuration, NOBODY } from '../../core/index.ts';
 import { commandText } from './command.ts';
 import { endpointName, positionName } from './endpoint.ts';

@@ -1,6 +1,6 @@
 // What the hash of a run covers of a packet that is delivered.
 
-import type { Answer, Ask } from '../../client/index.ts';
+import type { Answer, Ask } from '../../core/client/index.ts';
 import type { AppendRequest, AppendResponse } from '../../core/index.ts';
 import type { RollingHash } from './hash.ts';
 import type { Packet } from './packet.ts';

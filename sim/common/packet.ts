@@ -1,7 +1,7 @@
 // What travels over the simulated network: the core's messages, and those between clients and
 // nodes.
 
-import type { Answer, Ask } from '../../client/index.ts';
+import type { Answer, Ask } from '../../core/client/index.ts';
 import type { Entry, Message, MessageId, NodeId, RequestId, Term } from '../../core/index.ts';
 import { MESSAGE_KINDS } from '../../core/index.ts';
 import type { Endpoint } from './endpoint.ts';

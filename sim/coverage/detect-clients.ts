@@ -1,7 +1,7 @@
 // Situations that clients see: reads, answers, and requests that take effect later or once.
 // Source: paper section 8; thesis chapter 6.
 
-import type { Ended, Refusal } from '../../client/index.ts';
+import type { Ended, Refusal } from '../../core/client/index.ts';
 import type { Entry, Output } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { clientNumber } from '../common/endpoint.ts';

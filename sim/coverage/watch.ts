@@ -1,7 +1,7 @@
 // Sees a run from outside of the core and notes which situations come up. Listening changes nothing
 // about the run.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, Message } from '../../core/index.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';

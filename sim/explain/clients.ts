@@ -1,6 +1,6 @@
 // Why clients have no answer yet, and how far the operators' membership changes have come.
 
-import type { Client, Ended, Outstanding } from '../../client/index.ts';
+import type { Client, Ended, Outstanding } from '../../core/client/index.ts';
 import { clientEndpoint, OPERATORS_FIRST } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';

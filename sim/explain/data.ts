@@ -1,6 +1,6 @@
 // Which entry wrote a value, and where a command is: in a log, or still with its client.
 
-import type { Ask } from '../../client/index.ts';
+import type { Ask } from '../../core/client/index.ts';
 import type { Entry, NodeId } from '../../core/index.ts';
 import { commandText, decodeCommand } from '../common/command.ts';
 import { askText } from '../common/describe-requests.ts';

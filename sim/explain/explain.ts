@@ -1,7 +1,7 @@
 // Explanations as sentences, for programs that only print them. The clauses of a reason are divided
 // by `; `.
 
-import type { Client } from '../../client/index.ts';
+import type { Client } from '../../core/client/index.ts';
 import type { Configuration, NodeId } from '../../core/index.ts';
 import type { World } from '../world.ts';
 import { whyMembers, whyWaiting } from './clients.ts';

@@ -1,6 +1,6 @@
 // The sentence for each code of a clause. It gets the names of the clause's nodes, and its values.
 
-import type { Ask, Ended, Outstanding } from '../../client/index.ts';
+import type { Ask, Ended, Outstanding } from '../../core/client/index.ts';
 import type { Configuration, Entry, NodeId, RequestId } from '../../core/index.ts';
 import { commandText } from '../common/command.ts';
 import { askText, configurationText, refusedText } from '../common/describe-requests.ts';

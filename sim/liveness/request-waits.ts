@@ -1,7 +1,7 @@
 // What a node may wait for before it answers a request, and how that is known of a node that does not
 // promise `prompt-answers`.
 
-import type { MemberChange } from '../../client/index.ts';
+import type { MemberChange } from '../../core/client/index.ts';
 import type { Configuration, LogIndex, Term } from '../../core/index.ts';
 import { hasMajority } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';

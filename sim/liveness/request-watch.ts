@@ -3,7 +3,7 @@
 // wait for other nodes for as long as faults last, so its time starts when it needs nothing more
 // from them. Source: thesis sections 6.2 and 6.4.
 
-import { type Ask, isDone } from '../../client/index.ts';
+import { type Ask, isDone } from '../../core/client/index.ts';
 import { NO_REQUEST, type RequestId, type Term } from '../../core/index.ts';
 import type { NodeView } from '../common/node-view.ts';
 import {

@@ -1,7 +1,7 @@
 // The rules of membership: one change at a time, and only voters campaign and lead. They use the
 // simulator's own list of the configurations in each log.
 
-import { type MemberChange, membersAfter } from '../../client/index.ts';
+import { type MemberChange, membersAfter } from '../../core/client/index.ts';
 import type { Configuration, ConfigurationAt, Entry, LogIndex, NodeId } from '../../core/index.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { designOf } from '../common/design.ts';

@@ -1,7 +1,7 @@
 // State machines of other people, in the place of the built-in one. One is a few pure functions
 // over plain data, so that the world can copy, hash, snapshot and restore it without its doing.
 
-import type { Applied } from '../../client/index.ts';
+import type { Applied } from '../../core/client/index.ts';
 
 /**
  * A state machine for `createCluster` or `runScenario`. States are plain data: what

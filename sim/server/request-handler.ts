@@ -7,7 +7,7 @@ import {
   isDone,
   type MemberChange,
   membersAfter,
-} from '../../client/index.ts';
+} from '../../core/client/index.ts';
 import {
   type Configuration,
   type Entry,

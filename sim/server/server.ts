@@ -1,7 +1,7 @@
 // A node as the world holds it: the core while it runs, its disk, its clock, what its host
 // remembers.
 
-import type { MemberChange } from '../../client/index.ts';
+import type { MemberChange } from '../../core/client/index.ts';
 import type {
   AppendRefusal,
   Configuration,

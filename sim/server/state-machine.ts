@@ -3,7 +3,7 @@
 // whatever its size. A machine of one's own takes the place of the keys; sessions and answers stay
 // the simulator's business.
 
-import type { Applied } from '../../client/index.ts';
+import type { Applied } from '../../core/client/index.ts';
 import { type Entry, type RequestId, SessionTable } from '../../core/index.ts';
 import { appended, commandText, decodeCommand, isPlainValue } from '../common/command.ts';
 import { isProbe } from '../common/endpoint.ts';

@@ -1,7 +1,7 @@
 // Turns the events of a world into the events of its trace, with their causes, in words and as
 // data.
 
-import type { Ended } from '../../client/index.ts';
+import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, LogIndex } from '../../core/index.ts';
 import { clientEndpoint, type Endpoint, isClient, requestName, WORLD } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';

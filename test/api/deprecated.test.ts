@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { createCluster, RandomRun, runScenario } from '../../index.ts';
-import * as core from '../../public/core.ts';
-import * as sim from '../../public/sim.ts';
+import * as core from '../../api/public/core.ts';
+import * as sim from '../../api/public/sim.ts';
 
 test.each(['add 0\ntick 30', 'cut 0 -> 0', 'partition 0 1 2', 'heal candidate'])(
   'only edition 0.1 continues after %j',

@@ -1,8 +1,8 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { CAMPAIGN_REPORTERS, REPORTERS } from '../../cli/run/options.ts';
-import { loadModules } from '../../system/engine-loader.ts';
+import { CAMPAIGN_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
+import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 

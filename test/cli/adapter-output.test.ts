@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { AdapterFailure } from '../../protocol/index.ts';
-import { AdapterProcess } from '../../system/adapter/process.ts';
-import { crashWordsIn } from '../../system/adapter/standard-error.ts';
-import { loadModules } from '../../system/engine-loader.ts';
+import { AdapterFailure } from '../../sim/protocol/index.ts';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { crashWordsIn } from '../../apps/system/adapter/standard-error.ts';
+import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 

@@ -6,8 +6,8 @@ import { parseFile } from '../../dsl/index.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
-import { wordsOf } from '../../system/adapter/command.ts';
-import { executeTest } from '../../system/execute.ts';
+import { wordsOf } from '../../apps/system/adapter/command.ts';
+import { executeTest } from '../../apps/system/execute.ts';
 import { engineWith, failureOf, folderWith, whitewater } from './surroundings.ts';
 
 const ADAPTER = `

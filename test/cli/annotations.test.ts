@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 

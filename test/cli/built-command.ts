@@ -12,9 +12,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { archiveOf } from '../../system/page/archive.ts';
+import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
-import { playgroundHtml, viewerHtml } from '../../web/build/shell.ts';
+import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import type { Ended } from './surroundings.ts';
 
 /** A package with the command, built when first needed, and removed after the tests. */

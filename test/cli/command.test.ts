@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { runProcess, start } from './built-command.ts';
 import { type Ended, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';

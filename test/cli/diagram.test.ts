@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { ticketOf } from '../../fuzz/index.ts';
-import type { Output } from '../../system/host.ts';
-import { packageVersion } from '../../system/version.ts';
+import type { Output } from '../../apps/system/host.ts';
+import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 
 const ELECTION =

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { inert } from '../../system/inert.ts';
+import { inert } from '../../apps/system/inert.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 

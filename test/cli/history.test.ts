@@ -3,7 +3,7 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
 interface Ended {

@@ -3,7 +3,7 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { makeFolder } from '../../system/files/make-folder.ts';
+import { makeFolder } from '../../apps/system/files/make-folder.ts';
 import { folderWith } from './surroundings.ts';
 
 test('a folder is created with its parents, and kept if it exists', () => {

@@ -1,13 +1,13 @@
 // `run` and `check` in narrow terminals, and in a pipe, where no line is cut.
 
 import { describe, expect, test } from 'vitest';
-import { checkCommand } from '../../cli/check.ts';
-import { openReporter } from '../../cli/report/create.ts';
-import type { RunOptions } from '../../cli/run/options.ts';
-import { runFiles } from '../../cli/run/run.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
-import { collectFiles } from '../../system/files/collect.ts';
-import type { Output } from '../../system/host.ts';
+import { checkCommand } from '../../apps/cli/check.ts';
+import { openReporter } from '../../apps/cli/report/create.ts';
+import type { RunOptions } from '../../apps/cli/run/options.ts';
+import { runFiles } from '../../apps/cli/run/run.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { collectFiles } from '../../apps/system/files/collect.ts';
+import type { Output } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
 const engine = await loadEngine();

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decoded } from '../../system/files/read.ts';
-import { readTrace } from '../../web/data/index.ts';
+import { decoded } from '../../apps/system/files/read.ts';
+import { readTrace } from '../../apps/web/data/index.ts';
 import { fuzz, newProgress, released, VERSION } from '../stored/samples.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 

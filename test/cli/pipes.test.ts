@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { AdapterProcess } from '../../system/adapter/process.ts';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 

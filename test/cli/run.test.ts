@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openReporter } from '../../cli/report/create.ts';
-import type { RunOptions } from '../../cli/run/options.ts';
-import { runFiles } from '../../cli/run/run.ts';
-import type { SecondRun } from '../../cli/run/second-run.ts';
+import { openReporter } from '../../apps/cli/report/create.ts';
+import type { RunOptions } from '../../apps/cli/run/options.ts';
+import { runFiles } from '../../apps/cli/run/run.ts';
+import type { SecondRun } from '../../apps/cli/run/second-run.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import type { ExitStatus } from '../../system/exit.ts';
-import { collectFiles } from '../../system/files/collect.ts';
+import type { ExitStatus } from '../../apps/system/exit.ts';
+import { collectFiles } from '../../apps/system/files/collect.ts';
 import {
   type CapturedHost,
   engineWith,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TestOutcome } from '../../cli/report/reporter.ts';
+import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 /** Some seeds have no leader to crash. The last line fails if the crash is skipped. */

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { commandIn } from '../../system/started.ts';
+import { commandIn } from '../../apps/system/started.ts';
 import { folderWith } from './surroundings.ts';
 
 const FILE = 'node_modules/whitewater/bin/whitewater.js';

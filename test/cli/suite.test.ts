@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { suiteLines } from '../../cli/report/suite.ts';
-import { PLAIN } from '../../view/index.ts';
+import { suiteLines } from '../../apps/cli/report/suite.ts';
+import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import {
   formatSource,
   parseFile,
@@ -16,8 +16,8 @@ import {
   type TestResult,
 } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import type { Engine, RunningTest, RunSettings } from '../../system/engine-loader.ts';
-import type { Host, Output } from '../../system/host.ts';
+import type { Engine, RunningTest, RunSettings } from '../../apps/system/engine-loader.ts';
+import type { Host, Output } from '../../apps/system/host.ts';
 
 /** Waits without a limit until another process or promise makes the condition true. */
 export async function until(isSo: () => boolean): Promise<void> {

@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
-import type { Output } from '../../system/host.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
+import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 

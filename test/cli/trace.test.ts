@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { openReporter } from '../../cli/report/create.ts';
-import type { RunOptions } from '../../cli/run/options.ts';
-import { runFiles } from '../../cli/run/run.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
-import { collectFiles } from '../../system/files/collect.ts';
+import { openReporter } from '../../apps/cli/report/create.ts';
+import type { RunOptions } from '../../apps/cli/run/options.ts';
+import { runFiles } from '../../apps/cli/run/run.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { collectFiles } from '../../apps/system/files/collect.ts';
 import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 

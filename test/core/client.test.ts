@@ -1,7 +1,7 @@
 // The client library, without a cluster.
 
 import { expect, test } from 'vitest';
-import { Client, type Outbox } from '../../client/index.ts';
+import { Client, type Outbox } from '../../core/client/index.ts';
 
 test('attempts that are superseded together are repeated once', () => {
   const client = new Client(1);

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import type { AdapterOutput } from '../../protocol/index.ts';
+import type { AdapterOutput } from '../../sim/protocol/index.ts';
 import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 

@@ -1,8 +1,8 @@
 // `check-adapter` fails an adapter that declares what it does not do, and says what to declare.
 
 import { describe, expect, test } from 'vitest';
-import { type Call, connectionTo, type HelloAnswer, rehearse } from '../../protocol/index.ts';
-import { HelloAnswerSchema } from '../../protocol/messages.ts';
+import { type Call, connectionTo, type HelloAnswer, rehearse } from '../../sim/protocol/index.ts';
+import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answering } from '../protocol/mistakes.ts';
 

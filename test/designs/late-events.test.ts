@@ -1,9 +1,9 @@
 // A library with goroutines or threads finishes things in another order than it began them.
 
 import { expect, test } from 'vitest';
-import type { AdapterOutput, Call, HelloAnswer } from '../../protocol/index.ts';
-import type { AdapterSnapshot } from '../../protocol/messages.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import type { AdapterOutput, Call, HelloAnswer } from '../../sim/protocol/index.ts';
+import type { AdapterSnapshot } from '../../sim/protocol/messages.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { run } from '../dsl/helpers.ts';

@@ -2,7 +2,7 @@
 // that begins with a command.
 
 import { expect, test } from 'vitest';
-import { connectionTo, type HelloAnswer, rehearse } from '../../protocol/index.ts';
+import { connectionTo, type HelloAnswer, rehearse } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { runText } from './run-text.ts';

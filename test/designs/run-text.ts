@@ -1,7 +1,7 @@
 // Runs a scenario on an adapter in this process.
 
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 
 export function runText(create: () => Answerer, text: string): TestResult {

@@ -2,7 +2,7 @@
 // that are declared in `hello`, declarations.test.ts shows that.
 
 import { expect, test } from 'vitest';
-import type { AdapterOutput, Call, HelloAnswer, TickAnswer } from '../../protocol/index.ts';
+import type { AdapterOutput, Call, HelloAnswer, TickAnswer } from '../../sim/protocol/index.ts';
 import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import type { Message } from '../../tools/designs/raft/messages.ts';

@@ -16,12 +16,12 @@ import { build } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
 import type * as Language from '../../dsl/index.ts';
 import { parseFile } from '../../dsl/index.ts';
-import type * as Protocol from '../../protocol/index.ts';
+import type * as Protocol from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { blocksOf } from './pages.ts';
 
 const copy = mkdtempSync(join(tmpdir(), 'whitewater-'));
-for (const folder of ['core', 'client', 'linearizability', 'sim', 'explore', 'dsl', 'protocol'])
+for (const folder of ['core', 'sim', 'dsl'])
   cpSync(folder, join(copy, folder), { recursive: true });
 symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
 afterAll(() => rmSync(copy, { recursive: true }));
@@ -74,7 +74,8 @@ test('one new file and one line in the list add a statement', async () => {
 });
 
 test('four files add a call, which only adapters get that declare it', async () => {
-  for (const list of ['CALLS', 'CAPABILITIES']) addTo('protocol/messages.ts', list, blockFor(list));
+  for (const list of ['CALLS', 'CAPABILITIES'])
+    addTo('sim/protocol/messages.ts', list, blockFor(list));
   addTo('sim/common/implementation.ts', 'CAPABILITIES', blockFor('sim/common/implementation.ts'));
   writeFileSync(join(copy, 'dsl/statements/evict.ts'), blockFor('dsl/statements/evict.ts'));
   appendFileSync(join(copy, 'dsl/statements/index.ts'), "export { evict } from './evict.ts';");

@@ -1,6 +1,6 @@
 // What the words of the language mean, for the pages. The types keep these lists equal to the code.
 
-import type { Outcome } from '../../client/index.ts';
+import type { Outcome } from '../../core/client/index.ts';
 import type {
   AppendRefusal,
   AttachOutcome,
@@ -15,7 +15,7 @@ import type {
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Limits } from '../../dsl/index.ts';
 import type { PacketKind, World } from '../../sim/index.ts';
-import type { EXIT } from '../../system/exit.ts';
+import type { EXIT } from '../../apps/system/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
 

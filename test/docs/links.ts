@@ -2,8 +2,8 @@
 // `bug=ID`) and `<!-- end -->`. They are commands while `homepage` in package.json is empty.
 
 import { parseFile } from '../../dsl/index.ts';
-import { MUSEUM, STORIES } from '../../web/content/index.ts';
-import { shareText } from '../../web/data/index.ts';
+import { MUSEUM, STORIES } from '../../apps/web/content/index.ts';
+import { shareText } from '../../apps/web/data/index.ts';
 import { read } from './pages.ts';
 
 const { homepage = '' } = JSON.parse(read('package.json')) as { homepage?: string };

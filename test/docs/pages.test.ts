@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { CONVERSATIONS } from '../../protocol/rehearsal/index.ts';
+import { CONVERSATIONS } from '../../sim/protocol/rehearsal/index.ts';
 import * as glossary from './glossary.ts';
 import { codeIn, PAGES, read } from './pages.ts';
 import { protocolSchema } from './protocol.ts';

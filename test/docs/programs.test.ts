@@ -10,7 +10,7 @@ import { type Block, blocksOf, PAGES } from './pages.ts';
 
 /** Between the outputs of two examples. */
 const MARK = '\u0001';
-/** Entry points that are not in public/. */
+/** Entry points that are not in api/public/. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
   '': 'index',
   '/node': 'integrations/node/index',
@@ -24,7 +24,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function fromSources(text: string): string {
   return text.replace(/from 'whitewater(\/[a-z]+)?'/g, (_, part = '') => {
     const source = pathToFileURL(
-      resolve(`${ELSEWHERE[String(part)] ?? `public${String(part)}`}.ts`),
+      resolve(`${ELSEWHERE[String(part)] ?? `api/public${String(part)}`}.ts`),
     );
     return `from '${source.href}'`;
   });

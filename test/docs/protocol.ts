@@ -3,9 +3,9 @@
 import type { TObject, TSchema } from '@sinclair/typebox';
 import { format, resolveConfig } from 'prettier';
 import { createAdapter } from '../protocol/javascript-adapter.ts';
-import { connectionTo } from '../../protocol/index.ts';
-import { RehearsalHost } from '../../protocol/rehearsal/host.ts';
-import { type Exchange, transcript } from '../../protocol/rehearsal/transcript.ts';
+import { connectionTo } from '../../sim/protocol/index.ts';
+import { RehearsalHost } from '../../sim/protocol/rehearsal/host.ts';
+import { type Exchange, transcript } from '../../sim/protocol/rehearsal/transcript.ts';
 import {
   type AnswerTo,
   type Call,
@@ -20,7 +20,7 @@ import {
   SnapshotSchema,
   StatusSchema,
   TickAnswerSchema,
-} from '../../protocol/messages.ts';
+} from '../../sim/protocol/messages.ts';
 import { type Cells, code, table } from './table.ts';
 
 /** Objects with a table of their own, by their fields, because optional fields have copies. */

@@ -3,8 +3,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
-import { runCommandLine } from '../../cli/program.ts';
-import { PROMPT_WORDS } from '../../cli/repl/words-of-prompt.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
+import { PROMPT_WORDS } from '../../apps/cli/repl/words-of-prompt.ts';
 import {
   NODE_PROPERTIES,
   type Property,
@@ -20,8 +20,8 @@ import {
 } from '../../dsl/index.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES, EXCUSES, OMISSIONS, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
-import { EXIT } from '../../system/exit.ts';
-import { STORIES } from '../../web/content/index.ts';
+import { EXIT } from '../../apps/system/exit.ts';
+import { STORIES } from '../../apps/web/content/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { problems, run } from './helpers.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createCluster, runScenario } from '../../index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.ELECT_SEEDS ?? 1) }, (_, at) => `${at + 1}`);

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseFile, type TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
-import { rehearse } from '../../protocol/rehearsal/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import { rehearse } from '../../sim/protocol/rehearsal/index.ts';
 import { canLeave } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';

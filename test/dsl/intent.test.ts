@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { runTest, type TestResult } from '../../dsl/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, problems } from './helpers.ts';
 

@@ -1,4 +1,4 @@
-// What editors/check.sh runs: the manual's lines in a real Neovim, and the server in the packed extension.
+// What integrations/editors/check.sh runs: the manual's lines in a real Neovim, and the server in the packed extension.
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';

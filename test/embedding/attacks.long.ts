@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Outcome } from '../../client/index.ts';
+import type { Outcome } from '../../core/client/index.ts';
 import {
   DEEP,
   exchange,

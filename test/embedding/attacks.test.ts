@@ -4,7 +4,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Answer, Applied, Ask } from '../../client/index.ts';
+import type { Answer, Applied, Ask } from '../../core/client/index.ts';
 import * as core from '../../core/index.ts';
 import {
   DEEP,

@@ -23,9 +23,10 @@ export function useExample(): void {
       splitting: true,
       platform: 'node',
       format: 'esm',
-      alias: Object.fromEntries(
-        ['core', 'client'].map((part) => [`whitewater/${part}`, resolve(part, 'index.ts')]),
-      ),
+      alias: Object.fromEntries([
+        ['whitewater/core', resolve('core/index.ts')],
+        ['whitewater/client', resolve('core/client/index.ts')],
+      ]),
     });
   });
   afterAll(() => rmSync(home, { recursive: true, force: true }));

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ticketOf } from '../../fuzz/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';

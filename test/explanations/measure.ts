@@ -1,6 +1,6 @@
 // Tests explanations against the trace: `tsx test/explanations/measure.ts RUNS [ADAPTER] [FIRST_RUN]`.
 
-import { openAdapter } from '../../system/adapter/command.ts';
+import { openAdapter } from '../../apps/system/adapter/command.ts';
 import { failed, failingText, judge } from './failing-runs.ts';
 
 const [runs = '1000', adapter = '', first = '0'] = process.argv.slice(2);

@@ -1,7 +1,7 @@
 // Explanations are true of the trace. measure.ts makes the same runs in large numbers, with any adapter.
 
 import { expect, test } from 'vitest';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { createAdapter } from '../protocol/javascript-adapter.ts';

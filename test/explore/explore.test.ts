@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runCommandLine } from '../../cli/program.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
 import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
 import { createAdapter } from '../protocol/javascript-adapter.ts';

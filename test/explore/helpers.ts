@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as language from '../../dsl/index.ts';
-import type { Exploration } from '../../explore/index.ts';
+import type { Exploration } from '../../sim/explore/index.ts';
 
 export const PLAIN = 'cluster of 3 with preVote off, checkQuorum off';
 

@@ -6,7 +6,7 @@ import {
   type HistoryOperation,
   windowLines,
   windowSentence,
-} from '../../linearizability/index.ts';
+} from '../../sim/linearizability/index.ts';
 import { operation } from './twin.ts';
 
 /**

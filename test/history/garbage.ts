@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readHistory } from '../../linearizability/index.ts';
+import { readHistory } from '../../sim/linearizability/index.ts';
 
 /** Adds the tests, with `runs` random texts each. */
 export function testGarbage(runs: number): void {

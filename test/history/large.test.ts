@@ -6,7 +6,7 @@ import {
   type HistoryOperation,
   readHistory,
   windowSentence,
-} from '../../linearizability/index.ts';
+} from '../../sim/linearizability/index.ts';
 import {
   ETCD_LIKE,
   generateHistory,

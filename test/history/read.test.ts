@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type HistoryOperation, readHistory } from '../../linearizability/index.ts';
+import { type HistoryOperation, readHistory } from '../../sim/linearizability/index.ts';
 
 /** An operation in short: `0 x: cas 1>2 ok 3-4`. */
 function short({ process, key, call, outcome, result, stale, ...times }: HistoryOperation): string {

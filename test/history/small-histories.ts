@@ -7,8 +7,8 @@ import {
   type HistoryOperation,
   windowLines,
   windowSentence,
-} from '../../linearizability/index.ts';
-import { findPlainWindow, isViolatedNear } from '../../linearizability/window.ts';
+} from '../../sim/linearizability/index.ts';
+import { findPlainWindow, isViolatedNear } from '../../sim/linearizability/window.ts';
 import { storeHistory } from './store-histories.ts';
 import { hasOrder, operation } from './twin.ts';
 

@@ -2,7 +2,7 @@
 // responses would almost never be linearizable, and so would test only one verdict.
 
 import seedrandom from 'seedrandom';
-import type { HistoryCall, HistoryOperation } from '../../linearizability/index.ts';
+import type { HistoryCall, HistoryOperation } from '../../sim/linearizability/index.ts';
 import { applied, matches, MISSING, operation } from './twin.ts';
 
 /** Up to seven operations on one key. Each feature is absent from some histories. */

@@ -1,7 +1,7 @@
 // Histories with deletes, appends, versions and revisions, from their text to the explanation.
 
 import { describe, expect, test } from 'vitest';
-import { checkHistory, readHistory, windowSentence } from '../../linearizability/index.ts';
+import { checkHistory, readHistory, windowSentence } from '../../sim/linearizability/index.ts';
 
 /** The mistake in a history, its violation, what is not checked, or else `ok`. */
 function resultOf(text: string): string {

@@ -1,7 +1,7 @@
 // A slow but obvious version of the checker: it tries every order of every choice of unknown
 // operations.
 
-import type { HistoryOperation, HistoryValue } from '../../linearizability/index.ts';
+import type { HistoryOperation, HistoryValue } from '../../sim/linearizability/index.ts';
 
 /** An operation: its start, its end and its effect. */
 export function operation(over: Partial<HistoryOperation>): HistoryOperation {

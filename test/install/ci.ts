@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, readFileSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { LANGUAGES } from '../../cli/init/languages.ts';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { blocksOf, PAGES } from '../docs/pages.ts';
 import { withBug } from './commands.ts';
 import { type Action, Job, type Step } from './runner.ts';

@@ -1,8 +1,8 @@
 // Each project of `init` must build, and pass `check-adapter` and its first test.
 
 import assert from 'node:assert/strict';
-import type { Program } from '../../cli/init/languages.ts';
-import { checksOf } from '../../cli/init/project.ts';
+import type { Program } from '../../apps/cli/init/languages.ts';
+import { checksOf } from '../../apps/cli/init/project.ts';
 import type { Shell } from './shell.ts';
 
 export async function checkKit(language: string, shell: Shell): Promise<void> {

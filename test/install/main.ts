@@ -3,7 +3,7 @@
 // micromamba, prove, redis-server, and the tools of each kit.
 
 import assert from 'node:assert/strict';
-import { LANGUAGES } from '../../cli/init/languages.ts';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkKit } from './kits.ts';

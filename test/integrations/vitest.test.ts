@@ -9,7 +9,7 @@ import { testModule, type TestModule, unreadableModule } from '../../integration
 import { checkOptions } from '../../integrations/vitest/options.ts';
 import { raftFile, type FileSetup } from '../../integrations/vitest/runtime.ts';
 import { UseGraph } from '../../integrations/vitest/use-graph.ts';
-import { portFor, shownPath } from '../../system/files/port.ts';
+import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 const FOLDER = '/project';

@@ -3,7 +3,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { LANGUAGES } from '../../cli/init/languages.ts';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 
 afterEach(() => vi.unstubAllEnvs());

@@ -1,6 +1,6 @@
 // The types of the kit for Java, written from the protocol's schema.
 
-import { wrapped } from '../../view/index.ts';
+import { wrapped } from '../../sim/view/index.ts';
 import { capital, declarations, type Field, HEADER } from './types.ts';
 
 /** Numbers that libraries keep in 64 bits. */

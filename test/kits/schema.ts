@@ -5,7 +5,7 @@ import {
   HelloAnswerSchema,
   OutputSchema,
   TickAnswerSchema,
-} from '../../protocol/messages.ts';
+} from '../../sim/protocol/messages.ts';
 
 /** The part of JSON Schema that the protocol uses. */
 export interface Schema {

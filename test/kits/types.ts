@@ -1,6 +1,6 @@
 // The types of the kits for Python and TypeScript, written from the protocol's schema.
 
-import { wrapped } from '../../view/index.ts';
+import { wrapped } from '../../sim/view/index.ts';
 import { ANSWER_SCHEMAS, CALL_SCHEMAS, type Schema } from './schema.ts';
 
 export interface Field {

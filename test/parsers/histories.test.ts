@@ -2,14 +2,14 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Form } from '../../linearizability/form.ts';
+import type { Form } from '../../sim/linearizability/form.ts';
 import {
   checkHistory,
   readHistory,
   windowLines,
   windowSentence,
-} from '../../linearizability/index.ts';
-import { readForm } from '../../linearizability/read-form.ts';
+} from '../../sim/linearizability/index.ts';
+import { readForm } from '../../sim/linearizability/read-form.ts';
 import { damagedLines, damagedText, SEEDED } from './damage.ts';
 
 function edn(value: unknown): string {

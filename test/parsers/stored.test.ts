@@ -4,15 +4,20 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checksumOf, progressText, readProgress, sorted } from '../../cli/fuzz/progress-file.ts';
-import { readShardFile, shardFileText } from '../../cli/shards/format.ts';
+import {
+  checksumOf,
+  progressText,
+  readProgress,
+  sorted,
+} from '../../apps/cli/fuzz/progress-file.ts';
+import { readShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
-import { AdapterFailure, type Call } from '../../protocol/index.ts';
-import { answerIn, lineOf } from '../../system/adapter/lines.ts';
-import { UsageError } from '../../system/exit.ts';
-import { FORMAT, readKnownFile } from '../../system/known/format.ts';
-import { decodeLink, encodeLink } from '../../web/data/index.ts';
+import { AdapterFailure, type Call } from '../../sim/protocol/index.ts';
+import { answerIn, lineOf } from '../../apps/system/adapter/lines.ts';
+import { UsageError } from '../../apps/system/exit.ts';
+import { FORMAT, readKnownFile } from '../../apps/system/known/format.ts';
+import { decodeLink, encodeLink } from '../../apps/web/data/index.ts';
 import { filesIn, shards } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { NO_FILES } from '../dsl/helpers.ts';

@@ -10,7 +10,7 @@ async function rulesBroken(filePath: string, code: string): Promise<string[]> {
   return [...new Set(result.messages.map((message) => message.ruleId ?? message.message))];
 }
 
-const pureFolders = ['core', 'sim', 'dsl', 'fuzz', 'view'];
+const pureFolders = ['core', 'sim', 'dsl', 'fuzz', 'sim/view'];
 
 const banned: [what: string, code: string, rule: string][] = [
   ['chance', 'export const draw = Math.random();', 'no-restricted-properties'],
@@ -49,9 +49,9 @@ test('in sim/, only the interface for implementations may change a node', async 
   expect(await rulesBroken('sim/common/raft.ts', code)).toEqual([]);
 });
 
-test('cli/ may use what the pure folders must not', async () => {
+test('apps/cli/ may use what the pure folders must not', async () => {
   const code = "import 'node:fs';\nsetTimeout(() => process.exit(Math.random()), Date.now());\n";
-  expect(await rulesBroken('cli/planted.ts', code)).toEqual([]);
+  expect(await rulesBroken('apps/cli/planted.ts', code)).toEqual([]);
 });
 
 describe('everywhere, the lint refuses', () => {
@@ -68,7 +68,7 @@ describe('everywhere, the lint refuses', () => {
     ['loose equality', 'export const same = a == b;', 'eqeqeq'],
   ])('%s', async (_what, code, rule) => {
     expect(await rulesBroken('core/planted.ts', `${code}\n`)).toContain(rule);
-    expect(await rulesBroken('cli/planted.ts', `${code}\n`)).toContain(rule);
+    expect(await rulesBroken('apps/cli/planted.ts', `${code}\n`)).toContain(rule);
   });
 });
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter, AdapterFailure, type Call, connectionTo } from '../../protocol/index.ts';
+import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { Raft, RaftFactory } from '../../sim/index.ts';
 import { createAdapter } from './javascript-adapter.ts';
 

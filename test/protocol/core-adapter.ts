@@ -3,7 +3,7 @@
 
 import * as cleanCore from '../../core/index.ts';
 import type { Entry, LogBase, Message, Node, Snapshot, WritePosition } from '../../core/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import {
   type AdapterMessage,
   type AdapterOutput,
@@ -14,14 +14,14 @@ import {
   type Capability,
   type HelloAnswer,
   type Status,
-} from '../../protocol/messages.ts';
+} from '../../sim/protocol/messages.ts';
 import {
   configurationFrom,
   entryFrom,
   entryTo,
   membersOf,
   readRequest,
-} from '../../protocol/translate.ts';
+} from '../../sim/protocol/translate.ts';
 import { drawBetween, saltOf } from '../../sim/common/random.ts';
 
 type Core = typeof cleanCore;

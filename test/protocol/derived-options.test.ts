@@ -1,7 +1,7 @@
 // A heartbeat that follows from the election timeout changes with it.
 
 import { expect, test } from 'vitest';
-import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { run } from '../dsl/helpers.ts';
 import { answerer } from './core-adapter.ts';
 

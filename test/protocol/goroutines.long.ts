@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { openAdapter } from '../../system/adapter/command.ts';
+import { openAdapter } from '../../apps/system/adapter/command.ts';
 
 const PROGRAM = 'adapters/bin/hashicorp-1.8.0';
 const PROCESSES = Number(process.env['PROCESSES'] ?? 4);

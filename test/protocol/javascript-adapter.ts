@@ -1,6 +1,6 @@
 // The adapter in adapters/javascript, which has no types.
 
-import type { Call } from '../../protocol/index.ts';
+import type { Call } from '../../sim/protocol/index.ts';
 
 const file = new URL('../../adapters/javascript/adapter.mjs', import.meta.url).href;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../protocol/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from './core-adapter.ts';
 
 type Twist = (answer: AdapterOutput, call: Call) => unknown;

@@ -1,6 +1,6 @@
 // Adapters that make a mistake, from correct ones whose calls or answers are changed on the way.
 
-import { type AdapterOutput, type Call, connectionTo, rehearse } from '../../protocol/index.ts';
+import { type AdapterOutput, type Call, connectionTo, rehearse } from '../../sim/protocol/index.ts';
 
 export type Answer = (call: Call) => unknown;
 

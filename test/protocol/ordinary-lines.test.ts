@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { answerIn } from '../../system/adapter/lines.ts';
+import { answerIn } from '../../apps/system/adapter/lines.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 
 const ADAPTER = `

@@ -1,8 +1,8 @@
 // What an adapter's process can do wrong. Each mistake is a sentence, and nothing waits for ever.
 
 import { expect, test } from 'vitest';
-import type { AdapterFailure } from '../../protocol/index.ts';
-import { AdapterProcess } from '../../system/adapter/process.ts';
+import type { AdapterFailure } from '../../sim/protocol/index.ts';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 
 const HELLO = '{"protocol":1,"name":"x","version":"1","can":[],"options":[]}';
 

@@ -3,8 +3,8 @@
 
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Call } from '../../protocol/index.ts';
-import { AdapterProcess } from '../../system/adapter/process.ts';
+import type { Call } from '../../sim/protocol/index.ts';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { type Answer, answering, failuresOf, type Mistake } from './mistakes.ts';
 
 const PROGRAM = 'adapters/bin/etcd-3.7.0';

@@ -2,7 +2,7 @@
 // correct ones whose calls or answers are changed on the way.
 
 import { describe, expect, test } from 'vitest';
-import type { AdapterOutput, Call, TickAnswer } from '../../protocol/index.ts';
+import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.ts';
 import { createAdapter } from './javascript-adapter.ts';
 import { type Answer, answering, failuresOf, type Mistake, starting } from './mistakes.ts';
 

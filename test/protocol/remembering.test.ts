@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import { RandomRun, Shrinker } from '../../fuzz/index.ts';
-import { Adapter, type Call, type Connection, connectionTo } from '../../protocol/index.ts';
+import { Adapter, type Call, type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';

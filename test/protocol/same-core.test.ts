@@ -4,7 +4,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 
-const file = new URL('../../system/adapter/same-core.js', import.meta.url).href;
+const file = new URL('../../apps/system/adapter/same-core.js', import.meta.url).href;
 const { SameCore, linux } = (await import(file)) as {
   linux: (
     simulator: number,

@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { Call } from '../../protocol/index.ts';
+import type { Call } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 
 const [mode, file] = process.argv.slice(2);

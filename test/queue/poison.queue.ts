@@ -5,7 +5,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter, type Call, connectionTo } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { answerer } from '../protocol/core-adapter.ts';

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { expect, onTestFinished, test } from 'vitest';
-import type { WorkerCard } from '../../system/queue/roster.ts';
+import type { WorkerCard } from '../../apps/system/queue/roster.ts';
 import { filesIn } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { clientOf, coreProgram, reservedRedis, started, startedRedis, worker } from './fleet.ts';

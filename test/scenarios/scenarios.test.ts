@@ -2,7 +2,7 @@
 // with a hundred seeds.
 
 import { describe, expect, it } from 'vitest';
-import { isInSuite } from '../../cli/suite/score.ts';
+import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { failureOf, scenarios } from './scenarios.ts';
 
 describe.each(scenarios)('$name', ({ text, tests, problems }) => {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { CORE, SITUATIONS, situationsOn, uncheckedOn } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { runText } from '../designs/run-text.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../protocol/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 
 /** The core, which campaigns by force instead of reading the next message after any order. */

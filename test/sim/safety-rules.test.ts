@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { TestRun } from '../../dsl/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
 import { checkElectors } from '../../sim/safety/quorum-rules.ts';
 import { createDesign } from '../../tools/designs/designs.ts';

@@ -4,10 +4,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sealed } from '../../cli/run/seal.ts';
+import { sealed } from '../../apps/cli/run/seal.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { drawBetween, saltOf } from '../../sim/index.ts';
-import { decodeLink, encodeLink, packRun, unpackRun } from '../../web/data/index.ts';
+import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/index.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';

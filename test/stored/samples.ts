@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { explain } from '../../cli/mistakes.ts';
-import { packageVersion } from '../../system/version.ts';
-import { readTrace } from '../../web/data/index.ts';
+import { explain } from '../../apps/cli/mistakes.ts';
+import { packageVersion } from '../../apps/system/version.ts';
+import { readTrace } from '../../apps/web/data/index.ts';
 import { campaign, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 

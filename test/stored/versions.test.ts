@@ -3,12 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sealed } from '../../cli/run/seal.ts';
+import { sealed } from '../../apps/cli/run/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
 import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
 import { createCluster } from '../../index.ts';
 import { EDITION_NAMES } from '../../sim/index.ts';
-import { decodeLink } from '../../web/data/index.ts';
+import { decodeLink } from '../../apps/web/data/index.ts';
 import { objectsIn } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';

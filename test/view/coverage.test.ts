@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type CoverageData, FAMILIES, PACKET_KINDS, SITUATIONS } from '../../sim/index.ts';
-import { PLAIN, rateText, renderCoverage, shortCount } from '../../view/index.ts';
+import { PLAIN, rateText, renderCoverage, shortCount } from '../../sim/view/index.ts';
 
 const data: CoverageData = {
   runs: 2000,

@@ -19,7 +19,7 @@ import {
   ShivizLog,
   TextDiagram,
   textLegend,
-} from '../../view/index.ts';
+} from '../../sim/view/index.ts';
 
 const ALL: DiagramWindow = { from: 0, to: Infinity };
 

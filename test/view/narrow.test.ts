@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { renderDiagnostic, type Span } from '../../dsl/index.ts';
 import type { StateRow } from '../../sim/index.ts';
-import { cellsOf } from '../../view/text/printable.ts';
-import { fitDiagnostic, hanging, renderFacts, renderState } from '../../view/index.ts';
+import { cellsOf } from '../../sim/view/text/printable.ts';
+import { fitDiagnostic, hanging, renderFacts, renderState } from '../../sim/view/index.ts';
 
 const words = (lines: readonly string[]): string => lines.join(' ').replace(/\s+/g, ' ').trim();
 /** All characters in order, without line breaks. */

@@ -10,7 +10,7 @@ import {
   shortened,
   visible,
   wrapped,
-} from '../../view/index.ts';
+} from '../../sim/view/index.ts';
 
 const row = (over: Partial<StateRow>): StateRow => ({
   node: 'n0',

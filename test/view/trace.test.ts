@@ -11,7 +11,7 @@ import {
   renderPath,
   TraceDiagram,
   traceHeader,
-} from '../../view/index.ts';
+} from '../../sim/view/index.ts';
 import { problemsOf, type Schema } from './schema.ts';
 
 function traceOf(text: string): readonly TraceEvent[] {

@@ -3,9 +3,9 @@ import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { isCurrent, stampOf } from '../../system/page/stamp.ts';
+import { isCurrent, stampOf } from '../../apps/system/page/stamp.ts';
 import { licencesOf } from '../../tools/build/index.ts';
-import { viewerHtml } from '../../web/build/shell.ts';
+import { viewerHtml } from '../../apps/web/build/shell.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 test('the policy allows only the script of the file, which nothing can end early', () => {
@@ -40,6 +40,9 @@ test('a build is stale once a source changes, even to an older one', () => {
   expect(isCurrent(folder, 'stamp')).toBe(false);
 });
 
-test.each(['package-lock.json', 'web/package-lock.json'])('%s works with any registry', (file) => {
-  expect(readFileSync(file, 'utf8')).not.toContain('"resolved"');
-});
+test.each(['package-lock.json', 'apps/web/package-lock.json'])(
+  '%s works with any registry',
+  (file) => {
+    expect(readFileSync(file, 'utf8')).not.toContain('"resolved"');
+  },
+);

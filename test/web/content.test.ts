@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
-import { MUSEUM, STORIES } from '../../web/content/index.ts';
-import { narrate } from '../../web/content/narration.ts';
-import { withNewEnding } from '../../web/content/new-ending.ts';
-import { fork, offersAt } from '../../web/fork/index.ts';
+import { MUSEUM, STORIES } from '../../apps/web/content/index.ts';
+import { narrate } from '../../apps/web/content/narration.ts';
+import { withNewEnding } from '../../apps/web/content/new-ending.ts';
+import { fork, offersAt } from '../../apps/web/fork/index.ts';
 import { runText } from '../bugs/planted.ts';
 import { eventsOf, resultOf, scenarioOf } from './forks.ts';
 

@@ -2,8 +2,8 @@
 // every shipped scenario.
 
 import { describe, expect, it } from 'vitest';
-import { fork, offersAt, type Target } from '../../web/fork/index.ts';
-import { switchesOf, toggleLine } from '../../web/fork/switches.ts';
+import { fork, offersAt, type Target } from '../../apps/web/fork/index.ts';
+import { switchesOf, toggleLine } from '../../apps/web/fork/switches.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
 import { checkForks, eventsOf, forked, scenarioOf } from './forks.ts';
 

@@ -4,7 +4,13 @@ import { expect } from 'vitest';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import { fork, type Offer, offersAt, type Scenario, type Target } from '../../web/fork/index.ts';
+import {
+  fork,
+  type Offer,
+  offersAt,
+  type Scenario,
+  type Target,
+} from '../../apps/web/fork/index.ts';
 
 export function scenarioOf(text: string): Scenario {
   return { path: 'a.raft', text, test: 0, seed: '1' };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ringLayout } from '../../web/ui/ring/geometry.ts';
-import { labelsOf, overlap } from '../../web/ui/ring/labels.ts';
+import { ringLayout } from '../../apps/web/ui/ring/geometry.ts';
+import { labelsOf, overlap } from '../../apps/web/ui/ring/labels.ts';
 
 const status = ['pre-candidate', '12 writes pending', 'needs 2 more votes'];
 const sizes = [

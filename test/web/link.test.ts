@@ -11,7 +11,7 @@ import {
   type Scenario,
   scenarioOf,
   shareText,
-} from '../../web/data/index.ts';
+} from '../../apps/web/data/index.ts';
 
 const VERSION = '1.2.3';
 

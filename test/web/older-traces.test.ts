@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { eventObject } from '../../view/index.ts';
-import { eventOf, failureOf, type Line } from '../../web/data/trace-lines.ts';
-import { explain } from '../../web/model/explanation.ts';
+import { eventObject } from '../../sim/view/index.ts';
+import { eventOf, failureOf, type Line } from '../../apps/web/data/trace-lines.ts';
+import { explain } from '../../apps/web/model/explanation.ts';
 import { run } from '../dsl/helpers.ts';
 
 const TEXT = 'cluster of 3\ncampaign 0\ntick 9\ncrash 1\nclient a\ntick 9\ncheck 1 has a';

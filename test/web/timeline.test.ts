@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { roleText, stateRows, type World } from '../../sim/index.ts';
-import { STORIES } from '../../web/content/index.ts';
-import { explain } from '../../web/model/explanation.ts';
+import { STORIES } from '../../apps/web/content/index.ts';
+import { explain } from '../../apps/web/model/explanation.ts';
 import {
   cutsAt,
   firstDifference,
@@ -16,10 +16,10 @@ import {
   relativesOf,
   requestsAt,
   sentenceOf,
-} from '../../web/model/queries.ts';
-import { Recorder } from '../../web/model/recorder.ts';
-import { statusOf } from '../../web/model/status.ts';
-import { linkKey, type Timeline } from '../../web/model/timeline.ts';
+} from '../../apps/web/model/queries.ts';
+import { Recorder } from '../../apps/web/model/recorder.ts';
+import { statusOf } from '../../apps/web/model/status.ts';
+import { linkKey, type Timeline } from '../../apps/web/model/timeline.ts';
 import { resultOf } from './forks.ts';
 
 function truthOf(world: World): string {

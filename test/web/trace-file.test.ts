@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../api/index.ts';
-import { EventWindow, readTrace } from '../../web/data/index.ts';
+import { EventWindow, readTrace } from '../../apps/web/data/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 
 const TWO = 'test "good"\ncluster of 1\ntest "bad"\ncluster of 3\ntick 40\ncheck 0.term is 99\n';

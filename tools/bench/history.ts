@@ -6,7 +6,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { checkHistory, type HistoryOperation, readHistory } from '../../linearizability/index.ts';
+import {
+  checkHistory,
+  type HistoryOperation,
+  readHistory,
+} from '../../sim/linearizability/index.ts';
 import { ETCD_LIKE, generateHistory, jsonLines, WORKLOADS } from './history-generator.ts';
 import { spreadOf } from './report.ts';
 

@@ -2,7 +2,7 @@
 // faults, or with an earlier commit, in turns.
 
 import { parseArgs } from 'node:util';
-import { V8_FLAGS } from '../../system/workers/v8-flags.ts';
+import { V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
 import { type Measurement, sumOf, undisturbed } from './measurement.ts';
 import { compile, inTurns, outputOf, runBench, wholeNumber } from './processes.ts';
 import { ratioText, spreadOf, table, thousands, undisturbedRate } from './report.ts';
@@ -66,7 +66,7 @@ function main(): void {
 
 /** Each commit is measured as its campaigns run, and the early ones set no flags. */
 function flagsAt(revision: string): readonly string[] {
-  const places = ['system/workers/v8-flags.ts', 'cli/workers/v8-flags.ts'];
+  const places = ['apps/system', 'system', 'cli'].map((folder) => `${folder}/workers/v8-flags.ts`);
   return outputOf('git', ['ls-tree', revision, ...places]) === '' ? [] : V8_FLAGS;
 }
 

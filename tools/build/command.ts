@@ -11,12 +11,12 @@ import { licencesOf } from './licences.ts';
 export function buildCommand(outdir: string): void {
   rmSync(outdir, { recursive: true, force: true });
   mkdirSync(outdir, { recursive: true });
-  const main = functionOf('cli/main.ts');
+  const main = functionOf('apps/cli/main.ts');
   writeFileSync(join(outdir, 'main.js'), main.source);
   writeFileSync(join(outdir, 'LICENSES.txt'), licencesOf(COMMON.absWorkingDir, main.inputs));
   const thread = [
     "import { createRequire } from 'node:module';",
-    `const start = ${functionOf('cli/fuzz/fuzz-worker.ts').source};`,
+    `const start = ${functionOf('apps/cli/fuzz/fuzz-worker.ts').source};`,
     'export default start(createRequire(import.meta.url), import.meta.url, (name) => import(name)).default;',
   ];
   writeFileSync(join(outdir, 'fuzz-worker.js'), thread.join('\n'));

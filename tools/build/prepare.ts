@@ -6,15 +6,15 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { builtPage } from '../../system/page/built.ts';
-import { isCurrent, stampOf } from '../../system/page/stamp.ts';
+import { builtPage } from '../../apps/system/page/built.ts';
+import { isCurrent, stampOf } from '../../apps/system/page/stamp.ts';
 
 const CONFIG = 'tsconfig.build.json';
 const STAMP = 'dist/build.stamp';
 
 function build(): void {
   const { include } = JSON.parse(readFileSync(CONFIG, 'utf8')) as { include: string[] };
-  const sources = globSync([...include, 'web/data'], { ignore: ['**/node_modules'] });
+  const sources = globSync([...include, 'apps/web/data'], { ignore: ['**/node_modules'] });
   const settings = globSync(['package{,-lock}.json', 'tsconfig*.json']);
   const stamp = stampOf('.', [...sources, ...settings]);
   // What a deleted source was compiled to must not be packed.

@@ -1,7 +1,7 @@
 // A design as a program, for `--adapter` and `check-adapter`. Its arguments name the design.
 
 import { createInterface } from 'node:readline';
-import type { Call } from '../../protocol/index.ts';
+import type { Call } from '../../sim/protocol/index.ts';
 import { createDesign } from './designs.ts';
 
 try {

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { isInSuite } from '../../cli/suite/score.ts';
+import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { Adapter, connectionTo } from '../../protocol/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
 /** The tests of the suite whose paths match. Errors: throws for a file with a mistake. */

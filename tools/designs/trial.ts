@@ -1,9 +1,9 @@
 // What a design has to pass: the conversations of `check-adapter`, and random runs.
 
-import { checkPlantedFault } from '../../cli/planted-fault.ts';
+import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
-import { Adapter, connectionTo, rehearse } from '../../protocol/index.ts';
+import { Adapter, connectionTo, rehearse } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
 /** The conversations that fail, each with what was answered. */

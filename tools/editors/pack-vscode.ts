@@ -4,11 +4,11 @@ import { execSync, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../apps/system/version.ts';
 import { licencesOf } from '../build/index.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
-const SOURCES = join(ROOT, 'editors/vscode');
+const SOURCES = join(ROOT, 'integrations/editors/vscode');
 /** The extension as it will be installed. */
 const STAGE = join(ROOT, '.whitewater/vscode');
 const VSCE = join(SOURCES, 'node_modules/@vscode/vsce/vsce');
@@ -20,7 +20,7 @@ mkdirSync(STAGE, { recursive: true });
 
 const { metafile } = buildSync({
   absWorkingDir: ROOT,
-  entryPoints: { extension: join(SOURCES, 'extension.cjs'), server: 'cli/main.ts' },
+  entryPoints: { extension: join(SOURCES, 'extension.cjs'), server: 'apps/cli/main.ts' },
   outdir: join(STAGE, 'dist'),
   outExtension: { '.js': '.cjs' },
   bundle: true,

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
-import { WorkerPool, workerFile } from '../../system/workers/index.ts';
+import { WorkerPool, workerFile } from '../../apps/system/workers/index.ts';
 import type { OddRun } from './sweep.ts';
 
 /** Runs that a thread makes at a time. */

@@ -1,6 +1,6 @@
 // The thread of `npm run false-alarms`.
 
-import { serve } from '../../system/workers/index.ts';
+import { serve } from '../../apps/system/workers/index.ts';
 import { oddRun } from './sweep.ts';
 
 export default serve((numbers: readonly number[], pulse) =>

@@ -1,7 +1,7 @@
 // The defects on the page. Entries with the same title share a section.
 
 import { basename } from 'node:path';
-import { grouped } from '../../view/index.ts';
+import { grouped } from '../../sim/view/index.ts';
 import { brokenBy, commandOf, LEVELS, type Listed, scenarioOf, worstLevel } from './known.ts';
 import { commands, distinct, linked, table } from './markdown.ts';
 import { measuredOf } from './measure.ts';

@@ -2,10 +2,10 @@
 
 import { resolve } from 'node:path';
 import { findProperty, type Level, levelOf } from '../../sim/index.ts';
-import { shownPath } from '../../system/files/port.ts';
-import { type KnownEntry, readKnownFile } from '../../system/known/format.ts';
-import { Scenarios } from '../../system/known/scenarios.ts';
-import { quoted } from '../../view/index.ts';
+import { shownPath } from '../../apps/system/files/port.ts';
+import { type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
+import { Scenarios } from '../../apps/system/known/scenarios.ts';
+import { quoted } from '../../sim/view/index.ts';
 import type { Program } from './programs.ts';
 
 /** An entry of a program's list. One with a title is a defect, which gets a section of the page. */

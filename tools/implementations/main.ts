@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { format, resolveConfig } from 'prettier';
-import { UNEXPLAINED } from '../../system/known/format.ts';
+import { UNEXPLAINED } from '../../apps/system/known/format.ts';
 import { entriesOf, listOf } from './known.ts';
 import {
   figuresOf,

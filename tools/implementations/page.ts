@@ -1,6 +1,6 @@
 // `docs/implementations.md` as text, up to the sizes of the adapters.
 
-import { grouped, quoted } from '../../view/index.ts';
+import { grouped, quoted } from '../../sim/view/index.ts';
 import { defectsText } from './defects.ts';
 import { entriesOf, LEVELS, optionsOf, worstLevel } from './known.ts';
 import { commands, distinct, table } from './markdown.ts';

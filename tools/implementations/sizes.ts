@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
-import { grouped } from '../../view/index.ts';
+import { grouped } from '../../sim/view/index.ts';
 import { distinct, table } from './markdown.ts';
 import type { Program } from './programs.ts';
 

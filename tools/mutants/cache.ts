@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { replaceFile } from '../../system/files/replace.ts';
+import { replaceFile } from '../../apps/system/files/replace.ts';
 
 /** A new format, or a new meaning of a result, needs another number. */
 const VERSION = 1;

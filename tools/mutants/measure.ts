@@ -1,8 +1,8 @@
 // Lets the judges hunt the bugs of one library, and measures nothing twice.
 
 import { join } from 'node:path';
-import type { Host } from '../../system/host.ts';
-import { counted, printable } from '../../view/index.ts';
+import type { Host } from '../../apps/system/host.ts';
+import { counted, printable } from '../../sim/view/index.ts';
 import { Cache, hashOfFiles } from './cache.ts';
 import type { LibraryCopy } from './copy.ts';
 import { type Baseline, hunt, inLanes, type JudgeName, surveyOf, type Verdict } from './hunt.ts';

@@ -1,7 +1,7 @@
 // What `npm run mutants` prints: a table for each library, or a line of JSON for each verdict.
 
-import { type Host, writeJson } from '../../system/host.ts';
-import { counted, printable, renderTable } from '../../view/index.ts';
+import { type Host, writeJson } from '../../apps/system/host.ts';
+import { counted, printable, renderTable } from '../../sim/view/index.ts';
 import type { JudgeName, Verdict } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
 

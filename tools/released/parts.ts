@@ -1,7 +1,7 @@
 // The parts of the check. Each uses one kind of thing that users wrote or stored.
 
 import type * as Fuzz from '../../fuzz/index.ts';
-import type * as Data from '../../web/data/index.ts';
+import type * as Data from '../../apps/web/data/index.ts';
 import { entriesOf } from './declarations.ts';
 import { compareSignatures } from './signatures.ts';
 import { fieldsOf, type Line, type Workspace } from './workspace.ts';
@@ -103,7 +103,7 @@ export const PARTS: Record<string, Part> = {
     }
   },
   async link(user) {
-    const { decodeLink } = await user.load<typeof Data>('dist/web/data/index.js');
+    const { decodeLink } = await user.load<typeof Data>('dist/apps/web/data/index.js');
     const read = await decodeLink(user.read('link.txt'), user.version);
     const { at, scenario } = read.link;
     user.gives('link', JSON.stringify([at, scenario?.seed, scenario?.text, scenario?.used]));

@@ -15,7 +15,7 @@ import {
 import { join, relative } from 'node:path';
 import { transformSync } from 'esbuild';
 import type * as Whitewater from '../../index.ts';
-import type * as Data from '../../web/data/index.ts';
+import type * as Data from '../../apps/web/data/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
 import { CAMPAIGN, FAILURES, FORGETFUL, PARTS } from './parts.ts';
@@ -113,7 +113,7 @@ async function writeStored(user: Workspace): Promise<void> {
   writeFileSync(user.path('random-faults.raft'), tests.join('\n'));
   for (const name of ['passing', 'failing'])
     user.whitewater(`run ${name}.raft --trace-out ${name}.trace.jsonl`);
-  const { encodeLink } = await user.load<typeof Data>('dist/web/data/index.js');
+  const { encodeLink } = await user.load<typeof Data>('dist/apps/web/data/index.js');
   const scenario = {
     file: 'passing.raft',
     text: user.read('passing.raft'),

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { statementsIn } from '../../cli/fuzz/tasks.ts';
+import { statementsIn } from '../../apps/cli/fuzz/tasks.ts';
 import { findProperty, type PropertyId } from '../../sim/index.ts';
-import { systemReason, UsageError } from '../../system/exit.ts';
+import { systemReason, UsageError } from '../../apps/system/exit.ts';
 import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/index.ts';
 
 /** A bug that can be hunted. */

@@ -2,7 +2,7 @@
 // other results prove nothing.
 
 import type { Bug } from '../planting/index.ts';
-import { counted } from '../../view/index.ts';
+import { counted } from '../../sim/view/index.ts';
 import { falseAlarmText } from './rows.ts';
 import { tryBug } from './trial.ts';
 import type { Workers } from './workers.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { systemReason, UsageError } from '../../system/exit.ts';
+import { systemReason, UsageError } from '../../apps/system/exit.ts';
 import type { Target } from './bugs.ts';
 import { type StoredTrial, trialOf } from './old-fields.ts';
 import { type Row, rowOf } from './rows.ts';

@@ -1,8 +1,8 @@
 // What the zoo prints: a table that grows, or one JSON object per line.
 
-import { paintFor } from '../../cli/paint.ts';
-import { type Host, lineWidth, sentenceWidth, writeJson } from '../../system/host.ts';
-import { printable, renderTable, wrapped } from '../../view/index.ts';
+import { paintFor } from '../../apps/cli/paint.ts';
+import { type Host, lineWidth, sentenceWidth, writeJson } from '../../apps/system/host.ts';
+import { printable, renderTable, wrapped } from '../../sim/view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
 import { oldRowFields, oldSummaryFields } from './old-fields.ts';
 import { type Row, totalsOf } from './rows.ts';

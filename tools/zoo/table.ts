@@ -8,7 +8,7 @@ import {
   printable,
   renderTable,
   shortCount,
-} from '../../view/index.ts';
+} from '../../sim/view/index.ts';
 import type { UnusableBug, Target } from './bugs.ts';
 import { type Row, type Seen, totalsOf } from './rows.ts';
 import type { Trial } from './trial.ts';

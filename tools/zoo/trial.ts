@@ -1,9 +1,9 @@
 // One hunt for one bug with one seed, and what was shrunk of what it caught.
 
-import { statementsIn } from '../../cli/fuzz/tasks.ts';
+import { statementsIn } from '../../apps/cli/fuzz/tasks.ts';
 import { type RunFailure, type Find, isViolationOf } from '../../fuzz/index.ts';
-import type { Answered } from '../../system/workers/index.ts';
-import { counted } from '../../view/index.ts';
+import type { Answered } from '../../apps/system/workers/index.ts';
+import { counted } from '../../sim/view/index.ts';
 import type { Target } from './bugs.ts';
 import type { Answer, Hunted, Workers } from './workers.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Find, RunFailure } from '../../fuzz/index.ts';
 import type { PropertyId } from '../../sim/index.ts';
-import { type Answered, WorkerPool, workerFile } from '../../system/workers/index.ts';
+import { type Answered, WorkerPool, workerFile } from '../../apps/system/workers/index.ts';
 import type { Bug } from '../planting/index.ts';
 
 export interface HuntOrder {

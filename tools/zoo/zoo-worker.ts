@@ -2,7 +2,7 @@
 
 import { Hunt, Shrinker } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import { type Pulse, serve } from '../../system/workers/index.ts';
+import { type Pulse, serve } from '../../apps/system/workers/index.ts';
 import {
   type Bug,
   BugError,

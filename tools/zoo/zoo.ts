@@ -3,15 +3,21 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { typedLine } from '../../cli/command-line.ts';
-import { decimal, newProgram, nonEmpty, runProgram, wholeNumber } from '../../cli/commander.ts';
-import { drawnSeed } from '../../cli/run/seed.ts';
+import { typedLine } from '../../apps/cli/command-line.ts';
+import {
+  decimal,
+  newProgram,
+  nonEmpty,
+  runProgram,
+  wholeNumber,
+} from '../../apps/cli/commander.ts';
+import { drawnSeed } from '../../apps/cli/run/seed.ts';
 import { isTicketSeed } from '../../fuzz/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { targetPath } from '../../system/files/target.ts';
-import type { Host } from '../../system/host.ts';
-import { createProgress } from '../../system/progress.ts';
-import { counted, grouped, printable } from '../../view/index.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../apps/system/exit.ts';
+import { targetPath } from '../../apps/system/files/target.ts';
+import type { Host } from '../../apps/system/host.ts';
+import { createProgress } from '../../apps/system/progress.ts';
+import { counted, grouped, printable } from '../../sim/view/index.ts';
 import { findSourceRoot, OWN_BUGS } from '../planting/index.ts';
 import { collectBugs } from './bugs.ts';
 import { checkPipeline } from './canary.ts';

@@ -1,13 +1,18 @@
 // What a fleet decides without Redis. `npm run test:queue` has the rest.
 
 import { expect, test } from 'vitest';
-import { FleetRunner } from '../../../cli/fleet/fleet-runner.ts';
-import { type Job, type JobHead, problemInJob, problemInResult } from '../../../cli/fleet/jobs.ts';
-import { makeRuns } from '../../../cli/fuzz/runs.ts';
-import { joined, type Range, type Summary } from '../../../cli/fuzz/summary.ts';
-import { NOTHING } from '../../../cli/fuzz/totals.ts';
-import { Address } from '../../../system/queue/address.ts';
-import type { JobOutcome } from '../../../system/queue/dispatcher.ts';
+import { FleetRunner } from '../../../apps/cli/fleet/fleet-runner.ts';
+import {
+  type Job,
+  type JobHead,
+  problemInJob,
+  problemInResult,
+} from '../../../apps/cli/fleet/jobs.ts';
+import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
+import { joined, type Range, type Summary } from '../../../apps/cli/fuzz/summary.ts';
+import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
+import { Address } from '../../../apps/system/queue/address.ts';
+import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 
 const HEAD: JobHead = {

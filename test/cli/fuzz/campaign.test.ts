@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { missingIn } from '../../../cli/fuzz/coverage.ts';
-import { signatureOf } from '../../../cli/fuzz/signature.ts';
-import { NOTHING } from '../../../cli/fuzz/totals.ts';
+import { missingIn } from '../../../apps/cli/fuzz/coverage.ts';
+import { signatureOf } from '../../../apps/cli/fuzz/signature.ts';
+import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';

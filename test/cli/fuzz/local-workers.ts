@@ -1,7 +1,7 @@
 // A campaign without threads: tasks run here one turn later, and sometimes out of order. This way,
 // a bug is compiled only once. Everything else is as in a real campaign.
 
-import { fuzzCommand } from '../../../cli/fuzz/fuzz.ts';
+import { fuzzCommand } from '../../../apps/cli/fuzz/fuzz.ts';
 import {
   type AnswerOf,
   type Asked,
@@ -10,10 +10,10 @@ import {
   type Setup,
   type TaskName,
   type Workers,
-} from '../../../cli/fuzz/workers.ts';
-import { loadModules, type Modules } from '../../../system/engine-loader.ts';
-import { type Answered, Pulse } from '../../../system/workers/index.ts';
-import type { Tested } from '../../../view/index.ts';
+} from '../../../apps/cli/fuzz/workers.ts';
+import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
+import { type Answered, Pulse } from '../../../apps/system/workers/index.ts';
+import type { Tested } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
 /** Modules by the folder of their bug, shared by all tests of a file. */

@@ -3,9 +3,9 @@
 import { lstatSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runCommandLine } from '../../../cli/program.ts';
+import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ticketOf } from '../../../fuzz/index.ts';
-import { packageVersion } from '../../../system/version.ts';
+import { packageVersion } from '../../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from '../surroundings.ts';
 
 const TICKET = ticketOf(packageVersion(), { seed: '1.7', profile: 'clients', overrides: {} });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile } from '../../../dsl/index.ts';
 import { crashFacts, type Finding, type FindingPattern } from '../../../sim/index.ts';
-import { matchOf } from '../../../system/known/match.ts';
+import { matchOf } from '../../../apps/system/known/match.ts';
 import { failureOf, resultOf } from '../surroundings.ts';
 
 const READ: Finding = {

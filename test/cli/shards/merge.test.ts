@@ -3,8 +3,8 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { rangeOf } from '../../../cli/shards/share.ts';
-import { loadModules } from '../../../system/engine-loader.ts';
+import { rangeOf } from '../../../apps/cli/shards/share.ts';
+import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';

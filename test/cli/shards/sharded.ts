@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explain } from '../../../cli/mistakes.ts';
-import { mergeCommand, type TypedMergeOptions } from '../../../cli/shards/merge.ts';
+import { explain } from '../../../apps/cli/mistakes.ts';
+import { mergeCommand, type TypedMergeOptions } from '../../../apps/cli/shards/merge.ts';
 import { campaign, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';
 

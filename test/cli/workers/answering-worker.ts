@@ -1,6 +1,6 @@
 // A thread for the tests of the worker pool, which runs the order it receives.
 
-import { serve } from '../../../system/workers/index.ts';
+import { serve } from '../../../apps/system/workers/index.ts';
 
 export type Order = 'double' | 'throw' | 'exit' | 'hang' | 'grow' | Wait;
 

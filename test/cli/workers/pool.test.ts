@@ -1,7 +1,7 @@
 // The pool of threads: answers, crashes, hanging threads and stopping.
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { WorkerPool, workerFile } from '../../../system/workers/index.ts';
+import { WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
 import type { Order } from './answering-worker.ts';
 
 // The pool checks its threads only when a test asks for it.

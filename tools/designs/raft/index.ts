@@ -1,7 +1,7 @@
 // A small Raft with a switch for each legal design, as an adapter for protocol 2. It shares no code
 // with core/. It is correct, so a check that accuses it is wrong. Start reading at inputs.ts.
 
-import type { AnswerTo, Call, TickAnswer } from '../../../protocol/index.ts';
+import type { AnswerTo, Call, TickAnswer } from '../../../sim/protocol/index.ts';
 import { Server } from './server.ts';
 import { helloOf, type Switch, switchesOf } from './switches.ts';
 

@@ -1,6 +1,6 @@
 // Where a start, a tick and a message go.
 
-import type { Call } from '../../../protocol/index.ts';
+import type { Call } from '../../../sim/protocol/index.ts';
 import { apply } from './apply.ts';
 import {
   campaign,

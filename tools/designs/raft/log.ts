@@ -1,6 +1,6 @@
 // The log in memory, with the configurations that it has held.
 
-import type { Call } from '../../../protocol/index.ts';
+import type { Call } from '../../../sim/protocol/index.ts';
 import type { Members } from './members.ts';
 
 export type Entry = Call<'start'>['entries'][number];

@@ -1,6 +1,6 @@
 // Who belongs to a cluster, and what a majority is (paper section 6).
 
-import type { Call } from '../../../protocol/index.ts';
+import type { Call } from '../../../sim/protocol/index.ts';
 
 export type Members = Call<'change'>['members'];
 

@@ -1,6 +1,6 @@
 // What nodes send each other, and how the protocol describes it.
 
-import type { AdapterOutput } from '../../../protocol/index.ts';
+import type { AdapterOutput } from '../../../sim/protocol/index.ts';
 import type { Entry, Position, Snapshot } from './log.ts';
 
 /** A response has the `serial` of its request. A node never uses one twice while it leads a term. */

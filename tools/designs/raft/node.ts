@@ -1,6 +1,6 @@
 // The state of one node (paper Figure 2), and how it stores and sends.
 
-import type { Call } from '../../../protocol/index.ts';
+import type { Call } from '../../../sim/protocol/index.ts';
 import { type Entry, Log, type Snapshot } from './log.ts';
 import type { Members } from './members.ts';
 import { type Content, describe } from './messages.ts';

@@ -2,7 +2,7 @@
 // waits. If storage blocks, each write ends an answer, and what the node did after it stays here
 // until the write is durable. From outside, that looks like a thread that waits for its disk.
 
-import type { AdapterOutput } from '../../../protocol/index.ts';
+import type { AdapterOutput } from '../../../sim/protocol/index.ts';
 import type { Switches } from './switches.ts';
 
 export type Write = NonNullable<AdapterOutput['write']>;

@@ -1,6 +1,6 @@
 // What clients and operators ask of a leader.
 
-import type { Call } from '../../../protocol/index.ts';
+import type { Call } from '../../../sim/protocol/index.ts';
 import { idsOf, isJoint, isMember, isVoter, type Members } from './members.ts';
 import type { Leader, Node } from './node.ts';
 

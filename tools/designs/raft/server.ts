@@ -1,6 +1,6 @@
 // Takes the calls for one node. While its storage blocks, they wait in a queue.
 
-import type { AdapterOutput, Call } from '../../../protocol/index.ts';
+import type { AdapterOutput, Call } from '../../../sim/protocol/index.ts';
 import { compact, takeSnapshot } from './apply.ts';
 import { campaign } from './election.ts';
 import { advance, checkTimers, receive, start } from './inputs.ts';

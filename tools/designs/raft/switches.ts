@@ -1,7 +1,7 @@
 // The choices that this implementation can make, and what it declares for them. Without a switch, it
 // follows the paper and the thesis.
 
-import type { HelloAnswer } from '../../../protocol/index.ts';
+import type { HelloAnswer } from '../../../sim/protocol/index.ts';
 
 /**
  * Each switch, with those that it builds on. ../designs.ts sorts them by design. The first two are

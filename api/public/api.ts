@@ -1,0 +1,30 @@
+// What `whitewater` exports for tests in TypeScript.
+
+export {
+  type AdapterOption,
+  ClientHandle,
+  Cluster,
+  type ClusterInvariant,
+  type ClusterOptions,
+  ClusterView,
+  createCluster,
+  type Destination,
+  expectScenario,
+  type LinkChoice,
+  type LogEntry,
+  type Members,
+  type MessageChoice,
+  type NodeSelector,
+  NodeView,
+  RaftFailure,
+  type RaftOptions,
+  recordOf,
+  RequestHandle,
+  runScenario,
+  ScenarioError,
+  type ScenarioOptions,
+  type ScenarioResult,
+  type TickSpan,
+  type TraceChoice,
+} from '../index.ts';
+export * from './deprecated/api.ts';

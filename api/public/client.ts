@@ -1,0 +1,21 @@
+// `whitewater/client`: the client library.
+
+export {
+  type Answer,
+  type Applied,
+  type Ask,
+  Client,
+  type Ended,
+  type ErrorReason,
+  isDone,
+  type MemberChange,
+  membersAfter,
+  type Operation,
+  type Outbox,
+  type Outcome,
+  type Outstanding,
+  type Patience,
+  type ReadManner,
+  type Refusal,
+  type Request,
+} from '../../core/client/index.ts';

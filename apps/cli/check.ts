@@ -1,0 +1,46 @@
+// `whitewater check`: parses and validates, runs nothing.
+
+import { loadEngine } from '../system/engine-loader.ts';
+import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
+import { filesOrInput } from '../system/files/collect.ts';
+import { breathe, type Host, lineWidth, writeJson } from '../system/host.ts';
+import { counted, hanging } from '../../sim/view/index.ts';
+import { annotated, reporterOn } from './report/create.ts';
+import { hasErrors, loadFile } from './run/load.ts';
+
+/** Checks files and prints everything that is wrong with them. */
+export async function checkCommand(
+  paths: readonly string[],
+  json: boolean,
+  host: Host,
+): Promise<ExitStatus> {
+  const files = await filesOrInput(paths, host);
+  const engine = await loadEngine();
+  const reporter = annotated(host, reporterOn(host.out, json ? 'json' : 'text', engine));
+  let tests = 0;
+  let bad = 0;
+  let defining = 0;
+  for (const file of files) {
+    await breathe();
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    const loaded = loadFile(engine, file, host.folder);
+    const good = loaded.ok && !hasErrors(loaded.loaded.parsed);
+    if (!good) bad += 1;
+    if (loaded.ok) {
+      tests += loaded.loaded.parsed.tests.length;
+      if (/^\s*define\b/im.test(loaded.loaded.parsed.text)) defining += 1;
+    }
+    if (loaded.ok) reporter.diagnosed(loaded.loaded.parsed, loaded.loaded.refusals);
+    else reporter.unreadable(file.shown, loaded.problem);
+  }
+  const status = bad > 0 || tests + defining === 0 ? EXIT.usage : EXIT.ok;
+  if (json) {
+    writeJson(host.out, { type: 'summary', files: files.length, tests, badFiles: bad, status });
+  } else {
+    if (bad === 0 && status !== EXIT.ok) throw noTests(files.map(({ shown }) => shown));
+    const verdict = bad > 0 ? `errors in ${counted(bad, 'file')}` : 'no errors';
+    const sentence = `${counted(files.length, 'file')}, ${counted(tests, 'test')}, ${verdict}`;
+    host.out.write(`${hanging(sentence, lineWidth(host.out)).join('\n')}\n`);
+  }
+  return status;
+}

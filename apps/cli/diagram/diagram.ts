@@ -1,0 +1,305 @@
+// `whitewater diagram`: runs a test twice, once to find its nodes, clients and end, and once to draw it. The
+// second run is the first one again; neither is kept.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { isClient, type TraceEvent } from '../../../sim/index.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import type { Host, Output } from '../../system/host.ts';
+import {
+  brokenAt,
+  commandName,
+  type Diagram,
+  DiagramCollector,
+  DiagramReader,
+  DiagramSurvey,
+  type DiagramWindow,
+  grouped,
+  leftOutText,
+  MERMAID_TEXT_MAX,
+  printable,
+  quoted,
+  type ReaderOptions,
+  renderMermaid,
+  renderPlantuml,
+  renderSvg,
+  ShivizLog,
+  TextDiagram,
+  textLegend,
+} from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import { paintFor } from '../paint.ts';
+import { type DiagramFormat, type DiagramOptions, formatOf } from './options.ts';
+import { findSubject, type Subject } from './subject.ts';
+
+/** Ticks before and after a place. */
+const MARGIN = 30;
+
+/** Rows that a diagram may have that is drawn as a whole. */
+const ROWS_MAX: Readonly<Record<Exclude<DiagramFormat, 'text' | 'shiviz'>, number>> = {
+  svg: 3000,
+  mermaid: 1000,
+  plantuml: 1000,
+};
+
+/** Columns that such a diagram may have. */
+const LANES_MAX = 40;
+
+/** Letters of a line when no terminal says how many. */
+const TEXT_WIDTH = 100;
+
+/** Draws a test. */
+export async function diagramCommand(
+  file: string,
+  options: DiagramOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const { from = 0, to = Infinity, around, margin, out } = options;
+  if (from > to) {
+    throw new UsageError(`--from ${from} is after --to ${to}`, `--from ${to} --to ${from}`);
+  }
+  if (margin !== undefined && around === undefined) {
+    throw new UsageError('--margin needs --around', '--around failure --margin 60');
+  }
+  const format = formatOf(options);
+  const target =
+    out === undefined
+      ? undefined
+      : targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
+  const subject = await findSubject(file, options, host);
+  const survey = new DiagramSurvey();
+  const result = await subject.run((events) => {
+    for (const event of events) survey.add(event);
+    return Promise.resolve();
+  });
+  if (result.verdict === 'interrupted') return EXIT.interrupted;
+  const window = windowOf(options, result);
+  const drawing = { subject, options, format, host, survey, window, result, file };
+  const canvas = new Canvas(target === undefined ? host.out : null);
+  if (!(await draw(drawing, canvas))) return EXIT.interrupted;
+  const rest = canvas.take();
+  if (target === undefined) host.out.write(rest);
+  else {
+    replaceFile(target, rest, out ?? '');
+    host.err.write(`wrote ${out ?? ''}\n`);
+  }
+  reportFailure(result, host);
+  return EXIT.ok;
+}
+
+/** Characters that are gathered before they are written. */
+const PIECE = 1 << 16;
+
+/** Gathers the text of a diagram. An output receives it in large pieces; without one, `take` returns all of it. */
+class Canvas {
+  private readonly out: Output | null;
+  private pieces: string[] = [];
+  private length = 0;
+
+  constructor(out: Output | null) {
+    this.out = out;
+  }
+
+  writeLines(lines: readonly string[]): void {
+    for (const line of lines) this.write(`${line}\n`);
+  }
+
+  write(text: string): void {
+    this.pieces.push(text);
+    this.length += text.length;
+    if (this.length >= PIECE) this.out?.write(this.take());
+  }
+
+  /** Resolves when there is room for more. */
+  async ready(): Promise<void> {
+    await this.out?.ready();
+  }
+
+  take(): string {
+    if (this.out === null) return this.pieces.join('');
+    const text = this.pieces.join('');
+    this.pieces = [];
+    this.length = 0;
+    return text;
+  }
+}
+
+/** All that a drawing needs. */
+interface Drawing {
+  readonly subject: Subject;
+  readonly options: DiagramOptions;
+  readonly format: DiagramFormat;
+  readonly host: Host;
+  readonly survey: DiagramSurvey;
+  readonly window: DiagramWindow;
+  /** How the run ends. */
+  readonly result: TestResult;
+  /** What was typed for the file. */
+  readonly file: string;
+}
+
+/** The ticks to show. Errors: a `UsageError` if the run does not reach them. */
+function windowOf(options: DiagramOptions, result: TestResult): DiagramWindow {
+  const { from = 0, to = Infinity, around, margin = MARGIN } = options;
+  const last = result.ticks;
+  if (around === undefined) {
+    if (from > last) throw nothingThere(`--from ${from}`, last);
+    return { from, to };
+  }
+  if (around !== 'failure') {
+    if (around - margin > last) throw nothingThere(`--around ${around}`, last);
+    return { from: Math.max(0, around - margin), to: around + margin };
+  }
+  if (result.verdict === 'passed') {
+    throw new UsageError(
+      `${result.test} passes, so there is no failure to draw`,
+      'try another --seed, or leave out --around to draw the whole test',
+    );
+  }
+  return { from: Math.max(0, last - margin), to: Infinity };
+}
+
+function nothingThere(option: string, last: number): UsageError {
+  return new UsageError(
+    `${option} is after the end: the run has ${grouped(last)} ticks`,
+    `type a tick from 0 to ${last}`,
+  );
+}
+
+function draw(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+  switch (drawing.format) {
+    case 'text':
+      return drawText(drawing, canvas);
+    case 'shiviz':
+      return drawShiviz(drawing, canvas);
+    case 'svg':
+      return drawWhole(drawing, canvas, 'svg', renderSvg);
+    case 'mermaid':
+      return drawWhole(drawing, canvas, 'mermaid', (diagram) => mermaidOf(diagram, drawing));
+    case 'plantuml':
+      return drawWhole(drawing, canvas, 'plantuml', renderPlantuml);
+  }
+}
+
+function readerOptions({ window, options, survey }: Drawing): ReaderOptions {
+  return { window, heartbeats: options.heartbeats ?? false, latecomers: survey.latecomers };
+}
+
+/** Runs the test again. Answers whether it came to its end. */
+async function again(
+  { subject }: Drawing,
+  canvas: Canvas,
+  take: (event: TraceEvent) => void,
+): Promise<boolean> {
+  const { verdict } = await subject.run((events) => {
+    for (const event of events) take(event);
+    return canvas.ready();
+  });
+  return verdict !== 'interrupted';
+}
+
+async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+  const { host, options, survey, window, result } = drawing;
+  const isForFile = options.out !== undefined;
+  const width = options.width ?? (host.out.terminal && !isForFile ? host.out.columns : TEXT_WIDTH);
+  const style = isForFile ? {} : { style: paintFor(host.out) };
+  let text: TextDiagram | undefined;
+  const open = (): TextDiagram => {
+    if (text !== undefined) return text;
+    text = new TextDiagram(survey.lanes(window), reader.start, { width, ...style });
+    const standing = window.from === 0 ? [] : text.standing(width);
+    const title = brokenAt(printable(titleOf(drawing)), width);
+    const head = [...title, ...textLegend(width), ...standing];
+    canvas.writeLines([...head, '', ...text.head()]);
+    return text;
+  };
+  const reader = new DiagramReader(readerOptions(drawing), (item) =>
+    canvas.writeLines(open().row(item)),
+  );
+  const isComplete = await again(drawing, canvas, (event) => reader.add(event));
+  if (!isComplete) return false;
+  const leftOut = leftOutText(reader.finish(result.ticks), window);
+  open();
+  if (leftOut !== '') canvas.writeLines(['', ...brokenAt(leftOut, width)]);
+  return true;
+}
+
+async function drawShiviz(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+  const { window, options, host } = drawing;
+  const log = new ShivizLog({ window, heartbeats: options.heartbeats ?? false });
+  canvas.writeLines(log.head());
+  const isComplete = await again(drawing, canvas, (event) => canvas.writeLines(log.lines(event)));
+  // The log has no room for remarks.
+  if (isComplete && log.leftOut > 0) {
+    host.err.write(`left out: ${grouped(log.leftOut)} events outside of the window\n`);
+  }
+  return isComplete;
+}
+
+async function drawWhole(
+  drawing: Drawing,
+  canvas: Canvas,
+  format: keyof typeof ROWS_MAX,
+  render: (diagram: Diagram) => string,
+): Promise<boolean> {
+  const { survey, window, result } = drawing;
+  const lanes = survey.lanes(window);
+  if (lanes.length > LANES_MAX) {
+    const nodes = lanes.filter((lane) => !isClient(lane)).length;
+    throw new UsageError(
+      `the diagram has ${grouped(lanes.length)} columns; ${format} can show ${LANES_MAX}`,
+      nodes > LANES_MAX
+        ? 'text shows any number: --format text'
+        : `the ${nodes} nodes fit: a window, such as --around failure, leaves out clients that do nothing in it; ` +
+            'text shows any number: --format text',
+    );
+  }
+  const collector = new DiagramCollector(readerOptions(drawing), ROWS_MAX[format]);
+  const isComplete = await again(drawing, canvas, (event) => collector.add(event));
+  if (!isComplete) return false;
+  const diagram = collector.finish(titleOf(drawing), lanes, result.ticks);
+  if ('rows' in diagram) {
+    const { rows, fitsTo } = diagram;
+    const most = `${format} can show ${grouped(ROWS_MAX[format])}`;
+    throw tooLong(`${grouped(rows)} rows; ${most}`, window.from, fitsTo, drawing);
+  }
+  canvas.write(render(diagram));
+  return true;
+}
+
+/** A diagram in Mermaid. Errors: a `UsageError` when Mermaid would refuse it for its length. */
+function mermaidOf(diagram: Diagram, drawing: Drawing): string {
+  const text = renderMermaid(diagram);
+  if (text.length <= MERMAID_TEXT_MAX) return text;
+  const letters = `${grouped(text.length)} letters; Mermaid draws ${grouped(MERMAID_TEXT_MAX)}`;
+  const { items, window } = diagram;
+  const share = Math.trunc((items.length * MERMAID_TEXT_MAX * 9) / (text.length * 10));
+  throw tooLong(letters, window.from, items[share]?.tick ?? window.from, drawing);
+}
+
+function tooLong(
+  what: string,
+  from: number,
+  to: number,
+  { file, options, format }: Drawing,
+): UsageError {
+  const { seed, around: _around, margin: _margin, ...others } = options;
+  const window = { from, to: Math.max(from, to), format, ...(seed === '1' ? {} : { seed }) };
+  return new UsageError(
+    `the diagram has ${what}`,
+    'a part of it fits, and --format text shows all:',
+    `  ${typedLine(`${commandName()} diagram ${quoted(file)}`, { ...others, ...window })}`,
+  );
+}
+
+function titleOf({ options, subject }: Drawing): string {
+  return options.title ?? subject.test.name;
+}
+
+/** The diagram shows only what happened, so this adds what the test expected. */
+function reportFailure({ verdict, failure, test }: TestResult, host: Host): void {
+  if (verdict === 'passed' || failure === undefined) return;
+  const { file, span, message } = failure;
+  host.err.write(`${printable(test)} fails at ${file}:${span.line}: ${printable(message)}\n`);
+}

@@ -1,0 +1,46 @@
+// What `diagram` can be asked for.
+
+import { extname } from 'node:path';
+import { UsageError } from '../../system/exit.ts';
+import type { Tested } from '../../../sim/view/index.ts';
+
+/** Formats of a diagram. */
+export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;
+export type DiagramFormat = (typeof DIAGRAM_FORMATS)[number];
+
+const ENDINGS: Readonly<Record<string, DiagramFormat>> = {
+  '.txt': 'text',
+  '.svg': 'svg',
+  '.mmd': 'mermaid',
+  '.mermaid': 'mermaid',
+  '.puml': 'plantuml',
+  '.plantuml': 'plantuml',
+  '.log': 'shiviz',
+};
+
+export interface DiagramOptions extends Tested {
+  readonly format?: DiagramFormat | undefined;
+  /** The file to write; standard output if undefined. */
+  readonly out?: string | undefined;
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  /** Draws only what is near a tick, or near the failure of the test. */
+  readonly around?: number | 'failure' | undefined;
+  /** Ticks before and after `around`. */
+  readonly margin?: number | undefined;
+  readonly heartbeats?: true | undefined;
+  readonly title?: string | undefined;
+  readonly width?: number | undefined;
+  readonly grep?: string | undefined;
+  readonly seed: string;
+}
+
+/** The format that was asked for, or that of the file's ending. Errors: a `UsageError` for an unknown ending. */
+export function formatOf({ format, out }: DiagramOptions): DiagramFormat {
+  const found = format ?? (out === undefined ? 'text' : ENDINGS[extname(out).toLowerCase()]);
+  if (found !== undefined) return found;
+  throw new UsageError(
+    `the ending of ${out ?? ''} does not say which format to use`,
+    `use --format (${DIAGRAM_FORMATS.join(', ')}), or one of these endings: ${Object.keys(ENDINGS).join(' ')}`,
+  );
+}

@@ -1,0 +1,281 @@
+// `whitewater explore`: tries every short scenario, and saves the shortest one that fails.
+
+import { resolve } from 'node:path';
+import type { TestCase, TestResult, TestRun } from '../../dsl/index.ts';
+import { defaultScope, type Exploration, LIMITS, type Refusal } from '../../sim/explore/index.ts';
+import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
+import { executeTest, explainTest } from '../system/execute.ts';
+import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
+import { makeFolder } from '../system/files/make-folder.ts';
+import { replaceFile } from '../system/files/replace.ts';
+import { targetPath } from '../system/files/target.ts';
+import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
+import { createProgress, type Progress } from '../system/progress.ts';
+import { inSlices } from '../system/time-slices.ts';
+import {
+  commandName,
+  counted,
+  grouped,
+  hanging,
+  printable,
+  quoted,
+  replayOf,
+  type Tested,
+  testedIn,
+} from '../../sim/view/index.ts';
+import { typedLine } from './command-line.ts';
+import { paintFor } from './paint.ts';
+import { renderFailure, reportLook } from './report/failure.ts';
+import { scenarioLines } from './report/shrunk.ts';
+import { chosenTests } from './run/load.ts';
+
+/** Options as they come from the command line. */
+export interface TypedExploreOptions extends Tested {
+  readonly scope?: string | undefined;
+  readonly nodes?: number | undefined;
+  readonly minutes?: number | undefined;
+  readonly memory?: number | undefined;
+  readonly worlds?: boolean | undefined;
+  readonly out?: string | undefined;
+  readonly seed: string;
+  readonly json?: boolean | undefined;
+}
+
+interface Job {
+  readonly modules: Modules;
+  readonly typed: TypedExploreOptions;
+  readonly host: Host;
+  readonly progress: Progress;
+}
+
+const OUT_FOLDER = 'whitewater-out';
+const COVERAGE =
+  'That covers sequences of lines, not every order of messages. Timers, reads and liveness are left to random runs';
+
+/** Explores from each test of a file, or from a new cluster, up to the first finding. */
+export async function exploreCommand(
+  path: string | undefined,
+  typed: TypedExploreOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  if (path !== undefined && typed.nodes !== undefined) {
+    throw new UsageError(
+      '--nodes cannot change the cluster of a file',
+      'change its `cluster of` line',
+    );
+  }
+  const modules = await loadModules(typed, host.folder);
+  const tests =
+    path === undefined
+      ? [newCluster(modules, typed.nodes)]
+      : (await chosenTests(path, undefined, engineOf(modules), host)).tests;
+  if (typed.out !== undefined) {
+    const target = targetPath(typed.out, { option: '--out', folder: host.folder, ownOnly: true });
+    if (target === resolve(host.folder, tests[0].file))
+      throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
+  }
+  const job = { modules, typed, host, progress: await createProgress(host) };
+  for (const test of tests) {
+    if (tests.length > 1) say(job, '', `${test.file}:${test.line}  ${test.name}`);
+    const status = await exploreFrom(withScope(test, job), job);
+    if (status !== EXIT.ok) return status;
+  }
+  say(job, ...(tests.length > 1 ? [''] : []), `${COVERAGE}: ${commandName()} fuzz`);
+  return EXIT.ok;
+}
+
+/** Pre-vote and check-quorum protect a leader until time passes, so they are off where they can be. */
+function newCluster({ parseFile, withoutLacks, raft }: Modules, nodes = 3): TestCase {
+  const [test] = parseFile(
+    'explore',
+    `cluster of ${nodes} with preVote off, checkQuorum off`,
+  ).tests;
+  return raft === undefined ? test : withoutLacks(test, raft.about);
+}
+
+/** The test with the typed scope in its `explore` lines. Without such a line, it gets one at its end. */
+function withScope(test: TestCase, { modules, typed }: Job): TestCase {
+  const plain = { ...test, convergence: false, expectedViolation: null };
+  if (typed.scope === undefined && modules.explores(test)) return plain;
+  const scope =
+    typed.scope?.replace(/^\s*explore\b|\s+/g, ' ') ??
+    defaultScope(new modules.TestRun(test, { raft: modules.raft }).scope.world);
+  const { tests, diagnostics } = modules.parseFile('--scope', `cluster of 1\nexplore ${scope}`);
+  const action = tests.at(0)?.statements[0].action;
+  if (action === undefined) {
+    throw new UsageError(
+      `--scope: ${diagnostics[0].message}`,
+      `the limits are: ${Object.keys(LIMITS).join(', ')}`,
+      'for example: --scope "2 terms, 1 command, 1 crash, partitions"',
+    );
+  }
+  const others = test.statements.filter((statement) => statement.action.kind !== 'explore');
+  if (modules.explores({ ...test, statements: others })) {
+    throw new UsageError(
+      '--scope cannot change an `explore` line inside a block',
+      'change that line instead',
+    );
+  }
+  const statements = modules.explores(test)
+    ? test.statements.map((one) => (one.action.kind === 'explore' ? { ...one, action } : one))
+    : [...others, { action, span: test.clusterSpan }];
+  return { ...plain, statements };
+}
+
+async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
+  const { modules, typed, host, progress } = job;
+  const now: { search?: Exploration; refusal?: Refusal; since: number } = { since: host.now() };
+  const onStart = (search: Exploration): void => {
+    if (now.search !== undefined) report(now.search, now.since, job);
+    [now.search, now.since] = [search, host.now()];
+    say(
+      job,
+      `explore ${search.scope}`,
+      `Searching over ${search.over}, with a memory limit of ${grouped(search.megabytes)} MB.`,
+    );
+  };
+  const onRefusal = (refusal: Refusal): void => void (now.refusal = refusal);
+  const explore = { megabytes: typed.memory, worlds: typed.worlds, onStart, onRefusal };
+  const random = modules.createRandomPort();
+  const run = new modules.TestRun(test, {
+    seed: typed.seed,
+    raft: modules.raft,
+    random,
+    record: true,
+    explore,
+  });
+  const slice = inSlices((ticks) => run.advance(ticks));
+  const isLate = (): boolean =>
+    now.search?.status === 'running' &&
+    host.now() - now.since >= (typed.minutes ?? Infinity) * 60_000;
+  while (!host.interrupted.aborted && !isLate() && !slice()) {
+    const { search, since } = now;
+    if (search !== undefined) {
+      progress.update(
+        search.progress,
+        () =>
+          `${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${costOf(search, host.now() - since)})`,
+      );
+    }
+    await breathe();
+  }
+  const { search, refusal, since } = now;
+  if (search?.status === 'found')
+    return reportFinding(test, run, (more) => report(search, since, job, more), job);
+  if (search !== undefined) report(search, since, job);
+  if (host.interrupted.aborted) return EXIT.interrupted;
+  if (refusal !== undefined) {
+    const typedHint = refusal.hint.replace(/write `explore (.*?)`/, 'type --scope "$1"');
+    throw new UsageError(refusal.message, typed.scope === undefined ? refusal.hint : typedHint);
+  }
+  if (search?.status === 'full') {
+    throw new UsageError(
+      'the scope is too large',
+      `add \`${search.depth} lines\` to it, or raise --memory if you can`,
+    );
+  }
+  refuseFailure(run.result(), typed);
+  return EXIT.ok;
+}
+
+/** The lines around `explore` must pass. */
+function refuseFailure({ failure, skipped, file, line, seed }: TestResult, typed: Tested): void {
+  if (skipped !== undefined)
+    throw new UsageError(`this implementation cannot be explored in this way: ${skipped.reason}`);
+  if (failure === undefined) return;
+  const command = typedLine(`${commandName()} run ${quoted(`${file}:${line}`)}`, {
+    seed,
+    ...testedIn(typed),
+  });
+  throw new UsageError(
+    `${failure.file}:${failure.span.line} fails without any search: ${failure.message}`,
+    `see why: ${command}`,
+  );
+}
+
+function costOf({ states, bytes }: Exploration, milliseconds: number): string {
+  const rate = grouped(Math.round((1000 * states) / Math.max(1, milliseconds)));
+  return `${(milliseconds / 1000).toFixed(1)} s, ${rate} states/s, ${grouped(Math.ceil(bytes / 1e6))} MB`;
+}
+
+function report(search: Exploration, since: number, job: Job, more: object = {}): void {
+  const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
+  const milliseconds = job.host.now() - since;
+  say(job, `${search.summary} (${costOf(search, milliseconds)})`, ...search.caveats);
+  if (job.typed.json !== true) return;
+  const [seconds, exhausted] = [
+    Math.round(milliseconds) / 1000,
+    status === 'exhausted' && abandoned === 0,
+  ];
+  writeJson(job.host.out, {
+    type: 'exploration',
+    scope,
+    over,
+    states,
+    seconds,
+    depth,
+    exhausted,
+    found: status === 'found',
+    abandoned,
+    caveats: search.caveats,
+    bytes,
+    megabytes,
+    ...more,
+  });
+}
+
+/** Saves all that the run has carried out, and reports that file as `run` would. */
+async function reportFinding(
+  test: TestCase,
+  run: TestRun,
+  reportSearch: (more: object) => void,
+  job: Job,
+): Promise<ExitStatus> {
+  const { modules, typed, host, progress } = job;
+  while (!run.advance(1)) continue;
+  const text = modules.recordingText(test, run.recording);
+  const file = typed.out ?? `${OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`;
+  const engine = engineOf(modules);
+  const [saved] = engine.parseFile(file, text, { read: () => undefined }).tests;
+  const replayed = await executeTest(
+    engine,
+    saved,
+    { seed: run.seed, trace: true },
+    host.interrupted,
+  );
+  const { verdict, failure, seed, hash } = replayed;
+  reportSearch({
+    verdict,
+    property: failure?.property?.name,
+    message: failure?.message,
+    seed,
+    hash,
+    file,
+    text,
+  });
+  if (typed.json !== true) host.out.write(['', ...scenarioLines(text), '', ''].join('\n'));
+  try {
+    if (typed.out === undefined) makeFolder(resolve(host.folder, OUT_FOLDER));
+  } catch (error) {
+    throw new UsageError(
+      `cannot write ${file}: ${systemReason(error, 'write')}`,
+      'give another file by --out',
+    );
+  }
+  replaceFile(resolve(host.folder, file), text, file);
+  if (typed.json === true) return EXIT.failed;
+  const result = await explainTest(engine, saved, replayed, host.interrupted, progress);
+  progress.hide();
+  const outcome = { result, replay: replayOf(result, saved, [saved], typed) };
+  host.out.write(
+    `${renderFailure(outcome, reportLook(host.out, paintFor(host.out))).join('\n')}\n`,
+  );
+  return EXIT.failed;
+}
+
+function say({ host, typed, progress }: Job, ...sentences: readonly string[]): void {
+  progress.hide();
+  if (typed.json === true) return;
+  for (const sentence of sentences)
+    host.out.write(`${hanging(printable(sentence), sentenceWidth(host.out)).join('\n')}\n`);
+}

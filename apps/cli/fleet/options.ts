@@ -1,0 +1,33 @@
+// The options that `fuzz --queue` and `worker` share.
+
+import { UsageError } from '../../system/exit.ts';
+import { Address } from '../../system/queue/address.ts';
+import { commandName } from '../../../sim/view/index.ts';
+import type { TypedFuzzOptions } from '../fuzz/options.ts';
+
+export interface TypedQueueOptions {
+  /** True for `--queue` without a URL. */
+  readonly queue?: string | true | undefined;
+  /** Seconds. */
+  readonly queueTimeout?: number | undefined;
+}
+
+export function patienceOf({ queueTimeout = 60 }: Pick<TypedQueueOptions, 'queueTimeout'>): number {
+  return queueTimeout * 1_000;
+}
+
+/** The queue of a campaign, if it has one. Errors: a `UsageError`. */
+export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Address | undefined {
+  if (queue === undefined) {
+    if (queueTimeout === undefined) return undefined;
+    throw new UsageError(
+      '--queue-timeout is for a campaign on a queue',
+      'add --queue redis://HOST',
+    );
+  }
+  if (jobs === undefined) return new Address(queue);
+  throw new UsageError(
+    'with --queue, the workers make the runs, so --jobs has no effect here',
+    `leave it out, and type ${commandName()} worker --jobs ${jobs} on each machine`,
+  );
+}

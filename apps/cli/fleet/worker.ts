@@ -1,0 +1,91 @@
+// `whitewater worker`: does the jobs of all campaigns that test what it tests, until it is stopped.
+
+import { availableParallelism, hostname } from 'node:os';
+import { type EngineOptions, loadModules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { Address } from '../../system/queue/address.ts';
+import { consume, type Done } from '../../system/queue/consumer.ts';
+import { ProcessPool } from '../../system/workers/index.ts';
+import { counted, printable } from '../../../sim/view/index.ts';
+import { identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
+import { ThreadRunner } from '../fuzz/thread-runner.ts';
+import { type Asked, threadsFor, workersOn } from '../fuzz/workers.ts';
+import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
+import { patienceOf, type TypedQueueOptions } from './options.ts';
+
+export interface TypedWorkerOptions extends TypedQueueOptions, EngineOptions {
+  readonly jobs?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+export async function workerCommand(typed: TypedWorkerOptions, host: Host): Promise<ExitStatus> {
+  const { jobs = availableParallelism(), json = false } = typed;
+  const address = new Address(typed.queue ?? true);
+  const subject = await loadSubject(typed, host, { loadModules });
+  const identity = await identityOf(subject);
+  const signal = host.interrupted;
+  const card = { name: `${hostname()}/${process.pid}`, jobs, tests: identityText(identity) };
+  const note = (text: string): void => host.err.write(`${printable(text)}\n`);
+  const say = (text: string, object: object): void =>
+    json ? writeJson(host.out, object) : host.out.write(`${printable(text)}\n`);
+  const pools = [0, 1].map(() => new ProcessPool<Asked, never>(threadsFor(subject.tested)));
+  const stop = (): void => pools.forEach((pool) => pool.stop());
+  signal.addEventListener('abort', stop, { once: true });
+  const done = { runs: 0, shrunk: 0 };
+  const campaigns = new Set<string>();
+
+  const resultOf = async (job: Job): Promise<Result | null> => {
+    const { campaign, bail } = job;
+    const patterns = job.patterns.map((pattern) => ({ ...pattern, path: '', test: '' }));
+    const [workers, second] = pools.map((pool) => workersOn(pool, { ...subject.tested, patterns }));
+    const auditors = campaign.audit ? second : null;
+    const runner = new ThreadRunner({ campaign, bail }, { workers, auditors, jobs, signal });
+    if ('shrink' in job) {
+      const text = await runner.shrink(job.shrink);
+      if (text !== null) done.shrunk += 1;
+      return { version: VERSION, text };
+    }
+    const summary = await runner.make(job.range);
+    done.runs += summary?.totals.runs ?? 0;
+    return summary && { version: VERSION, summary };
+  };
+  const work = async (data: unknown): Promise<Done> => {
+    const refused = problemInJob(data, identity);
+    if (refused !== undefined) {
+      note(`refused a job: ${refused}`);
+      return { refused };
+    }
+    const { profile, seed } = (data as Job).campaign;
+    const line = `works on a campaign: profile ${profile}, seed ${seed}`;
+    if (!campaigns.has(line)) say(line, { type: 'campaign', profile, seed });
+    campaigns.add(line);
+    const answer = await resultOf(data as Job).catch((error: unknown) => {
+      stop();
+      throw cannotWork(error);
+    });
+    return answer && { answer };
+  };
+  const onReady = (): void =>
+    say(`worker ${card.name} tests ${card.tests}: ${counted(jobs, 'job')}, from ${address.shown}`, {
+      ...{ type: 'worker', name: card.name, jobs, queue: address.shown },
+      ...{ version: identity.version, tests: identity.name, checksum: identity.checksum },
+    });
+
+  const queue = { address, name: queueOf(identity), patienceMs: patienceOf(typed), note };
+  try {
+    await consume({ ...queue, card, signal, onReady }, work);
+  } finally {
+    for (const pool of pools) await pool.close();
+  }
+  const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'plan')}`;
+  say(made, { type: 'summary', ...done });
+  return EXIT.interrupted;
+}
+
+function cannotWork(error: unknown): UsageError {
+  return new UsageError(
+    `this worker cannot make runs any more: ${(error as Error).message}`,
+    'its job went back to the queue; check its --adapter and its memory, and start it again',
+  );
+}

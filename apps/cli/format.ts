@@ -1,0 +1,75 @@
+// `whitewater fmt`: lays files out, in place.
+
+import { type Engine, loadEngine } from '../system/engine-loader.ts';
+import { EXIT, type ExitStatus } from '../system/exit.ts';
+import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
+import { readText } from '../system/files/read.ts';
+import { replaceFile } from '../system/files/replace.ts';
+import { breathe, type Host } from '../system/host.ts';
+import { commandName, counted } from '../../sim/view/index.ts';
+import { reporterOn } from './report/create.ts';
+
+/** Formats files in place, or lists those that are not formatted. Standard input goes to standard output. */
+export async function formatCommand(
+  paths: readonly string[],
+  onlyCheck: boolean,
+  host: Host,
+): Promise<ExitStatus> {
+  const files = await filesOrInput(paths, host);
+  const engine = await loadEngine();
+  let differing = 0;
+  let bad = 0;
+  for (const file of files) {
+    await breathe();
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    const outcome = formatFile(file, onlyCheck, engine, host);
+    if (outcome === 'bad') bad += 1;
+    if (outcome === 'differs') differing += 1;
+  }
+  if (paths.includes('-')) {
+    if (bad > 0) return EXIT.usage;
+    return onlyCheck && differing > 0 ? EXIT.failed : EXIT.ok;
+  }
+  const all = counted(files.length, 'file');
+  if (bad > 0) host.err.write(`${counted(bad, 'file')} with errors of ${all}\n`);
+  else if (onlyCheck && differing > 0) {
+    host.err.write(`${differing} of ${all} not formatted; to format: ${commandName()} fmt PATH\n`);
+  } else if (differing > 0) host.err.write(`formatted ${differing} of ${all}\n`);
+  if (bad > 0) return EXIT.usage;
+  return onlyCheck && differing > 0 ? EXIT.failed : EXIT.ok;
+}
+
+/** Paths of files that differ go to standard output, a line each. */
+function formatFile(
+  file: FoundFile,
+  onlyCheck: boolean,
+  engine: Engine,
+  host: Host,
+): 'same' | 'differs' | 'bad' {
+  const { path, shown, text } = file;
+  const read = text === undefined ? readText(path, shown) : { ok: true as const, text };
+  if (!read.ok) {
+    host.err.write(`error: ${read.problem}\n`);
+    return 'bad';
+  }
+  const formatted = engine.formatSource(file.shown, read.text);
+  if (!formatted.ok) {
+    const { diagnostics } = formatted;
+    const parsed = { path: shown, diagnostics, sources: new Map([[shown, read.text]]) };
+    reporterOn(host.err, 'text', engine).diagnosed(parsed, []);
+    return 'bad';
+  }
+  // Git may check a file out with CRLF, so the first line decides how all of them end.
+  const ending = /\r?\n/.exec(read.text)?.[0] ?? '\n';
+  const laidOut = formatted.text.replace(/\r?\n/g, ending);
+  const isSame = laidOut === read.text;
+  if (text !== undefined && !onlyCheck) {
+    // An editor puts this in the place of the file.
+    if (host.out.writeCommand === undefined) host.out.write(laidOut);
+    else host.out.writeCommand(laidOut);
+  } else if (!isSame) {
+    if (!onlyCheck) replaceFile(path, laidOut, shown);
+    host.out.write(`${shown}\n`);
+  }
+  return isSame ? 'same' : 'differs';
+}

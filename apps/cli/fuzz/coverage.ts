@@ -1,0 +1,67 @@
+// Whether a campaign came across everything it should have.
+
+import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
+import { canDoFault, isDrawnIn } from '../../../fuzz/index.ts';
+import { CORE, Coverage, EDITIONS, situationsOn, type SituationId } from '../../../sim/index.ts';
+import { grouped } from '../../../sim/view/index.ts';
+import type { Campaign } from './campaign.ts';
+import type { Totals } from './totals.ts';
+
+/** Runs from which on a campaign must have seen everything. */
+const COVERAGE_RUNS_MIN = 1_000;
+
+/** What a campaign did not come across. */
+export interface MissingCoverage {
+  readonly missing: readonly SituationId[];
+  /** Faults and operations that were never carried out. */
+  readonly missingFaults: readonly RandomFault[];
+  /** Why that is no failure, to be read after "not a failure"; null when it is one. */
+  readonly reason: string | null;
+}
+
+/** What an implementation can show and do. */
+export interface Reach {
+  readonly situations: readonly SituationId[];
+  readonly faults: readonly RandomFault[];
+}
+
+export function reachOf(about = CORE.about): Reach {
+  return {
+    situations: situationsOn(about),
+    faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault)),
+  };
+}
+
+/**
+ * A campaign must see all situations, faults and operations that its implementation can show, if it uses the profile
+ * `everything`, no option restricts its runs, and there are enough of them.
+ * A planted bug may make some of it impossible.
+ */
+export function missingIn(campaign: Campaign, totals: Totals, reach = reachOf()): MissingCoverage {
+  const { coverage, faults, runs } = totals;
+  return {
+    missing:
+      coverage === null
+        ? []
+        : Coverage.fromJSON(coverage)
+            .missing()
+            .filter((id) => reach.situations.includes(id)),
+    missingFaults: reach.faults.filter(
+      (fault) => faults[fault] === undefined && isDrawnIn(EDITIONS[campaign.edition], fault),
+    ),
+    reason: reasonOf(campaign, runs),
+  };
+}
+
+/** Whether anything never came up. */
+export function isMissing({ missing, missingFaults }: MissingCoverage): boolean {
+  return missing.length + missingFaults.length > 0;
+}
+
+function reasonOf({ profile, overrides, bug }: Campaign, runs: number): string | null {
+  const [option] = Object.keys(overrides);
+  if (profile !== 'everything') return `with the profile ${profile}`;
+  if (option !== undefined) return `with --${option}, which keeps runs from some of it`;
+  if (bug !== null) return 'with a planted bug, which may keep runs from some of it';
+  return runs < COVERAGE_RUNS_MIN ? `below ${grouped(COVERAGE_RUNS_MIN)} runs` : null;
+}

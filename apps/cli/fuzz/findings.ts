@@ -1,0 +1,145 @@
+// The scenarios in the folder of a campaign: runs those that were there, and saves, shrinks and shows new ones.
+
+import { basename } from 'node:path';
+import { BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { filesOf } from './campaign.ts';
+import type { Tools } from './conduct.ts';
+import { signaturesOf } from './examiner.ts';
+import type { BugReport } from './report.ts';
+import { failingIn, type SavedOutcome } from './saved.ts';
+import { statementsIn } from './tasks.ts';
+import type { Bug } from './totals.ts';
+
+/** What became of the plan of a failed run. */
+export interface Small {
+  readonly index: number;
+  /** The smallest scenario; null if the plan was not shrunk. */
+  readonly text: string | null;
+  /** How it fails. */
+  readonly signature: string;
+}
+
+export class Findings {
+  /** The scenario of each failure that is not known; null if it has none. */
+  readonly failures: (SavedOutcome | null)[] = [];
+  readonly smalls: Small[] = [];
+  savedFailing = 0;
+  savedUnreadable = 0;
+  private readonly tools: Tools;
+  /** A file that shows a bug, by the signature of its failure. */
+  private readonly savedAs = new Map<string, string>();
+
+  constructor(tools: Tools) {
+    this.tools = tools;
+  }
+
+  /** A bug that an earlier campaign has saved needs no search. */
+  async runEarlier(names: readonly string[]): Promise<void> {
+    const { campaign, examiner, folder, host, reporter } = this.tools;
+    for (const name of names) {
+      if (host.interrupted.aborted) return;
+      if (!folder.has(name)) continue;
+      const file = folder.shownFile(name);
+      const run = await examiner.run(file);
+      const outcomes: SavedOutcome[] = [];
+      for (const each of run.kind === 'ran' ? run.outcomes : [])
+        outcomes.push(await examiner.withPage(each));
+      reporter.saved(file, run.kind === 'ran' ? { ...run, outcomes } : run);
+      if (run.kind === 'unreadable') this.savedUnreadable += 1;
+      const failing = failingIn(run);
+      if (failing.length > 0) this.savedFailing += 1;
+      this.failures.push(...failing);
+      for (const signature of signaturesOf(run, campaign)) {
+        if (!this.savedAs.has(signature)) this.savedAs.set(signature, file);
+      }
+    }
+  }
+
+  /** Saves, shrinks and shows every bug, and removes no `earlier` file. Returns how many bugs there are. */
+  async show(bugs: readonly Bug[], earlier: readonly string[]): Promise<number> {
+    const { examiner, folder, reporter } = this.tools;
+    await this.saveAll(bugs.filter(({ signature }) => !this.savedAs.has(signature)));
+    const reports: BugReport[] = [];
+    for (const bug of bugs) reports.push(await this.reportOf(bug));
+    this.smalls.push(
+      ...reports.map(({ smallest: { index }, shrunk, signature }) => {
+        return { index, signature, text: folder.textOf(shrunk) };
+      }),
+    );
+    const kept = this.distinct(reports);
+    const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
+    // A plan may fail in another way than its shrunk form, and stays with it all the same.
+    const isEarlier = (file: string): boolean => earlier.includes(basename(file));
+    for (const files of reports.map(filesIn)) {
+      if (files.some(isEarlier)) continue;
+      for (const file of files) if (!needed.has(file)) folder.remove(basename(file));
+    }
+    for (const report of kept) {
+      const { outcome, known } = report;
+      if (known === null) this.failures.push(outcome);
+      if (known !== null) reporter.bug({ ...report, plan: null, shrunk: null, outcome: null });
+      else reporter.bug({ ...report, outcome: outcome && (await examiner.withPage(outcome)) });
+    }
+    return kept.length;
+  }
+
+  private async saveAll(bugs: readonly Bug[]): Promise<void> {
+    const { campaign, folder, host, options, reporter, runner } = this.tools;
+    const plans = bugs.flatMap(({ smallest }) => {
+      const { plan: text, property, index } = smallest;
+      return text === null ? [] : [{ text, property, index, names: filesOf(smallest, campaign) }];
+    });
+    for (const { text, names } of plans) folder.keep(names.plan, text);
+    // Without a property, the implementation did not answer, and each candidate would wait as long.
+    const open = plans.filter(
+      ({ names, property }) => !folder.has(names.shrunk) && property !== 'stalled',
+    );
+    if (options.shrink === false || open.length === 0 || host.interrupted.aborted) return;
+    reporter.shrinking(open.length);
+    const shrink = async ({ text, names, index }: (typeof plans)[number]): Promise<void> => {
+      if (host.interrupted.aborted) return;
+      const shrunk = await runner.shrink({ text, runs: options.shrinkRuns ?? BUDGET_RUNS }, index);
+      if (shrunk !== null) folder.keep(names.shrunk, shrunk);
+    };
+    await Promise.all(open.map(shrink));
+  }
+
+  /** How a bug looks once it is small. */
+  private async reportOf(bug: Bug): Promise<BugReport> {
+    const { campaign, examiner, folder, host } = this.tools;
+    const { signature, runs, smallest } = bug;
+    const names = filesOf(smallest, campaign);
+    const [plan, shrunk] = [names.plan, names.shrunk].map((name) =>
+      folder.has(name) ? folder.shownFile(name) : null,
+    ) as [string | null, string | null];
+    const report = { signature, runs, smallest, plan, shrunk, known: null, outcome: null };
+    const known = this.savedAs.get(signature);
+    if (known !== undefined) return { ...report, plan: null, shrunk: null, known };
+    const file = shrunk ?? plan;
+    if (file === null || host.interrupted.aborted) return report;
+    const small = await examiner.examine(file, bug);
+    return { ...report, ...small, known: this.savedAs.get(small.signature) ?? null };
+  }
+
+  /**
+   * Bugs that looked like several may fail in the same way once they are small. Of those the smallest is kept, with the
+   * runs of all.
+   */
+  private distinct(reports: readonly BugReport[]): BugReport[] {
+    const sized = reports.map((report) => {
+      const text = this.tools.folder.textOf(report.shrunk ?? report.plan) ?? '';
+      return { report, size: statementsIn(text) || Infinity };
+    });
+    const kept = new Map<string, BugReport>();
+    for (const { report } of sized.sort((a, b) => (a.size < b.size ? -1 : 1))) {
+      const { signature, runs } = report;
+      const same = kept.get(signature);
+      kept.set(signature, same === undefined ? report : { ...same, runs: same.runs + runs });
+    }
+    return [...kept.values()].sort((a, b) => a.smallest.index - b.smallest.index);
+  }
+}
+
+function filesIn({ plan, shrunk }: BugReport): string[] {
+  return [plan, shrunk].flatMap((file) => file ?? []);
+}

@@ -1,0 +1,88 @@
+// `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
+
+import { randomUUID } from 'node:crypto';
+import { engineOf } from '../../system/engine-loader.ts';
+import { type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { packageVersion } from '../../system/version.ts';
+import { commandName, counted, grouped, printable } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import type { Fleet } from '../fleet/attach.ts';
+import { type Campaign, CampaignFolder } from './campaign.ts';
+import { conduct } from './conduct.ts';
+import { localExaminer } from './examiner.ts';
+import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './options.ts';
+import type { Progress } from './progress-file.ts';
+import { campaignReporter } from './reporters.ts';
+import { loadSubject } from './subject.ts';
+import { ThreadRunner } from './thread-runner.ts';
+import { isBrief } from './useful-jobs.ts';
+import { type Setup, spareWorker, THREADS } from './workers.ts';
+
+/** Runs a campaign, or goes on with one that was interrupted. */
+export async function fuzzCommand(
+  typed: TypedFuzzOptions,
+  host: Host,
+  setup: Setup = THREADS,
+): Promise<ExitStatus> {
+  // The edition is only that of the runs. Saved failures keep their own.
+  const { edition, ...options } = readFuzzOptions(typed);
+  const { seed, profile, overrides, coverage = false, bail = false, jobs, shard, queue } = options;
+  const audit = options.checkDeterminism ?? false;
+  const subject = await loadSubject(options, host, setup);
+  const { modules, tested } = subject;
+  const settings = { seed, profile, overrides, coverage, audit, ...subject.names };
+  const share = shard && { ...shard, runs: options.runs };
+  const folder = new CampaignFolder(options.out, host.folder, settings, share);
+  const loaded = folder.load({ edition, fresh: options.fresh });
+  const { instance = randomUUID() } = loaded;
+  const before = queue === undefined ? loaded : { ...loaded, instance };
+  const campaign: Campaign = { version: packageVersion(), edition: before.edition, ...settings };
+  const warnings = options.fresh ? [] : folder.warnings();
+  for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
+  refuseFewer(before, options);
+  const command = typedLine(`${commandName()} fuzz`, {
+    ...typed,
+    seed,
+    queue: queue?.again,
+    fresh: undefined,
+    cause: typed.cause === false ? false : undefined,
+    shrink: typed.shrink === false ? false : undefined,
+  });
+  const reporter = campaignReporter(options, engineOf(modules), host);
+  const signal = host.interrupted;
+  const workers = queue
+    ? spareWorker(setup, tested, signal)
+    : setup.openWorkers(jobs, tested, signal, isBrief(options));
+  const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
+  let fleet: Fleet | undefined;
+  try {
+    const examiner = await localExaminer(subject, { campaign, options, workers, host });
+    const tools = { campaign, options, host, folder, reporter, examiner, command };
+    // Loaded only now, so that a plain campaign starts without them.
+    fleet =
+      queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));
+    const saveShard =
+      shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
+    const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
+    const runner = fleet?.runner ?? new ThreadRunner({ campaign, bail }, threads);
+    reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
+    fleet?.greet();
+    return await conduct({ ...tools, runner, journal: folder, saveShard }, before);
+  } finally {
+    modules.raft?.end();
+    await fleet?.close();
+    await workers.close();
+    await auditors?.close();
+  }
+}
+
+/** Runs that were made are not taken back. */
+function refuseFewer({ totals: { runs } }: Progress, { runs: limit, out }: FuzzOptions): void {
+  if (runs <= limit) return;
+  throw new UsageError(
+    `${counted(runs, 'run')} of this campaign were made already, which is more than ${grouped(limit)}`,
+    `to go on with it, type --runs ${runs} or more; to start again, add --fresh`,
+    `or name another folder than ${out} with --out`,
+  );
+}

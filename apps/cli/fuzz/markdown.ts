@@ -1,0 +1,67 @@
+// A campaign for the summary of a job: at most 15 lines of Markdown about its first bug, and a folded account.
+
+import { EXIT } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { counted, grouped } from '../../../sim/view/index.ts';
+import { accountSection, alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
+import type { BugReport, CampaignReporter } from './report.ts';
+import { failingIn } from './saved.ts';
+
+/** Markdown on the output, written at the end. */
+export function markdownReporter(_engine: unknown, { out }: Host): CampaignReporter {
+  const bugs: BugReport[] = [];
+  const failing: string[] = [];
+  const nothing = (): void => undefined;
+  return {
+    begin: nothing,
+    saved: (file, run) => {
+      if (run.kind === 'unreadable' || failingIn(run).length > 0) failing.push(file);
+    },
+    failed: nothing,
+    differed: (ticket, { difference }) => failing.push(`${ticket}: ${difference.message}`),
+    shrinking: nothing,
+    bug: (report) => bugs.push(report),
+    coverage: nothing,
+    end: (summary) => {
+      const { campaign, totals, interrupted, status } = summary;
+      const { skipped, accepted, continued } = totals;
+      const isClean = bugs.length + failing.length === 0;
+      const { implementation } = campaign;
+      const on = implementation === undefined ? '' : ` on ${escaped(implementation)}`;
+      const made = `${counted(totals.runs - (isClean ? skipped + accepted + continued : 0), 'random run')}${on}`;
+      const runs = `${made}${interrupted ? ', interrupted' : ''}`;
+      const [first, ...others] = bugs;
+      const names = others.map(({ shrunk, plan, known, smallest }) => {
+        return shrunk ?? plan ?? known ?? smallest.ticket;
+      });
+      const found = `${counted(bugs.length, 'bug')} found in ${runs}`;
+      const title = [
+        isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
+        ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
+        ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
+        ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
+      ].join(', ');
+      out.write(
+        markdown([
+          `### ${title}`,
+          ...(first === undefined ? [] : linesOf(first)),
+          ...alsoLine([...new Set([...names, ...failing])]),
+          ...accountSection(summary),
+        ]),
+      );
+    },
+  };
+}
+
+/** Without an outcome, because its run did not come back or a merge cannot repeat it, a bug has only its message. */
+function linesOf({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
+  if (outcome !== null) return storyOf(outcome);
+  const { property, message, ticket } = smallest;
+  const file = shrunk ?? plan ?? known;
+  return [
+    '',
+    `**${escaped(property)}**: ${escaped(message)}`,
+    ...(file === null ? [] : [`- scenario: ${escaped(file)}`]),
+    `- ticket: ${escaped(ticket)}`,
+  ];
+}

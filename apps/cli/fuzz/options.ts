@@ -1,0 +1,125 @@
+// What `fuzz` can be asked for.
+
+import { availableParallelism } from 'node:os';
+import {
+  currentName,
+  RANDOM_PROFILES,
+  type RandomProfile,
+  suggestion,
+} from '../../../dsl/index.ts';
+import {
+  isProfile,
+  isTicketSeed,
+  NUMBER_OVERRIDES,
+  type NumberOverride,
+  type Overrides,
+} from '../../../fuzz/index.ts';
+import type { EngineOptions } from '../../system/engine-loader.ts';
+import { UsageError } from '../../system/exit.ts';
+import type { Address } from '../../system/queue/address.ts';
+import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
+import type { CampaignReporterName } from '../run/options.ts';
+import { drawnSeed } from '../run/seed.ts';
+import { rangeOf, readShard, type Shard } from '../shards/share.ts';
+import type { Range } from './summary.ts';
+
+/** Options as they come from the command line. */
+export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, EngineOptions {
+  readonly profile: string;
+  readonly seed: string;
+  readonly runs?: number | undefined;
+  readonly minutes?: number | undefined;
+  readonly seconds?: number | undefined;
+  readonly jobs?: number | undefined;
+  readonly out: string;
+  readonly html?: string | undefined;
+  readonly coverage?: boolean | undefined;
+  readonly json?: boolean | undefined;
+  readonly reporter?: CampaignReporterName | undefined;
+  /** False for `--no-shrink`. */
+  readonly shrink?: boolean | undefined;
+  readonly shrinkRuns?: number | undefined;
+  readonly bail?: boolean | undefined;
+  readonly fresh?: boolean | undefined;
+  readonly checkDeterminism?: boolean | undefined;
+  readonly shard?: string | undefined;
+}
+
+type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined } & {
+  readonly pace?: 'steady' | 'stepwise' | undefined;
+  readonly unrestricted?: boolean | undefined;
+};
+
+/** The options, with values for those that were left out. */
+export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
+  /** Whether `seed` was drawn for this campaign. */
+  readonly isDrawn: boolean;
+  readonly profile: RandomProfile;
+  readonly overrides: Overrides;
+  /** Infinity if only time ends the campaign. */
+  readonly runs: number;
+  readonly shard: Shard | undefined;
+  readonly queue: Address | undefined;
+  /** The runs that this command counts: all, or those of its shard. */
+  readonly range: Range;
+  /** Milliseconds for the runs. Infinity if only their number ends the campaign. */
+  readonly timeMs: number;
+  readonly jobs: number;
+}
+
+const RUNS_DEFAULT = 1_000;
+const SEED_LENGTH_MAX = 50;
+
+/** Adds what was left out, and draws the seed for `random`. Throws a `UsageError`. */
+export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
+  const { minutes = Infinity, seconds = minutes * 60 } = typed;
+  const runs = typed.runs ?? (seconds === Infinity ? RUNS_DEFAULT : Infinity);
+  const shard = readShard(typed, runs);
+  return {
+    ...typed,
+    ...campaignSeed(typed.seed),
+    profile: profileOf(typed.profile),
+    overrides: overridesOf(typed),
+    runs,
+    shard,
+    queue: readQueue(typed),
+    range: shard === undefined ? { from: 0, to: runs } : rangeOf(shard, runs),
+    timeMs: seconds * 1_000,
+    jobs: typed.jobs ?? availableParallelism(),
+  };
+}
+
+function campaignSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
+  const drawn = drawnSeed(typed);
+  if (isTicketSeed(drawn.seed) && drawn.seed.length <= SEED_LENGTH_MAX) return drawn;
+  throw new UsageError(
+    `${JSON.stringify(typed)} cannot be the seed of a campaign`,
+    `tickets carry it: use letters, digits, ., _ and -, at most ${SEED_LENGTH_MAX} of them`,
+  );
+}
+
+function profileOf(typed: string): RandomProfile {
+  const word = currentName(typed.toLowerCase());
+  if (isProfile(word)) return word;
+  const hint = suggestion(word, [...RANDOM_PROFILES]);
+  throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);
+}
+
+function overridesOf(typed: TypedOverrides): Overrides {
+  const overrides: { -readonly [Name in keyof Overrides]: Overrides[Name] } = {};
+  for (const [name, { min, max }] of NUMBER_OVERRIDES) {
+    const given = typed[name];
+    if (given === undefined) continue;
+    const number = /^\d{1,10}$/.test(given) ? Number(given) : NaN;
+    if (!(number >= min && number <= max)) {
+      throw new UsageError(
+        `--${name} ${given} is not possible`,
+        `--${name} takes a whole number from ${min} to ${max}`,
+      );
+    }
+    overrides[name] = number;
+  }
+  if (typed.pace !== undefined) overrides.pace = typed.pace;
+  if (typed.unrestricted === true) overrides.unrestricted = true;
+  return overrides;
+}

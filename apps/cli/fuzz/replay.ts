@@ -1,0 +1,147 @@
+// `whitewater replay`: the run of a ticket once more, with its trace, and written down if that is wanted.
+
+import { resolve } from 'node:path';
+import { callSaver } from '../../system/adapter/calls.ts';
+import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
+import {
+  type Engine,
+  type EngineOptions,
+  engineOf,
+  loadModules,
+} from '../../system/engine-loader.ts';
+import { executeTest, explainTest } from '../../system/execute.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { asScenario } from '../../system/page/carry.ts';
+import { pageKeeper } from '../../system/page/keep.ts';
+import { createProgress } from '../../system/progress.ts';
+import {
+  commandName,
+  grouped,
+  printable,
+  quoted,
+  type Tested,
+  testedIn,
+  testedOptions,
+} from '../../../sim/view/index.ts';
+import { accountLines } from '../report/account.ts';
+import { openFile, reporterOn } from '../report/create.ts';
+import type { TestOutcome } from '../report/reporter.ts';
+import type { TraceOptions } from '../run/options.ts';
+import { Tally } from '../run/tally.ts';
+import { Tracing } from '../run/tracing.ts';
+import { openTicket } from '../ticket.ts';
+import { savedRun } from './saved-run.ts';
+import { statementsIn } from './tasks.ts';
+
+/** Options as they come from the command line. */
+export interface TypedReplayOptions extends TraceOptions, EngineOptions {
+  readonly html?: string | undefined;
+  readonly save?: string | undefined;
+  readonly replOnFailure?: boolean | undefined;
+  readonly json?: boolean | undefined;
+}
+
+/** Makes the run of a ticket. */
+export async function replayCommand(
+  ticket: string,
+  typed: TypedReplayOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const target =
+    typed.save === undefined
+      ? null
+      : targetPath(typed.save, { option: '--save', folder: host.folder, ownOnly: true });
+  const saveCalls = callSaver(typed, host);
+  beginStderrFile(typed, host.folder);
+  const modules = await loadModules(typed, host.folder);
+  const { spec, warnings } = openTicket(ticket, typed, modules, host);
+  const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
+  const { test } = run;
+  const random = modules.createRandomPort(spec.overrides);
+  const engine: Engine = { ...engineOf(modules, random), start: () => run };
+  const keepPage = await pageKeeper(typed, engineOf(modules), host);
+  const reporterName = typed.json === true ? 'json' : 'text';
+  const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
+  const { implementation } = engine;
+  reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
+  const traced = typed.traceOut === undefined ? undefined : openFile(typed.traceOut, host);
+  const tracing = new Tracing(test, typed, reporter, traced?.output);
+  const settings = { seed: spec.seed, trace: true };
+  const result = await executeTest(
+    engine,
+    test,
+    settings,
+    host.interrupted,
+    tracing.listener(host),
+  );
+  const replay = {
+    file: test.file,
+    seed: null,
+    line: null,
+    name: null,
+    ticket: ticket.trim(),
+    tested: typed,
+  };
+  const progress = await createProgress(host);
+  const known = modules.known?.match(result);
+  const { interrupted } = host;
+  const plan = (): string => run.planText([`ticket ${ticket.trim()}`]);
+  const isNews = result.failure !== undefined && known?.isAccepted !== true;
+  const saved = isNews
+    ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, progress)
+    : undefined;
+  // A trace file has the text of the random run, so its failure names the lines of that.
+  const own =
+    isNews && (saved === undefined || traced !== undefined)
+      ? await explainTest(engine, test, result, interrupted, progress)
+      : result;
+  const outcome: TestOutcome = {
+    warnings,
+    known,
+    result: saved?.result ?? own,
+    sources: (saved?.test ?? test).sources,
+    path: tracing.path,
+    replay,
+  };
+  progress.hide();
+  tracing.end(own, replay, engine);
+  traced?.close();
+  const tally = new Tally(host);
+  tally.count(outcome);
+  if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
+  else {
+    const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
+    reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
+  }
+  if (typed.save !== undefined && target !== null && !interrupted.aborted) {
+    const text = plan();
+    replaceFile(target, text, typed.save);
+    if (typed.json === true) {
+      writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(text) });
+    } else host.out.write(`${savedLines(typed.save, text, typed)}\n`);
+  }
+  await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
+  const stale = accountLines({ gaps: [], knownFindings: modules.known?.summary({}) });
+  for (const line of stale) host.err.write(`${printable(line)}\n`);
+  if (result.skipped !== undefined)
+    throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
+  const { status } = tally.summary(1, interrupted.aborted);
+  if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
+  const { openPrompt } = await import('../repl/repl.ts');
+  const text = plan();
+  const file = { path: resolve(host.folder, 'ticket.raft'), shown: 'ticket.raft' };
+  const opening = { file, text, test: 0, isKnown: true };
+  const opened = await openPrompt(opening, { ...testedIn(typed), seed: spec.seed }, host);
+  return opened === EXIT.interrupted ? opened : status;
+}
+
+function savedLines(file: string, plan: string, tested: Tested): string {
+  return [
+    `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to make it small:`,
+    `  ${commandName()} run ${quoted(file)}${testedOptions(tested)}`,
+    `  ${commandName()} shrink ${quoted(file)}${testedOptions(tested)}`,
+  ].join('\n');
+}

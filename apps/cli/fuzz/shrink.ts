@@ -1,0 +1,219 @@
+// `whitewater shrink`: makes any failing test small.
+
+import { resolve } from 'node:path';
+import type { TestCase } from '../../../dsl/index.ts';
+import { BUDGET_RUNS, type Shrinker } from '../../../fuzz/index.ts';
+import { engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { theFile } from '../../system/files/collect.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { breathe, type Host, writeJson } from '../../system/host.ts';
+import { createProgress } from '../../system/progress.ts';
+import {
+  commandName,
+  counted,
+  grouped,
+  quoted,
+  type Tested,
+  testedIn,
+} from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import { scenarioLines } from '../report/shrunk.ts';
+import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
+import { drawnSeed } from '../run/seed.ts';
+import { statementsIn } from './tasks.ts';
+
+/** Options as they come from the command line. */
+export interface TypedShrinkOptions extends Tested {
+  readonly out?: string | undefined;
+  readonly runs?: number | undefined;
+  readonly seed: string;
+  readonly json?: boolean | undefined;
+}
+
+/** Candidates between two looks at signals. */
+const PORTION_RUNS = 5;
+/** Ticks between two looks at signals while the test itself runs. */
+const PORTION_TICKS = 2_000;
+const RUNS_MAX = 1_000_000_000;
+
+/** Shrinks the test of a file that the path names. What is interrupted keeps the best so far. */
+export async function shrinkCommand(
+  path: string,
+  typed: TypedShrinkOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const budgetRuns = typed.runs ?? BUDGET_RUNS;
+  const { seed } = drawnSeed(typed.seed);
+  const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
+  const file = await theFile(path, host.folder);
+  const out = typed.out ?? `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
+  const target = targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
+  if (target === resolve(host.folder, file.path)) {
+    throw new UsageError(
+      `--out ${out} is the file that is to be shrunk`,
+      'give another file, so that what it says is not lost',
+    );
+  }
+  const loaded = loadTests(engineOf(modules), file, host);
+  const test = theTest(loaded);
+  const shrunk = await shrinkTest(test, { modules, seed, host }, budgetRuns);
+  if (shrunk === undefined) {
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    throw nothingToShrink(file.shown);
+  }
+  const { shrinker, before } = shrunk;
+  const { text } = shrinker.best;
+  replaceFile(target, text, out);
+  report({ file: file.shown, out, before, text, shrinker, budgetRuns }, typed, host);
+  return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
+}
+
+/** Shrinks a test that had `before` statements. Undefined if it does not fail, or was interrupted before it did. */
+export async function shrinkTest(
+  test: TestCase,
+  circumstances: Circumstances,
+  budgetRuns = BUDGET_RUNS,
+): Promise<Pick<Shrunk, 'shrinker' | 'before'> | undefined> {
+  const { modules, seed, host } = circumstances;
+  const subject = await subjectOf(test, circumstances);
+  if (subject === undefined) return undefined;
+  const options = { budgetRuns, seed, raft: modules.raft, test: subject.place };
+  const shrinker = new modules.Shrinker(modules, subject.text, options);
+  if (!shrinker.fails) return undefined;
+  await shrink(shrinker, budgetRuns, host);
+  return { shrinker, before: subject.statements };
+}
+
+function theTest(loaded: LoadedFile): TestCase {
+  const tests = pickTests(loaded);
+  const [test] = tests;
+  if (test !== undefined && tests.length === 1) return test;
+  const { file } = loaded;
+  const lines = [...new Set(tests.map(({ line }) => line))];
+  const hint =
+    lines.length > 1
+      ? `say which by its line: ${lines.map((line) => `${file.shown}:${line}`).join(', ')}`
+      : 'take its `for` line out, and write one of the values in its place';
+  throw new UsageError(`${file.shown} has ${tests.length} tests there`, hint);
+}
+
+/** What the shrinker is given. */
+interface Subject {
+  readonly text: string;
+  /** Place of the test in the text. */
+  readonly place: number;
+  readonly statements: number;
+}
+
+/** A run that is about to be shrunk. */
+interface Circumstances {
+  readonly modules: Modules;
+  readonly seed: string;
+  readonly host: Host;
+}
+
+/**
+ * The test as a text that needs no other file and no generator: its own, or what it did, written down. Undefined
+ * when it was interrupted or does not fail.
+ */
+async function subjectOf(
+  test: TestCase,
+  { modules, seed, host }: Circumstances,
+): Promise<Subject | undefined> {
+  const random = modules.createRandomPort();
+  const { raft } = modules;
+  const options = { seed, random, raft, record: true, ignoreExpectedViolation: true };
+  const run = new modules.TestRun(test, options);
+  while (!run.advance(PORTION_TICKS)) {
+    await breathe();
+    if (host.interrupted.aborted) return undefined;
+  }
+  if (run.result().failure === undefined) return undefined;
+  const recorded = modules.recordingText(test, run.recording, { withoutExpectation: true });
+  // Counted as `replay --save` counts what it saves; a seed that was not written is no line of the test.
+  const hasSeed = test.seed !== null || !/^seed /m.test(recorded);
+  const statements = statementsIn(recorded) - (hasSeed ? 0 : 1);
+  const text = test.sources.get(test.file) ?? '';
+  const isWhole =
+    test.sources.size === 1 && !modules.explores(test) && !/\brun\s+random\b/i.test(text);
+  return isWhole
+    ? { text, place: test.index, statements }
+    : { text: recorded, place: 0, statements };
+}
+
+function nothingToShrink(file: string): UsageError {
+  return new UsageError(
+    `${file} does not fail: there is nothing to shrink`,
+    `see what it does: ${commandName()} run ${quoted(file)} --trace`,
+  );
+}
+
+async function shrink(shrinker: Shrinker, budgetRuns: number, host: Host): Promise<void> {
+  const progress = await createProgress(host);
+  while (!host.interrupted.aborted && !shrinker.advance(PORTION_RUNS)) {
+    const { phase, runs, statements } = shrinker.progress;
+    progress.update(runs / budgetRuns, () => {
+      return `${phase}: ${counted(statements, 'statement')} after ${counted(runs, 'run')}`;
+    });
+    await breathe();
+  }
+  progress.hide();
+}
+
+/** What came of it. */
+interface Shrunk {
+  readonly file: string;
+  readonly out: string;
+  /** Statements that the test carried out. */
+  readonly before: number;
+  readonly text: string;
+  readonly shrinker: Shrinker;
+  readonly budgetRuns: number;
+}
+
+function report(
+  { file, out, before, text, shrinker, budgetRuns }: Shrunk,
+  typed: TypedShrinkOptions,
+  host: Host,
+): void {
+  const { isCut } = shrinker;
+  const { runs } = shrinker.progress;
+  const after = statementsIn(text);
+  const interrupted = host.interrupted.aborted;
+  if (typed.json === true) {
+    const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
+    return writeJson(host.out, object);
+  }
+  const spent = `in ${counted(runs, 'run')}`;
+  const change =
+    after < before
+      ? `${counted(before, 'statement')} became ${grouped(after)}, ${spent}`
+      : `nothing smaller than ${counted(before, 'statement')} found yet, ${spent}`;
+  host.out.write(
+    [
+      `${file}: ${change}`,
+      ...(isCut ? [budgetLine(file, budgetRuns, typed)] : []),
+      '',
+      ...scenarioLines(text),
+      '',
+      `${interrupted ? 'interrupted; the best so far, in' : 'saved as'} ${out}:`,
+      `  ${typedLine(`${commandName()} run ${quoted(out)}`, { seed: seedOf(typed), ...testedIn(typed) })}`,
+      '',
+    ].join('\n'),
+  );
+}
+
+/** A command that may find more. */
+function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions): string {
+  const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
+  const options = { runs, seed: seedOf(typed), out: typed.out, ...testedIn(typed) };
+  const more = typedLine(`${commandName()} shrink ${quoted(file)}`, options);
+  return `the runs ended before it was known that every line is needed; for more: ${more}`;
+}
+
+/** The seed for a command to type, unless it is the default. */
+function seedOf({ seed }: TypedShrinkOptions): string | undefined {
+  return seed === '1' ? undefined : seed;
+}

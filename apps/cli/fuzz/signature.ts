@@ -1,0 +1,32 @@
+// Which failures are taken for one bug: what broke, in the same words, whatever nodes, values and numbers they name.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { findingName, findProperty } from '../../../sim/index.ts';
+import { isSpecific } from '../../system/known/match.ts';
+import type { Campaign } from './campaign.ts';
+
+/** Id of the property that broke; the verdict when none did. */
+export function brokenBy({ failure, verdict }: TestResult): string {
+  const property = failure?.property;
+  return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
+}
+
+/** With a list of known findings, failures are told apart as the list does it, so that each group is one case. */
+export function signatureIn({ known }: Campaign, result: TestResult): string {
+  const { finding, message = result.verdict } = result.failure ?? {};
+  if (known !== undefined && finding !== undefined && isSpecific(finding))
+    return findingName(finding);
+  return signatureOf(brokenBy(result), message);
+}
+
+/** The same text for failures that only differ in nodes, clients, values and numbers. */
+export function signatureOf(property: string, message: string): string {
+  const words = message
+    // The check of an isolated quorum finds the same bugs as the random run before it.
+    .replace(/^when [^,]*(?:, [^,]*)* recovers? alone, /, '')
+    .replace(/\{[\d ]*\}(?: to \{[\d ]*\})?(?: with learners? \d+(?:(?:, | and | )\d+)*)?/g, '{N}')
+    .replace(/"[^"]*"|\bv\d+x?\b|\bnil\b/g, 'VALUE')
+    .replace(/\b([nc])\d+(?:(?:, | and )\1\d+)*/g, '$1N')
+    .replace(/\d+(?:,\d{3})*/g, 'N');
+  return `${property}: ${words}`;
+}

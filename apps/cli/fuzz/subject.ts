@@ -1,0 +1,76 @@
+// What a campaign tests: the implementation that ships, a planted bug or an adapter, with a list of known findings.
+
+import { basename, resolve } from 'node:path';
+import { nameOf } from '../../../sim/index.ts';
+import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
+import { loadPlanting } from '../../system/clone.ts';
+import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
+import type { Host } from '../../system/host.ts';
+import { packageVersion } from '../../system/version.ts';
+import { printable, testedIn } from '../../../sim/view/index.ts';
+import type { Campaign } from './campaign.ts';
+import { checksumOf } from './progress-file.ts';
+import type { Setup } from './workers.ts';
+
+export interface Subject {
+  readonly modules: Modules;
+  /** For threads. */
+  readonly tested: EngineOptions;
+  /** Its part of a campaign. */
+  readonly names: Pick<Campaign, 'bug' | 'implementation' | 'known'>;
+}
+
+/** Errors: a `UsageError` if the adapter, the bug or the list does not work. */
+export async function loadSubject(
+  options: EngineOptions,
+  host: Host,
+  setup: Pick<Setup, 'loadModules'>,
+): Promise<Subject> {
+  const bug = options.bug === undefined ? null : resolve(host.folder, options.bug);
+  const stderrOut = beginStderrFile(options, host.folder);
+  const given = { stderrOut, ...testedIn(options), bug: bug ?? undefined, cause: options.cause };
+  if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
+  const modules = await setup.loadModules(
+    { ...given, updateKnown: options.updateKnown },
+    host.folder,
+  );
+  const { patterns, raft } = modules;
+  // It was only asked what it is: the threads have their own.
+  raft?.end();
+  const names = {
+    bug,
+    ...(raft && { implementation: nameOf(raft.about) }),
+    ...(patterns && { known: checksumOf(patterns.map(({ path: _path, ...rest }) => rest)) }),
+  };
+  return { modules, tested: { ...given, patterns }, names };
+}
+
+/** What two machines must have in common to make the same runs. It has no path, and names no program. */
+export interface Identity {
+  /** That of Whitewater. */
+  readonly version: string;
+  /** For people. */
+  readonly name: string;
+  /** A checksum of all that the adapter declares, or of the bug's edits. */
+  readonly checksum: string;
+}
+
+export async function identityOf({ modules, names }: Subject): Promise<Identity> {
+  const { bug, implementation } = names;
+  const edits = bug === null ? null : (await loadPlanting()).loadBug(bug).edits;
+  const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
+  const checksum = checksumOf([name, modules.raft?.about ?? null, edits], (_key, value) =>
+    value instanceof Set ? [...(value as Set<string>)].sort() : value,
+  );
+  return { version: packageVersion(), name, checksum };
+}
+
+/** Such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
+export function identityText({ version, name, checksum }: Identity): string {
+  return `${name} (${checksum}) with Whitewater ${version}`;
+}
+
+/** A campaign for other machines, on which the folder of a bug has another path. */
+export function portable(campaign: Campaign): Campaign {
+  return { ...campaign, bug: campaign.bug === null ? null : basename(campaign.bug) };
+}

@@ -1,0 +1,203 @@
+// What the threads of a campaign do: make runs, run tests of saved scenarios, and shrink plans.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { nameOf, type TraceEvent } from '../../../sim/index.ts';
+import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
+import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
+import { type KnownPattern, matchOf } from '../../system/known/match.ts';
+import type { Pulse } from '../../system/workers/index.ts';
+import { countedGaps } from '../report/account.ts';
+import { type Campaign, specOf, ticketIn } from './campaign.ts';
+import { brokenBy, signatureIn } from './signature.ts';
+import type { Range, Search } from './summary.ts';
+import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
+
+export type BatchOrder = Search & Range;
+
+/** What a batch came to, and the hash of each run in order, to compare. */
+export interface Batch {
+  readonly totals: Totals;
+  readonly hashes: readonly string[];
+  /** Whether it gave up on an implementation that does not answer. */
+  readonly isSilent?: boolean;
+}
+
+/** A test of a file. Plain data. */
+export interface TestOrder {
+  readonly path: string;
+  /** The file's text and that of everything it uses, by path. */
+  readonly sources: ReadonlyMap<string, string>;
+  /** Which of the file's tests. */
+  readonly index: number;
+  /** For tests without a `seed` line. */
+  readonly seed: string;
+  /** Whether the result has all events. Otherwise it has those that led to a failure. */
+  readonly trace: boolean;
+}
+
+/** What is shrunk. */
+export interface ShrinkOrder {
+  /** A failing scenario with one test. */
+  readonly text: string;
+  /** Runs to spend on it, about. */
+  readonly runs: number;
+}
+
+/** The tasks by name. Each answers null when it was stopped before it was done. */
+export const TASKS = { batch, repeat, trace, test, shrink };
+
+/** Ticks and candidates between two signs of life. */
+const SLICE_TICKS = 2_000;
+const SLICE_CANDIDATES = 20;
+
+function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null {
+  const { campaign, from, to, bail } = order;
+  // A worker on a queue lives long, and its adapter may be built anew.
+  const name = modules.raft && nameOf(modules.raft.about);
+  if (name !== campaign.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
+  const hashes: string[] = [];
+  let totals = NOTHING;
+  let silent = 0;
+  for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
+    const run = new modules.RandomRun(specOf(campaign, index), {
+      coverage: campaign.coverage,
+      raft: modules.raft,
+    });
+    if (!finish(run, pulse)) return null;
+    totals = sumOf(totals, totalsOf(campaign, index, run, modules.patterns));
+    const result = run.result();
+    hashes.push(result.hash);
+    silent = isSilent(result) ? silent + 1 : 0;
+    if (silent === SILENT_RUNS_MAX) return { totals, hashes, isSilent: true };
+  }
+  return { totals, hashes };
+}
+
+/** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
+function repeat(modules: Modules, order: BatchOrder, pulse: Pulse): readonly string[] | null {
+  const hashes: string[] = [];
+  for (let index = order.to - 1; index >= order.from; index -= 1) {
+    const run = trace(modules, { campaign: order.campaign, index }, pulse);
+    if (run === null) return null;
+    hashes.unshift(run.hash);
+  }
+  return hashes;
+}
+
+function trace(
+  modules: Modules,
+  { campaign, index }: { readonly campaign: Campaign; readonly index: number },
+  pulse: Pulse,
+): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
+  const options = { coverage: campaign.coverage, trace: true, raft: modules.raft };
+  const run = new modules.RandomRun(specOf(campaign, index), options);
+  if (!finish(run, pulse)) return null;
+  const { hash, verdict, ticks, trace: events = [] } = run.result();
+  return { hash, verdict, ticks, trace: events };
+}
+
+/** Runs a test as the command `run` does. */
+async function test(modules: Modules, order: TestOrder, pulse: Pulse): Promise<TestResult | null> {
+  const { path, sources, index, seed, trace: isTraced } = order;
+  const engine = engineOf(modules);
+  const files = { read: (name: string) => sources.get(name) };
+  const found = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
+  if (found === undefined) throw new Error(`${path} has no test ${index} in a thread`);
+  const stopping = new AbortController();
+  const progress = (): void => {
+    pulse.beat();
+    if (pulse.isStopped) stopping.abort();
+  };
+  const settings = { seed, trace: isTraced };
+  const result = await executeTest(engine, found, settings, stopping.signal, { progress });
+  if (result.verdict === 'interrupted') return null;
+  if (isTraced || matchOf(modules.patterns ?? [], result).isAccepted) return result;
+  return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
+    update: progress,
+  });
+}
+
+/** The smallest scenario that fails in the same way. */
+function shrink(modules: Modules, { text, runs }: ShrinkOrder, pulse: Pulse): string | null {
+  const shrinker = new modules.Shrinker(modules, text, { budgetRuns: runs, raft: modules.raft });
+  do {
+    pulse.beat();
+    if (pulse.isStopped) return null;
+  } while (!shrinker.advance(SLICE_CANDIDATES));
+  return shrinker.best.text;
+}
+
+/** Runs to the end. False when it was stopped before. */
+function finish(run: RunningTest, pulse: Pulse): boolean {
+  do {
+    pulse.beat();
+    if (pulse.isStopped) return false;
+  } while (!run.advance(SLICE_TICKS));
+  // Stopping may have ended the adapter, which is no finding.
+  return !pulse.isStopped;
+}
+
+type RandomRun = InstanceType<Modules['RandomRun']>;
+
+function totalsOf(
+  campaign: Campaign,
+  index: number,
+  run: RandomRun,
+  patterns: readonly KnownPattern[] = [],
+): Totals {
+  const result = run.result();
+  const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
+  const { entries, isAccepted } = matchOf(patterns, result);
+  const failed = failure === undefined || isAccepted ? null : failedRun(campaign, index, run);
+  return {
+    runs: 1,
+    ticks,
+    failed: failed === null ? 0 : 1,
+    skipped: verdict === 'skipped' ? 1 : 0,
+    accepted: isAccepted ? 1 : 0,
+    continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
+    seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
+    gaps: countedGaps(result),
+    digest: digestOf(index, hash),
+    bugs: failed === null ? [] : [bugOf(failed)],
+    coverage: coverage ?? null,
+    faults: Object.fromEntries([...run.faults].map((kind) => [kind, 1])),
+  };
+}
+
+/** A bug that one run has shown. */
+export function bugOf(run: FailedRun): Totals['bugs'][number] {
+  const first = { ...run, plan: null };
+  return { signature: run.signature, runs: 1, first, smallest: run };
+}
+
+function failedRun(campaign: Campaign, index: number, run: RandomRun): FailedRun {
+  const result = run.result();
+  const { verdict, ticks, hash, failure } = result;
+  const property = brokenBy(result);
+  const message = failure?.message ?? verdict;
+  const ticket = ticketIn(campaign, index);
+  const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
+  const signature = signatureIn(campaign, result);
+  const statements = statementsIn(plan);
+  const { level, finding } = failure ?? {};
+  return {
+    index,
+    ticket,
+    verdict,
+    property,
+    level,
+    finding,
+    message,
+    signature,
+    ticks,
+    hash,
+    statements,
+    plan,
+  };
+}
+
+/** Lines of a scenario that are neither comment nor blank, nor mark it as a plan or name its edition. */
+export function statementsIn(text: string): number {
+  return text.split('\n').filter((line) => !/^\s*(#|$|plan$|edition \d+\.)/.test(line)).length;
+}

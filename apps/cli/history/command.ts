@@ -1,0 +1,150 @@
+// `whitewater history`: checks whether histories of clients are linearizable, and shows why one is not.
+
+import {
+  HISTORY_STEPS_MAX,
+  type ViolationWindow,
+  windowLines,
+  windowSentence,
+} from '../../../sim/linearizability/index.ts';
+import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import { breathe, type Host, writeJson } from '../../system/host.ts';
+import { counted, grouped, printable, quoted, type Style } from '../../../sim/view/index.ts';
+import { paintFor } from '../paint.ts';
+import { findHistories, type FoundHistory } from './find.ts';
+import { judge, type Outcome } from './judge.ts';
+
+/** Options as they were typed. */
+export interface TypedHistoryOptions {
+  readonly budget?: number | undefined;
+  readonly keyed?: true | undefined;
+  readonly initial?: string | undefined;
+  readonly ignoreNilReads?: true | undefined;
+  readonly json?: true | undefined;
+}
+
+/** Histories by what became of them. */
+interface Tally {
+  linearizable: number;
+  violated: number;
+  unknown: number;
+  unreadable: number;
+}
+
+/** Checks files and prints a verdict for each. */
+export async function historyCommand(
+  paths: readonly string[],
+  typed: TypedHistoryOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const { budget = HISTORY_STEPS_MAX, keyed = false, initial, ignoreNilReads } = typed;
+  const histories = await findHistories(paths, host.folder);
+  const files = histories.flatMap((history) => history.files);
+  const tally: Tally = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };
+  const style = paintFor(host.out);
+  for (const history of histories) {
+    await breathe();
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    const outcome = judge(history, { keyed, initial, ignoreNilReads }, budget);
+    tally[outcome.kind === 'checked' ? outcome.verdict : 'unreadable'] += 1;
+    if (typed.json) writeObjects(history, outcome, typed, host);
+    else writeText(history, outcome, typed, style, host);
+  }
+  const status = statusOf(tally);
+  if (typed.json) writeJson(host.out, { type: 'summary', files: files.length, ...tally, status });
+  else host.out.write(`${summaryLine(tally, files.length, style)}\n`);
+  return status;
+}
+
+/** Bad input first, then a violation; a verdict that is not known is no success either. */
+function statusOf({ unreadable, violated, unknown }: Tally): ExitStatus {
+  if (unreadable > 0) return EXIT.usage;
+  return violated > 0 || unknown > 0 ? EXIT.failed : EXIT.ok;
+}
+
+function writeText(
+  history: FoundHistory,
+  outcome: Outcome,
+  { budget = HISTORY_STEPS_MAX, initial, ignoreNilReads }: TypedHistoryOptions,
+  style: Style,
+  host: Host,
+): void {
+  if (outcome.kind === 'unreadable') {
+    host.out.write(`${style.bad('error:')} ${printable(outcome.message)}\n`);
+    return;
+  }
+  const { check, unit, unchecked, hint } = outcome;
+  const { verdict, operations, keys, steps, window } = check;
+  const facts = [counted(operations, 'operation'), counted(keys, 'key'), counted(steps, 'step')];
+  if (history.files.length > 1) facts.unshift(counted(history.files.length, 'file'));
+  if (initial !== undefined) facts.push(`--initial ${printable(quoted(initial))}`);
+  if (ignoreNilReads) facts.push('--ignore-nil-reads');
+  const [mark, said] = {
+    linearizable:
+      unchecked.length === 0
+        ? [style.good('✓'), 'linearizable']
+        : [
+            style.remark('?'),
+            style.remark('unknown: no violation in the parts that can be checked'),
+          ],
+    violated: [style.bad('✗'), style.bad('not linearizable')],
+    unknown: [
+      style.remark('?'),
+      style.remark(`unknown: the budget of ${counted(budget, 'step')} ended`),
+    ],
+  }[verdict];
+  host.out.write(
+    `${mark} ${printable(history.shown)}: ${said}  ${style.faint(`(${facts.join(', ')})`)}\n`,
+  );
+  for (const { what, count, line, file } of unchecked) {
+    const first = file === undefined ? `line ${line}` : `${printable(file)}:${line}`;
+    const where = count === 1 ? first : `${first} and ${grouped(count - 1)} more`;
+    host.out.write(`    not checked: ${printable(what)} (${where})\n`);
+  }
+  if (window === undefined) return;
+  const lines = [`${windowSentence(window, unit)}.`, '', ...windowLines(window, unit)];
+  if (hint !== undefined) lines.push('', `hint: ${hint}`);
+  const shown = lines.map((line) => (line === '' ? '' : `    ${printable(line)}`));
+  host.out.write(`\n${shown.join('\n')}\n\n`);
+}
+
+function summaryLine(tally: Tally, files: number, style: Style): string {
+  const parts = [style.good(`${grouped(tally.linearizable)} linearizable`)];
+  if (tally.violated > 0) parts.push(style.bad(`${grouped(tally.violated)} not linearizable`));
+  if (tally.unknown > 0) parts.push(style.remark(`${grouped(tally.unknown)} unknown`));
+  if (tally.unreadable > 0)
+    parts.push(style.bad(`${counted(tally.unreadable, 'file')} with errors`));
+  return `${parts.join(', ')}  ${style.faint(`(${counted(files, 'file')})`)}`;
+}
+
+function writeObjects(
+  history: FoundHistory,
+  outcome: Outcome,
+  { initial, ignoreNilReads }: TypedHistoryOptions,
+  host: Host,
+): void {
+  if (outcome.kind === 'unreadable') {
+    const { message, place } = outcome;
+    writeJson(host.out, { type: 'unreadable', file: history.shown, ...place, message });
+    return;
+  }
+  const { window, ...rest } = outcome.check;
+  const shown = window === undefined ? {} : { window: windowObject(window, outcome.unit) };
+  const { verdict, unchecked, hint } = outcome;
+  const skipped = unchecked.length === 0 ? {} : { unchecked };
+  writeJson(host.out, {
+    type: 'history',
+    file: history.shown,
+    ...(history.files.length > 1 && { files: history.files.map((file) => file.shown) }),
+    ...rest,
+    ...{ verdict, initial, ignoreNilReads, hint },
+    ...skipped,
+    ...shown,
+  });
+}
+
+/** The culprit as its position; times that never come are null in JSON. */
+function windowObject(window: ViolationWindow, unit: string): object {
+  const { culprit, sources: _sources, ...rest } = window;
+  const sentence = windowSentence(window, unit);
+  return { ...rest, unit, culprit: window.operations.indexOf(culprit), sentence };
+}

@@ -1,0 +1,115 @@
+// `whitewater init`: writes a first test, or a project with a kit, an adapter and a small Raft.
+
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { commandIn } from '../../system/started.ts';
+import { packageRoot } from '../../system/version.ts';
+import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { paintFor } from '../paint.ts';
+import { ALIASES, LANGUAGES } from './languages.ts';
+import { checksOf, FIRST_TEST, firstFiles, projectFiles } from './project.ts';
+import { checkTool } from './toolchain.ts';
+import { writeProject } from './write.ts';
+
+interface InitOptions {
+  readonly json?: true | undefined;
+}
+
+/** Writes a test for the implementation that ships. */
+export function firstTestCommand({ json }: InitOptions, host: Host): ExitStatus {
+  const files = firstFiles();
+  const next = `${commandName()} run ${FIRST_TEST}`;
+  writeProject({ path: host.folder, shown: 'this folder' }, files, `to run it: ${next}`);
+  const status = EXIT.ok;
+  if (json) {
+    const project = { language: null, folder: host.folder, files: [...files.keys()] };
+    writeJson(host.out, { type: 'project', ...project, programs: [], tools: [], next, status });
+    return status;
+  }
+  const { strong } = paintFor(host.out);
+  const lines = [
+    `Wrote ${FIRST_TEST}. To run it, and to watch it in a browser:`,
+    `  ${strong(next)}`,
+    `  ${strong(`${commandName()} view ${FIRST_TEST}`)}`,
+    '',
+    `To test your own Raft, name its language (${Object.keys(LANGUAGES).join(', ')}):`,
+    `  ${strong(`${commandName()} init LANGUAGE`)}`,
+  ];
+  host.out.write(`${lines.join('\n')}\n`);
+  return status;
+}
+
+/** Ends with 1 if the project was written, but a tool to build it is missing or too old. */
+export function initCommand(
+  typed: string,
+  folder: string,
+  { json }: InitOptions,
+  host: Host,
+): ExitStatus {
+  const name = nameOf(typed);
+  const language = LANGUAGES[name];
+  const path = resolve(host.folder, folder);
+  const files = projectFiles(language);
+  const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}`;
+  writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
+
+  const tools = language.tools.map(checkTool);
+  const problems = tools.flatMap(({ problem }) => problem ?? []);
+  const status = problems.length === 0 ? EXIT.ok : EXIT.failed;
+  const { programs } = language;
+  const next = [
+    path === host.folder ? [] : `cd ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
+    programs[0].build ?? [],
+    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0])[0]}`,
+  ]
+    .flat()
+    .join(' && ');
+  const pack = `npm pack --silent ${quoted(packageRoot())}`;
+  if (json) {
+    const project = { language: name, folder: path, files: [...files.keys()].sort() };
+    writeJson(host.out, { type: 'project', ...project, programs, tools, next, pack, status });
+    return status;
+  }
+  const style = paintFor(host.out);
+  const rows = [
+    ...programs.map((program) => [program.edit, `for ${program.for}`]),
+    [FIRST_TEST, 'a first test'],
+    ['README.md', 'how to connect your library'],
+    ['WHITEWATER.md', 'all commands, and the workflow for CI'],
+  ];
+  const width = Math.max(...rows.map(([file]) => file.length));
+  const lines = [
+    `Wrote ${files.size} files to ${printable(folder)}, with a small Raft in the place of yours.`,
+    '',
+    ...rows.map(([file, what]) => `  ${file.padEnd(width)}  ${style.faint(what)}`),
+    '',
+    problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',
+    `  ${style.strong(next)}`,
+    '',
+    'The workflow installs Whitewater from a file. Make it in the new folder, and commit it:',
+    `  ${style.strong(pack)}`,
+  ];
+  host.out.write(`${lines.join('\n')}\n`);
+  for (const problem of problems) host.err.write(`whitewater: ${problem}\n`);
+  return status;
+}
+
+function nameOf(typed: string): string {
+  const word = typed.toLowerCase();
+  const name = Object.hasOwn(ALIASES, word) ? ALIASES[word] : word;
+  if (Object.hasOwn(LANGUAGES, name)) return name;
+  throw new UsageError(
+    `there is no kit for ${quoted(typed)}`,
+    `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
+    'an adapter in any other language reads and writes lines of JSON: see docs/protocol.md',
+  );
+}
+
+function freeName(parent: string): string {
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? 'whitewater-adapter' : `whitewater-adapter-${count}`;
+    if (!existsSync(join(parent, name))) return name;
+  }
+}

@@ -1,0 +1,92 @@
+// What happens to a text after an edit: it is read, its tests run, and the causes of their failures are searched.
+
+import { resolve } from 'node:path';
+import {
+  type FilePort,
+  findCause,
+  type LiveRun,
+  parseFile,
+  readablePart,
+  runLive,
+  structureOf,
+  type TestCase,
+} from '../../../dsl/index.ts';
+import { createRandomPort } from '../../../fuzz/index.ts';
+import { portFor } from '../../system/files/port.ts';
+import { brokenSeal } from '../run/seal.ts';
+import type { Job, Reading } from './messages.ts';
+import type { Sheet } from './sheet.ts';
+
+/** Steps for one test, and for all tests of a file. See `runLive`. */
+const TEST_STEPS = 100_000;
+const FILE_STEPS = 1_000_000;
+/** The most failures of a file whose cause is searched. */
+const CAUSES_MAX = 5;
+
+/** A pause, in which the job can be dropped. At `show`, the sheet is worth showing. */
+type Step = Reading | 'show' | undefined;
+
+/** Fills the sheet. Runs use the core and nothing else, so no text can start a program. */
+export function* analyse(job: Job, sheet: Sheet): Generator<Step, void, void> {
+  const { text } = job;
+  const { path } = sheet;
+  const files = filesFor(job);
+  const parsed = parseFile(path, text, files);
+  const structure = structureOf(path, text, files);
+  const targets = new Set(structure.references.map(({ target }) => target.file));
+  const described = (file: string) =>
+    [file, { uri: sheet.uriOf(file), text: parsed.sources.get(file) ?? '' }] as const;
+  yield { ...structure, uses: files.asked, files: new Map([...targets].map(described)) };
+
+  const mistakes = parsed.diagnostics.concat(brokenSeal(path, text) ?? []);
+  sheet.addMistakes(mistakes, [...files.refusals], structure.references);
+  const hasErrors = mistakes.some(({ severity }) => severity === 'error');
+  const { tests } = hasErrors ? readablePart(parsed, files) : parsed;
+  const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
+  const random = createRandomPort();
+  const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
+  let left = FILE_STEPS;
+  sheet.expect(tests);
+  for (const test of tests.toSorted((a, b) => +(b.line === edited) - +(a.line === edited))) {
+    if (left <= 0) break;
+    const isIncomplete = hasErrors && test.line === tests.at(-1)?.line;
+    const run = yield* runLive(test, { random, isIncomplete, budget: TEST_STEPS });
+    left -= run.spent;
+    sheet.addRun(test, run);
+    if (run.result?.failure !== undefined && !failed.has(test.line))
+      failed.set(test.line, { test, run });
+  }
+  sheet.close();
+
+  for (const { test, run } of [...failed.values()].slice(0, CAUSES_MAX)) {
+    if (run.result === undefined) continue;
+    yield 'show';
+    const search = findCause(test, run.result, { random });
+    let step = search.next();
+    for (; step.done !== true; step = search.next()) yield;
+    sheet.addCause(test, step.value);
+  }
+}
+
+interface Files extends FilePort {
+  readonly asked: ReadonlySet<string>;
+  /** Why files that exist were not read. */
+  readonly refusals: ReadonlyMap<string, string>;
+}
+
+/** What `run` may read from the same folder, but with the changes that are not saved yet. */
+function filesFor({ path, folder, open }: Job): Files {
+  const refusals = new Map<string, string>();
+  if (path === undefined) return { asked: new Set(), refusals, read: () => undefined };
+  const disk = portFor({ path }, folder);
+  const texts = new Map<string, string | undefined>();
+  const read = (file: string): string | undefined => {
+    if (texts.has(file)) return texts.get(file);
+    const known = disk.refusals.length;
+    const saved = disk.read(file);
+    if (disk.refusals.length > known) refusals.set(file, disk.refusals[known]);
+    texts.set(file, saved === undefined ? saved : (open.get(resolve(folder, file)) ?? saved));
+    return texts.get(file);
+  };
+  return { asked: disk.asked, refusals, read };
+}

@@ -1,0 +1,32 @@
+// `whitewater lsp`: the language server, its thread, or the grammar.
+
+import { parentPort, workerData } from 'node:worker_threads';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { commandName } from '../../../sim/view/index.ts';
+import type { ThreadData } from './messages.ts';
+
+export async function lspCommand(
+  { stdio, grammar }: { readonly stdio?: true | undefined; readonly grammar?: true | undefined },
+  host: Host,
+): Promise<ExitStatus> {
+  // The thread is this command once more, so the package needs no second copy of the simulator.
+  const cancelled = (workerData as Partial<ThreadData> | null)?.cancelled;
+  if (parentPort !== null && cancelled !== undefined) {
+    const { takeJobs } = await import('./thread.ts');
+    takeJobs(parentPort, cancelled);
+  } else if (grammar) {
+    const { textMateGrammar } = await import('./grammar.ts');
+    host.out.write(`${JSON.stringify(textMateGrammar(), null, 2)}\n`);
+  } else if (stdio) {
+    const { serve } = await import('./server.ts');
+    host.interrupted.addEventListener('abort', () => process.exit(EXIT.interrupted));
+    serve();
+  } else {
+    throw new UsageError(
+      'lsp is for editors, and needs --stdio',
+      `let your editor start \`${commandName()} lsp --stdio\`, as docs/editors.md shows`,
+    );
+  }
+  return EXIT.ok;
+}

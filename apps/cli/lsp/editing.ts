@@ -1,0 +1,143 @@
+// Completion, hover and quick fixes, in the shapes of the protocol.
+
+import {
+  type ClientCapabilities,
+  type CodeAction,
+  type CompletionItem,
+  CompletionItemKind,
+  type CompletionList,
+  type Hover,
+  type MarkupContent,
+  type Position,
+  type Range,
+} from 'vscode-languageserver/node';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
+import {
+  type CommandHelp,
+  complete,
+  CONDITION_HELP,
+  endsInCode,
+  helpAt,
+  helpFor,
+  namesIn,
+  propertyAt,
+} from '../../../dsl/index.ts';
+import { definitionTextAt } from './navigation.ts';
+import { TEXT_MAX, type Version } from './workspace.ts';
+
+/** No one types a longer line. */
+export const LINE_MAX = 2_000;
+/** The most nodes that are proposed, and how many if the test does not say. */
+const NODES_MAX = 20;
+const NODES_USUAL = 3;
+
+export function completionsAt(
+  { document, lastReading }: Version,
+  position: Position,
+): CompletionList {
+  const before = lineOf(document, position.line).slice(0, position.character);
+  if (!endsInCode(before)) return { isIncomplete: false, items: [] };
+  const test = lastReading?.sections.findLast(
+    ({ kind, line }) => kind === 'test' && line <= position.line + 1,
+  );
+  const { names, keys } = namesIn(document.getText().slice(0, TEXT_MAX));
+  const defined = [...names, ...(lastReading?.names ?? [])];
+  const length = Math.min(test?.nodes ?? NODES_USUAL, NODES_MAX);
+  const nodes = Array.from({ length }, (_, id) => id);
+  const { word, candidates } = complete(before, { nodes, names: defined, keys });
+  const start = { line: position.line, character: before.length - word.length };
+  const isFirst = /(?:^|:)\s*$/.test(before.slice(0, start.character));
+  const items = candidates.map((label, at): CompletionItem => {
+    const isDefined = isFirst && defined.includes(label);
+    const command = isFirst && !isDefined ? helpFor(label) : undefined;
+    const property = propertyAt(
+      before.slice(0, start.character) + label,
+      start.character + label.length - 1,
+    );
+    return {
+      label,
+      kind: isDefined
+        ? CompletionItemKind.Function
+        : property === undefined
+          ? CompletionItemKind.Keyword
+          : CompletionItemKind.Property,
+      sortText: String(at).padStart(4, '0'),
+      textEdit: { range: { start, end: position }, newText: label },
+      ...(command && { detail: command.usage[0], documentation: command.help }),
+      ...(property && { documentation: property.help }),
+    };
+  });
+  // Another letter, such as a dot, can bring other words.
+  return { isIncomplete: true, items };
+}
+
+export function hoverAt({ document, reading }: Version, position: Position): Hover | null {
+  const line = lineOf(document, position.line);
+  const definition = definitionTextAt(reading, position);
+  if (definition !== undefined) return { contents: markdown(fenced(definition)) };
+  const property = propertyAt(line, position.character);
+  if (property !== undefined)
+    return { contents: markdown(`\`${property.name}\`: ${property.help}`) };
+  const command = helpAt(line, position.character);
+  return command === undefined ? null : { contents: helpOf(command) };
+}
+
+function helpOf({ usage, help, options, example, forms }: CommandHelp): MarkupContent {
+  const listed = (table: Readonly<Record<string, string>>): string =>
+    Object.entries(table)
+      .map(([words, meaning]) => `- \`${words}\`: ${meaning}`)
+      .join('\n');
+  const hasCondition = usage.some((form) => form.includes('CONDITION'));
+  return markdown(
+    fenced(usage.join('\n')),
+    help,
+    listed(options),
+    forms.includes(example) ? '' : `For example:\n\n${fenced(example)}`,
+    hasCondition ? `Conditions:\n\n${listed(CONDITION_HELP)}` : '',
+  );
+}
+
+/** The fixes of all marks in some lines. */
+export function quickFixesIn(
+  { document: { uri, version }, findings }: Version,
+  { start, end }: Range,
+  client: ClientCapabilities,
+): CodeAction[] {
+  const hasVersions = client.workspace?.workspaceEdit?.documentChanges === true;
+  return (findings?.marks ?? [])
+    .filter(
+      ({ diagnostic: { range } }) => range.start.line <= end.line && start.line <= range.end.line,
+    )
+    .flatMap(({ diagnostic, fixes }) =>
+      fixes.map(({ title, edit, isPreferred }) => ({
+        title,
+        kind: 'quickfix',
+        diagnostics: [diagnostic],
+        isPreferred,
+        edit: hasVersions
+          ? { documentChanges: [{ textDocument: { uri, version }, edits: [edit] }] }
+          : { changes: { [uri]: [edit] } },
+      })),
+    );
+}
+
+/** A line without its ending; a comment in the place of one that is too long. */
+function lineOf(document: TextDocument, line: number): string {
+  const text = document.getText({
+    start: { line, character: 0 },
+    end: { line: line + 1, character: 0 },
+  });
+  return text.length > LINE_MAX ? '#' : text.replace(/[\r\n]+$/, '');
+}
+
+function markdown(...paragraphs: readonly string[]): MarkupContent {
+  return { kind: 'markdown', value: paragraphs.filter((text) => text !== '').join('\n\n') };
+}
+
+/** No text of the user's can close this fence. */
+function fenced(code: string): string {
+  const fence = '`'.repeat(
+    Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1,
+  );
+  return `${fence}raft\n${code}\n${fence}`;
+}

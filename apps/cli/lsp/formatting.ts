@@ -1,0 +1,32 @@
+// What `fmt` would change, with the line endings that the text has. A text with mistakes stays as it is.
+
+import type { Range, TextEdit } from 'vscode-languageserver';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { formatSource } from '../../../dsl/index.ts';
+import { endingOf } from './messages.ts';
+import { TEXT_MAX } from './workspace.ts';
+
+/** Formats a text, or only the lines of a range. */
+export function formattingOf(document: TextDocument, range?: Range): TextEdit[] {
+  const text = document.getText();
+  const [from, to] = range === undefined ? [0, text.length] : wholeLines(document, range);
+  if (text.length > TEXT_MAX || from >= to) return [];
+  const [before, lines, after] = [text.slice(0, from), text.slice(from, to), text.slice(to)];
+  // A line's form depends on the rest, so all is formatted, with a comment at each end of the range.
+  let fence = '# range';
+  while (text.includes(fence)) fence += fence;
+  const [opening, closing] = [before, after].map((rest) => (rest === '' ? '' : `${fence}\n`));
+  const formatted = formatSource('', before + opening + lines + closing + after);
+  if (!formatted.ok) return [];
+  const parts = formatted.text.split(new RegExp(`^ *${fence}\n`, 'm'));
+  const newText = parts[before === '' ? 0 : 1].replaceAll('\n', endingOf(text));
+  const place = { start: document.positionAt(from), end: document.positionAt(to) };
+  return newText === lines ? [] : [{ range: place, newText }];
+}
+
+/** The offsets of the lines that a range touches. */
+function wholeLines(document: TextDocument, { start, end }: Range): [number, number] {
+  const next = end.character === 0 && end.line > start.line ? end.line : end.line + 1;
+  const offsetOf = (line: number): number => document.offsetAt({ line, character: 0 });
+  return [offsetOf(start.line), offsetOf(next)];
+}

@@ -1,0 +1,77 @@
+// `whitewater play`: serves the playground until it is interrupted.
+
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
+import { loadEngine } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import type { PageFiles } from '../../system/page/archive.ts';
+import { openBrowser } from '../../system/page/browser.ts';
+import { builtPage } from '../../system/page/built.ts';
+import { LOOPBACK, serve } from '../../system/page/server.ts';
+import { packageVersion } from '../../system/version.ts';
+import { commandName, quoted } from '../../../sim/view/index.ts';
+import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
+import { chosenTests } from '../run/load.ts';
+import { drawnSeed } from '../run/seed.ts';
+
+/** RAFT on a phone's keypad. A browser keeps the page's settings per port, so it should stay the same. */
+const PORT = 7238;
+
+/** Options as they come from the command line. */
+export interface PlayOptions {
+  readonly seed: string;
+  readonly grep?: string | undefined;
+  readonly port?: number | undefined;
+  readonly open: boolean;
+  readonly json?: true | undefined;
+}
+
+/** `typed` is a file or a link. Errors: a `UsageError`. */
+export async function playCommand(
+  typed: string | undefined,
+  options: PlayOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const fragment = typed === undefined ? '' : await fragmentOf(typed, options, host);
+  const { problem } = await decodeLink(fragment, packageVersion());
+  if (problem?.kind === 'newer') throw new UsageError(problem.sentence);
+  const warnings = problem === null ? [] : [problem.sentence];
+  for (const warning of warnings) host.err.write(`warning: ${warning}\n`);
+  const server = await listen(await builtPage('playground'), options.port);
+  const url = new URL(`http://${LOOPBACK}:${(server.address() as AddressInfo).port}/`);
+  url.hash = fragment;
+  if (options.json) writeJson(host.out, { type: 'playground', url, ...(problem && { warnings }) });
+  else host.out.write(`${url.href}\n`);
+  host.err.write('The playground is at this address, for this machine only. Ctrl-C ends it.\n');
+  if (options.open) openBrowser(url.href);
+  if (!host.interrupted.aborted) await once(host.interrupted, 'abort');
+  server.close().closeAllConnections();
+  return EXIT.interrupted;
+}
+
+async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host): Promise<string> {
+  const isLink = /^(#|[a-z]+:\/\/|[a-z]+=)/.test(typed) && !existsSync(resolve(host.folder, typed));
+  if (isLink) return typed.slice(typed.indexOf('#') + 1);
+  const instead = `type ${commandName()} view ${quoted(typed)}`;
+  if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
+  const { tests } = await chosenTests(typed, grep, await loadEngine(), host);
+  const scenario = scenarioOf(tests[0], drawnSeed(seed).seed);
+  return encodeLink({ scenario }, packageVersion()).catch((error: Error) => {
+    throw new UsageError(error.message, instead);
+  });
+}
+
+async function listen(page: PageFiles, port: number | undefined): Promise<Server> {
+  try {
+    return await serve(page, port ?? PORT);
+  } catch (error) {
+    if (port === undefined) return listen(page, 0);
+    const isTaken = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
+    const reason = isTaken ? 'another program uses it' : (error as Error).message;
+    throw new UsageError(`cannot listen on port ${port}: ${reason}`, 'leave out --port');
+  }
+}

@@ -1,0 +1,183 @@
+// `whitewater view`: writes one run as an HTML file, and opens it.
+
+import { createReadStream, existsSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { pathToFileURL } from 'node:url';
+import type { TestResult } from '../../../dsl/index.ts';
+import type { RunSpec } from '../../../fuzz/index.ts';
+import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { executeTest, explainTest } from '../../system/execute.ts';
+import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
+import { readText } from '../../system/files/read.ts';
+import { type Host, writeJson } from '../../system/host.ts';
+import { openBrowser } from '../../system/page/browser.ts';
+import { asScenario, carriedRun, type Finished } from '../../system/page/carry.ts';
+import { pageName, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
+import { createProgress } from '../../system/progress.ts';
+import { packageVersion } from '../../system/version.ts';
+import {
+  commandName,
+  counted,
+  printable,
+  quoted,
+  replayOf,
+  type Tested,
+  testedOptions,
+} from '../../../sim/view/index.ts';
+import { type CarriedRun, readTrace } from '../../web/data/index.ts';
+import { chosenTests } from '../run/load.ts';
+import { drawnSeed } from '../run/seed.ts';
+import { finishReruns } from '../run/strict.ts';
+import { looksLikeTicket, openTicket } from '../ticket.ts';
+
+/** Options as they come from the command line. */
+export interface ViewOptions extends Tested {
+  readonly seed: string;
+  readonly grep?: string | undefined;
+  readonly strict?: true | undefined;
+  readonly out?: string | undefined;
+  readonly open: boolean;
+  readonly json?: true | undefined;
+}
+
+interface Viewed {
+  readonly run: CarriedRun;
+  readonly result: TestResult;
+  readonly warnings?: readonly string[] | undefined;
+}
+
+/** The status is 0 whatever the verdict. Errors: a `UsageError`. */
+export async function viewCommand(
+  typed: string,
+  options: ViewOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
+  const { run, result, warnings = [] } = await view(typed, options, host);
+  if (host.interrupted.aborted) return EXIT.interrupted;
+  const page = options.out ?? join(PAGES_FOLDER, pageName(run));
+  await writeViewer(run, page, host.folder);
+  for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
+  const { file, test, seed, verdict, ticks, hash } = result;
+  if (options.json)
+    writeJson(host.out, {
+      type: 'page',
+      page,
+      file,
+      test,
+      seed,
+      verdict,
+      ticks,
+      hash,
+      warnings: [...warnings, ...run.notices],
+    });
+  else host.out.write(`${printable(`wrote ${page}: ${test} (${verdict}, seed ${seed})`)}\n`);
+  if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
+  return EXIT.ok;
+}
+
+/** A scenario can have any ending, too. */
+function isTrace(path: string): boolean {
+  if (/\.raft$/i.test(path) || !existsSync(path) || !statSync(path).isFile()) return false;
+  const read = readText(path, path);
+  return !read.ok || !/^[ \t]*cluster\s+of\b/im.test(read.text);
+}
+
+async function viewTrace(typed: string, options: ViewOptions, host: Host): Promise<Viewed> {
+  if (testedOptions(options) !== '' || options.strict || options.seed !== '1') {
+    throw new UsageError(
+      `${typed} is read as a recorded trace, so no option can change its run`,
+      `type ${commandName()} view ${quoted(typed)}, or name a .raft file`,
+    );
+  }
+  try {
+    const stream = createReadStream(resolve(host.folder, typed));
+    const run = await readTrace(
+      Readable.toWeb(stream) as ReadableStream<Uint8Array>,
+      options.grep,
+      packageVersion(),
+    );
+    return { run, result: run.recorded.result };
+  } catch (error) {
+    throw new UsageError(`cannot view ${typed}: ${systemReason(error)}`);
+  }
+}
+
+async function viewTest(typed: string, options: ViewOptions, host: Host): Promise<Viewed> {
+  const modules = await loadModules(options, host.folder);
+  const engine = engineOf(modules);
+  try {
+    const ticket = looksLikeTicket(typed) ? openTicket(typed, options, modules, host) : undefined;
+    const finished = ticket
+      ? await runTicket(typed, ticket.spec, options, modules, host)
+      : await runFile(typed, options, engine, host);
+    const { result } = finished;
+    if (result.skipped !== undefined) {
+      const { line, reason } = result.skipped;
+      throw new UsageError(
+        `${result.file}:${line}: the test is skipped: ${reason}`,
+        'view it without --adapter',
+      );
+    }
+    return {
+      run: await carriedRun(finished, engine, host.interrupted),
+      result,
+      warnings: ticket?.warnings,
+    };
+  } finally {
+    engine.end?.();
+  }
+}
+
+async function runTicket(
+  ticket: string,
+  spec: RunSpec,
+  tested: Tested,
+  modules: Modules,
+  host: Host,
+): Promise<Finished> {
+  const run = new modules.RandomRun(spec, { raft: modules.raft });
+  const { test, seed } = run;
+  const engine = engineOf(modules);
+  await executeTest({ ...engine, start: () => run }, test, { seed, trace: true }, host.interrupted);
+  const replay = { file: test.file, seed: null, line: null, name: null, ticket, tested };
+  return asScenario(run, replay, engine, host.interrupted);
+}
+
+/** The first test that fails, or else the first that passes. */
+async function runFile(
+  typed: string,
+  options: ViewOptions,
+  engine: Engine,
+  host: Host,
+): Promise<Finished> {
+  const { tests, all } = await chosenTests(typed, options.grep, engine, host);
+  const settings = { seed: drawnSeed(options.seed).seed, trace: false };
+  const signal = host.interrupted;
+  const bar = await createProgress(host);
+  const others: Finished[] = [];
+  for (const test of tests) {
+    const progress = (ticks: number): void =>
+      bar.update(
+        others.length / tests.length,
+        () => `${printable(test.name)}, ${counted(ticks, 'tick')}`,
+      );
+    let result = await executeTest(engine, test, settings, signal, { progress });
+    result = await explainTest(engine, test, result, signal, bar);
+    const isStrict = options.strict === true && result.verdict === 'passed';
+    if (isStrict) {
+      const reruns = engine.strictResult(test, all, result);
+      result = (await finishReruns(reruns, signal, () => undefined)) ?? result;
+    }
+    bar.hide();
+    const finished = {
+      test,
+      result,
+      replay: { ...replayOf(result, test, all, options), isStrict },
+    };
+    if (result.failure !== undefined || signal.aborted) return finished;
+    others.push(finished);
+  }
+  return others.find(({ result }) => result.verdict === 'passed') ?? others[0];
+}

@@ -1,0 +1,121 @@
+// The history of the prompt: a file with the typed lines, the oldest first. Damaged lines are skipped, and no problem with the
+// file keeps the prompt from opening.
+
+import { appendFileSync, closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, isAbsolute, join } from 'node:path';
+import { systemReason } from '../../system/exit.ts';
+import { makeFolder } from '../../system/files/make-folder.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { counted } from '../../../sim/view/index.ts';
+
+/** Lines that are kept. */
+const LINES_MAX = 1_000;
+/** Longer lines are not kept. */
+const LINE_MAX = 1_000;
+/** Bytes that are read from the end of the file. */
+const BYTES_MAX = 1_000_000;
+
+/** Earlier lines, and a way to add more. */
+export interface HistoryFile {
+  /** The oldest first. */
+  readonly lines: readonly string[];
+  /** Problems with the file. */
+  readonly remarks: readonly string[];
+  /** Adds a line. Returns the problem the first time there is one. */
+  add(line: string): string | undefined;
+}
+
+/** The default path of the history; null for a user without a home folder. */
+export function historyPath(environment: NodeJS.ProcessEnv): string | null {
+  const { XDG_STATE_HOME: state, HOME } = environment;
+  // The XDG base directory specification says to ignore relative paths.
+  if (state !== undefined && isAbsolute(state)) return join(state, 'whitewater', 'history');
+  const home = HOME ?? homeOf();
+  // An empty HOME would mean the current folder.
+  if (home === null || !isAbsolute(home)) return null;
+  return join(home, '.local', 'state', 'whitewater', 'history');
+}
+
+/** The user's home folder; null if the system does not know the user. */
+function homeOf(): string | null {
+  try {
+    return homedir();
+  } catch {
+    return null;
+  }
+}
+
+/** Opens a history. Never throws. */
+export function openHistory(path: string): HistoryFile {
+  const read = readEnd(path);
+  if (typeof read === 'string') {
+    return { lines: [], remarks: [`no history: ${path}: ${read}`], add: () => undefined };
+  }
+  const written = read.text.split('\n');
+  const sound = written.filter(isSound);
+  const damaged = written.filter((line) => line !== '' && !isSound(line)).length;
+  const lines = sound.slice(-LINES_MAX);
+  const remarks: string[] = [];
+  if (damaged > 0) {
+    remarks.push(`history: skipped ${counted(damaged, 'damaged line')} in ${path}`);
+  }
+  if (sound.length > 2 * LINES_MAX || read.isCut) shorten(path, lines);
+  let isTorn = read.text !== '' && !read.text.endsWith('\n');
+  let hasFailed = false;
+  return {
+    lines,
+    remarks,
+    add(line) {
+      if (!isSound(line) || hasFailed) return undefined;
+      try {
+        makeFolder(dirname(path), 0o700);
+        appendFileSync(path, `${isTorn ? '\n' : ''}${line}\n`, { mode: 0o600 });
+        isTorn = false;
+        return undefined;
+      } catch (error) {
+        hasFailed = true;
+        return `cannot save the history: ${path}: ${systemReason(error, 'write')}`;
+      }
+    },
+  };
+}
+
+// eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
+const UNTYPEABLE = /[\u0000-\u001f\u007f-\u009f\ufffd]/;
+
+/** Whether a line can be typed and is worth keeping. */
+function isSound(line: string): boolean {
+  return line.trim() !== '' && line.length <= LINE_MAX && !UNTYPEABLE.test(line);
+}
+
+/** The end of a file, or why it cannot be read. A missing file counts as empty. */
+function readEnd(path: string): { readonly text: string; readonly isCut: boolean } | string {
+  let descriptor: number | undefined;
+  try {
+    // Without O_NONBLOCK, opening a pipe would wait for a writer.
+    descriptor = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    const status = fstatSync(descriptor);
+    if (!status.isFile()) return 'it is not a regular file';
+    const length = Math.min(status.size, BYTES_MAX);
+    const bytes = new Uint8Array(length);
+    const count = readSync(descriptor, bytes, 0, length, status.size - length);
+    const text = new TextDecoder().decode(bytes.subarray(0, count));
+    const isCut = length < status.size;
+    return { text: isCut ? text.slice(text.indexOf('\n') + 1) : text, isCut };
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' ? { text: '', isCut: false } : systemReason(error);
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+/** Shortens a file, if possible. */
+function shorten(path: string, lines: readonly string[]): void {
+  try {
+    replaceFile(path, `${lines.join('\n')}\n`, path);
+  } catch {
+    // The next use tries again.
+  }
+}

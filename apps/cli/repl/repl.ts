@@ -1,0 +1,130 @@
+// `whitewater repl` and `run --repl-on-failure`: connects a session, the prompt, and a terminal or a pipe.
+
+import { resolve } from 'node:path';
+import { DEFAULT_EDITION } from '../../../sim/index.ts';
+import { nameOf } from '../../../sim/index.ts';
+import { loadEngine, loadModules } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type FoundFile, theFile } from '../../system/files/collect.ts';
+import { portFor } from '../../system/files/port.ts';
+import type { Host } from '../../system/host.ts';
+import type { Tested } from '../../../sim/view/index.ts';
+import { paintFor } from '../paint.ts';
+import { loadFile, pickTests } from '../run/load.ts';
+import { drawnSeed } from '../run/seed.ts';
+import { type HistoryFile, historyPath, openHistory } from './history-file.ts';
+import { Prompt } from './prompt.ts';
+import { converse, type Streams } from './terminal.ts';
+
+/** Options as typed on the command line. */
+export interface TypedReplOptions extends Tested {
+  readonly seed: string;
+  /** A path; false for `--no-history`. */
+  readonly history?: string | boolean | undefined;
+}
+
+/** The test that a prompt begins with. */
+export interface Opening {
+  readonly file: FoundFile;
+  readonly text: string;
+  /** Its place among the tests of the file; null for the last one. */
+  readonly test: number | null;
+  /** Whether the user has just seen its failure. */
+  readonly isKnown?: boolean;
+}
+
+/** Opens a prompt. At a terminal, the exit status is 0; with a pipe, it is that of `run`. */
+export async function replCommand(
+  typedFile: string | undefined,
+  typed: TypedReplOptions,
+  host: Host,
+  streams: Streams = standardStreams(),
+): Promise<ExitStatus> {
+  const opening = typedFile === undefined ? null : await openingOf(typedFile, host);
+  return openPrompt(opening, typed, host, streams);
+}
+
+/** Opens a prompt, perhaps with a test. */
+export async function openPrompt(
+  opening: Opening | null,
+  typed: TypedReplOptions,
+  host: Host,
+  streams: Streams = standardStreams(),
+): Promise<ExitStatus> {
+  const { seed } = drawnSeed(typed.seed);
+  const modules = await loadModules(typed, host.folder);
+  const file = opening?.file ?? { path: resolve(host.folder, 'prompt'), shown: 'prompt' };
+  const session = new modules.Session({
+    name: file.shown,
+    seed,
+    edition: typed.edition ?? DEFAULT_EDITION,
+    random: modules.createRandomPort(),
+    files: portFor(file, host.folder),
+    isInteractive: true,
+    raft: modules.raft,
+  });
+  const prompt = new Prompt({
+    session,
+    host,
+    style: paintFor(host.out),
+    tested: typed,
+    opensBrowser: streams.isTerminal,
+    renderDiagnostic: modules.renderDiagnostic,
+  });
+  const history = historyFor(typed.history, host, streams);
+  const on = modules.raft === undefined ? '' : `, ${nameOf(modules.raft.about)}`;
+  greet(history, `${seed}${on}`, opening === null, host, streams);
+  if (opening !== null) {
+    const { text, test, isKnown } = opening;
+    if (!(await prompt.open(text, test, isKnown))) return EXIT.usage;
+  }
+  if (!host.interrupted.aborted) await converse(prompt, streams, history, host);
+  if (host.interrupted.aborted) return EXIT.interrupted;
+  return streams.isTerminal ? EXIT.ok : prompt.status;
+}
+
+/** The test that `FILE` or `FILE:LINE` names. */
+async function openingOf(typedFile: string, host: Host): Promise<Opening> {
+  const file = await theFile(typedFile, host.folder);
+  const read = loadFile(await loadEngine(), file, host.folder);
+  if (!read.ok) throw new UsageError(read.problem);
+  const { text, tests } = read.loaded.parsed;
+  // Opening a file without tests reports what is wrong with it.
+  if (file.lines === undefined || tests.length === 0) return { file, text, test: null };
+  const [picked] = pickTests(read.loaded);
+  return { file, text, test: picked?.index ?? null };
+}
+
+function historyFor(
+  wanted: string | boolean | undefined,
+  host: Host,
+  { isTerminal }: Streams,
+): HistoryFile {
+  if (!isTerminal || wanted === false) {
+    return { lines: [], remarks: [], add: () => undefined };
+  }
+  const path = typeof wanted === 'string' ? resolve(host.folder, wanted) : historyPath(process.env);
+  if (path !== null) return openHistory(path);
+  const remark = 'no history, because there is no home folder; choose a file with --history FILE';
+  return { lines: [], remarks: [remark], add: () => undefined };
+}
+
+function greet(
+  history: HistoryFile,
+  seed: string,
+  isEmpty: boolean,
+  host: Host,
+  { isTerminal }: Streams,
+): void {
+  for (const remark of history.remarks) host.out.write(`${remark}\n`);
+  if (!isTerminal) return;
+  const begin = isEmpty ? ' Begin with `cluster of 3`, or' : ' To see all commands,';
+  const more = host.out.columns < 50 ? '' : `${begin} type \`help\`.`;
+  host.out.write(`Whitewater, seed ${seed}.${more}\n`);
+}
+
+function standardStreams(): Streams {
+  // Its type is wrong: for a pipe, isTTY is undefined.
+  const isTerminal = Boolean(process.stdin.isTTY) && Boolean(process.stdout.isTTY);
+  return { input: process.stdin, output: process.stdout, isTerminal };
+}

@@ -1,0 +1,38 @@
+// `save`: writes what was typed and not undone to a file. Running it comes to the same hash.
+
+import { parseFile } from '../../../dsl/index.ts';
+import { UsageError } from '../../system/exit.ts';
+import { portFor, shownPath } from '../../system/files/port.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { targetPath } from '../../system/files/target.ts';
+import { commandName, quoted, testedOptions } from '../../../sim/view/index.ts';
+import type { PromptTools } from './prompt.ts';
+
+/** Writes a scenario. Returns what to print. Errors: throws a `UsageError` if the file cannot be written. */
+export function saveScenario(
+  typed: string,
+  scenario: string | null,
+  { session, host, tested }: PromptTools,
+): readonly string[] {
+  const file = /^"(.*)"$/.exec(typed)?.[1] ?? typed;
+  if (file === '') throw new UsageError('`save` needs a file', 'save my-test.raft');
+  const { hash } = session.status;
+  const path = targetPath(file, { option: 'save', folder: host.folder, ownOnly: true });
+  const text = `# typed at the prompt; hash ${hash}\n${scenario ?? ''}`;
+  replaceFile(path, text, file);
+  const shown = shownPath(path, host.folder);
+  const found = { path, shown };
+  const { diagnostics } = parseFile(shown, text, portFor(found, host.folder));
+  const [wrong] = diagnostics.filter(({ severity }) => severity === 'error');
+  const lines = text.split('\n').length - 1;
+  if (wrong !== undefined) {
+    return [
+      `saved ${file}, but it cannot run from there:`,
+      `  line ${wrong.span.line}: ${wrong.message}`,
+    ];
+  }
+  return [
+    `saved ${file} (${lines} lines, hash ${hash}); run it with`,
+    `  ${commandName()} run ${quoted(file)}${testedOptions(tested)}`,
+  ];
+}

@@ -1,0 +1,26 @@
+// `view`: opens what was typed in the browser.
+
+import { mkdirSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { parseFile } from '../../../dsl/index.ts';
+import { portFor } from '../../system/files/port.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import { PAGES_FOLDER } from '../../system/page/write.ts';
+import { viewCommand } from '../page/view.ts';
+import type { PromptTools } from './prompt.ts';
+
+/** Saves a scenario beside the pages, so that the commands on its page work, and views its last test. */
+export async function viewScenario(
+  scenario: string,
+  { session, host, tested, opensBrowser = false }: PromptTools,
+): Promise<void> {
+  const shown = join(PAGES_FOLDER, 'prompt.raft');
+  const path = resolve(host.folder, shown);
+  const back = relative(dirname(path), resolve(host.folder, dirname(session.settings.name)));
+  const text = scenario.replace(/^\s*use\s+"/gim, (use) => `${use}${back.replaceAll('\\', '/')}/`);
+  mkdirSync(dirname(path), { recursive: true });
+  replaceFile(path, text, shown);
+  const last = parseFile(shown, text, portFor({ path }, host.folder)).tests.at(-1);
+  const test = last === undefined ? shown : `${shown}:${last.line}`;
+  await viewCommand(test, { ...tested, seed: '1', open: opensBrowser }, host);
+}

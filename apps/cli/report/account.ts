@@ -1,0 +1,74 @@
+// What a pass does not say: what was skipped, excused or unchecked, and which known findings came
+// up. All reporters of `run` and `fuzz` print the same sentences.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import type { Gap } from '../../../sim/index.ts';
+import type { KnownSummary } from '../../system/known/list.ts';
+import { counted, quoted } from '../../../sim/view/index.ts';
+
+/** A gap, and how many runs had it. */
+export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
+
+/** The part of a summary that `run` and `fuzz` share. */
+export interface Account {
+  readonly gaps: readonly CountedGap[];
+  /** With `--known`. */
+  readonly knownFindings?: KnownSummary | undefined;
+}
+
+/** Whether a gap says that a whole test was skipped. */
+export function isWholeTest({ code }: Pick<Gap, 'code'>): boolean {
+  return code.startsWith('test/');
+}
+
+/** The gaps of one run. Of a skipped one, only the reason counts. */
+export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
+  return (skipped === undefined ? gaps : gaps.filter(isWholeTest)).map(({ kind, code, text }) => ({
+    kind,
+    code,
+    text,
+    runs: 1,
+  }));
+}
+
+/** Each code once, the most frequent first. */
+export function joinedGaps(
+  one: readonly CountedGap[],
+  other: readonly CountedGap[],
+): readonly CountedGap[] {
+  if (other.length === 0) return one;
+  const joined = new Map(one.map((gap) => [gap.code, gap]));
+  for (const gap of other) {
+    const old = joined.get(gap.code);
+    joined.set(gap.code, old === undefined ? gap : { ...old, runs: old.runs + gap.runs });
+  }
+  return [...joined.values()].sort((a, b) => b.runs - a.runs || (a.code < b.code ? -1 : 1));
+}
+
+/** A sentence for each gap and each known finding. */
+export function accountLines({ gaps, knownFindings }: Account): string[] {
+  return [
+    ...gaps.map(({ kind, runs, text }) => `${kind} in ${counted(runs, 'run')}: ${text}`),
+    ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
+  ];
+}
+
+function knownLines({ file, seen, stale, added }: KnownSummary): string[] {
+  const lines = [
+    ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
+    ...stale.map(
+      ({ removed, scenario, finding, problem, reason }) =>
+        `${removed ? 'removed' : 'stale'}: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
+    ),
+  ];
+  if (stale.some(({ removed }) => !removed)) {
+    const cure =
+      added === undefined ? 'add --update-known' : 'restore its scenario, or delete the case';
+    lines.push(`a stale case accepts nothing; to bring ${quoted(file)} up to date, ${cure}`);
+  }
+  if (added !== undefined) {
+    const next = added === 0 ? '' : '; give each its reason there';
+    lines.push(`wrote ${quoted(file)} with ${counted(added, 'new case')}${next}`);
+  }
+  return lines;
+}

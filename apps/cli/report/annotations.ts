@@ -1,0 +1,81 @@
+// In a job on GitHub, failures also appear at their lines. The commands for that go to standard error,
+// which the runner reads too, so that a report on standard output stays valid.
+// Source: GitHub's manual, "Workflow commands for GitHub Actions".
+
+import { isAbsolute, relative, resolve, sep } from 'node:path';
+import type { Host } from '../../system/host.ts';
+import { printable, replayLine } from '../../../sim/view/index.ts';
+import { type Diagnosed, isFailure, type Reporter, type TestOutcome } from './reporter.ts';
+
+/** Lines and columns count from 1. */
+interface Annotation {
+  readonly severity?: 'error' | 'warning';
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly file?: string | undefined;
+  readonly line?: number;
+  readonly column?: number;
+}
+
+/** Does nothing outside GitHub Actions. */
+export function annotator(host: Host): Reporter {
+  const nothing = (): void => undefined;
+  return {
+    begin: nothing,
+    unreadable: (file, problem) => annotate(host, { title: 'unreadable', lines: [problem], file }),
+    diagnosed: (parsed) => annotateMistakes(host, parsed),
+    traced: nothing,
+    tested: (outcome) => annotateFailure(host, outcome),
+    end: nothing,
+  };
+}
+
+function annotateMistakes(host: Host, { diagnostics }: Diagnosed): void {
+  for (const { severity, code, message, hint, file, span } of diagnostics) {
+    const lines = [message, ...(hint === undefined ? [] : [`hint: ${hint}`])];
+    annotate(host, { severity, title: code, lines, file, line: span.line, column: span.column });
+  }
+}
+
+function annotateFailure(host: Host, outcome: TestOutcome): void {
+  const { result, difference, replay } = outcome;
+  if (!isFailure(outcome) || result.verdict === 'interrupted') return;
+  const { failure, verdict } = result;
+  const { property, cause, message = difference?.message ?? verdict, why = [] } = failure ?? {};
+  annotate(host, {
+    title: property === undefined ? result.test : `${result.test}: ${property.name}`,
+    lines: [cause?.sentence ?? message, ...why, replayLine(replay)],
+    file: failure?.file ?? result.file,
+    line: failure?.span.line ?? result.line,
+  });
+}
+
+/** A file outside the repository, such as a scenario of the suite, is named in the text instead. */
+export function annotate({ workspace, folder, err }: Host, annotation: Annotation): void {
+  if (workspace === undefined) return;
+  const { severity = 'error', title, lines, file, line, column } = annotation;
+  const path = file === undefined ? null : pathIn(workspace, resolve(folder, file));
+  const place = path === null && file !== undefined ? [line ? `${file}:${line}` : file] : [];
+  const properties = Object.entries({
+    ...(path !== null && { file: path, line, col: column }),
+    title,
+  })
+    .filter(([, value]) => value !== undefined)
+    .map(
+      ([name, value]) => `${name}=${escaped(String(value)).replace(/[:,]/g, encodeURIComponent)}`,
+    );
+  const text = [...place, ...lines].map(escaped).join('%0A');
+  (err.writeCommand ?? err.write)(`::${severity} ${properties.join(',')}::${text}\n`);
+}
+
+function pathIn(workspace: string, file: string): string | null {
+  const path = relative(workspace, file);
+  const names = path.split(sep);
+  const isOutside = isAbsolute(path) || names[0] === '..' || names.includes('node_modules');
+  return isOutside ? null : names.join('/');
+}
+
+/** `printable` leaves no line end. */
+function escaped(text: string): string {
+  return printable(text).replaceAll('%', '%25');
+}

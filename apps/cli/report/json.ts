@@ -1,0 +1,125 @@
+// The report for programs: one JSON object a line, written as things happen.
+
+import type { Failure } from '../../../dsl/index.ts';
+import {
+  endpointName,
+  findProperty,
+  uncheckedOn,
+  requestName,
+  type RequestPath,
+  type StateRow,
+} from '../../../sim/index.ts';
+import { type Output, writeJson } from '../../system/host.ts';
+import {
+  eventObject,
+  stepsOf,
+  traceHeader,
+  type TraceStart,
+  replayLine,
+} from '../../../sim/view/index.ts';
+import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './reporter.ts';
+
+/**
+ * JSON lines. Their `type` is one of `implementation`, `test`, `diagnostic`, `unreadable`, `summary`, and with a trace, before its
+ * test, `trace` and `event`.
+ */
+export function createJsonReporter(out: Output): Reporter {
+  let traced: TraceStart | undefined;
+  const line = (value: object): void => writeJson(out, value);
+  return {
+    begin: ({ implementation }) => {
+      if (implementation === undefined) return;
+      const { name, version } = implementation;
+      const unchecked = uncheckedOn(implementation).map(({ id }) => id);
+      line({ type: 'implementation', name, version, unchecked });
+    },
+    unreadable: (file, message) => line({ type: 'unreadable', file, message }),
+    diagnosed: (parsed, refusals) => writeJson(out, diagnosticObjects(parsed, refusals)),
+    traced: (start, events) => {
+      if (start !== traced) line(traceHeader(start));
+      traced = start;
+      writeJson(out, events.map(eventObject));
+    },
+    tested: (outcome) => line(testObject(outcome)),
+    end: ({ verdicts, ...rest }) => line({ type: 'summary', ...verdicts, ...rest }),
+  };
+}
+
+/** A file's diagnostics as objects. Lines and columns are from 1, ends exclusive. */
+export function diagnosticObjects(parsed: Diagnosed, refusals: readonly string[]): object[] {
+  const found = parsed.diagnostics.map(({ span, ...rest }) => ({
+    type: 'diagnostic',
+    ...rest,
+    ...span,
+  }));
+  const notes = refusals.map((message) => ({ type: 'note', file: parsed.path, message }));
+  return [...found, ...notes];
+}
+
+function testObject(outcome: TestOutcome): object {
+  const { result, replay, difference, path, seeds, shrunk, known, warnings = [] } = outcome;
+  const { file, test, line, seed, verdict, ticks, hash, failure, skipped } = result;
+  const property = failure?.property && (findProperty(failure.property.name)?.id ?? 'assertion');
+  return {
+    type: 'test',
+    file,
+    test,
+    line,
+    ...outcome.suite,
+    seed,
+    verdict,
+    ...(property === undefined ? {} : { property }),
+    level: failure?.level,
+    ...(known !== undefined && { accepted: isAccepted(outcome), known: known.reasons }),
+    tolerated: result.tolerated,
+    gaps: result.gaps,
+    ticks,
+    hash,
+    ticket: replay.ticket ?? replayLine(replay),
+    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(replay.page === undefined ? {} : { page: replay.page }),
+    ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
+    ...(failure === undefined ? {} : { failure: failureObject(failure) }),
+    ...(seeds === undefined ? {} : { seeds }),
+    ...(shrunk === undefined ? {} : { shrunk }),
+    ...(skipped === undefined ? {} : { skipped }),
+    ...(difference === undefined ? {} : { difference }),
+    ...(path === undefined ? {} : { request: pathObject(path) }),
+    ...(result.output.length === 0 ? {} : { output: result.output }),
+    ...(result.unshown.length === 0 ? {} : { unshown: result.unshown }),
+    ...(result.golden.length === 0 ? {} : { golden: result.golden }),
+    ...(result.doubts && {
+      doubts: result.doubts.map(({ span, ...doubt }) => ({ ...doubt, ...span })),
+    }),
+    ...(result.notes.length === 0 ? {} : { notes: result.notes }),
+  };
+}
+
+/** The steps of a request; none when it was never made. */
+function pathObject(path: RequestPath): object {
+  const steps = path.steps.map(({ tick, node, text }) => ({
+    tick,
+    node: endpointName(node),
+    text,
+  }));
+  const { attempts, outcome } = path;
+  return { name: requestName(path.request), attempts, outcome: outcome || null, steps };
+}
+
+/** A failure with only those events that are steps on the way to it. */
+function failureObject(failure: Failure): object {
+  const { span, events, state, cause: _cause, ...facts } = failure;
+  const steps = new Set(stepsOf(failure).map(({ event }) => event));
+  const led = events.filter(({ i }) => steps.has(i)).map(eventObject);
+  return { ...facts, ...span, state: state.map(stateObject), events: led };
+}
+
+/** A node's row with its numbers as numbers, and null where there is nothing. */
+function stateObject(row: StateRow): object {
+  const numbers = { term: row.term, commit: row.commit, applied: row.applied };
+  const entries = Object.entries(row).map(([name, text]: [string, string]) => {
+    const value = text === '-' ? null : name in numbers ? Number(text) : text;
+    return [name, value] as const;
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,180 @@
+// JUnit XML by the schema of Ant's reports, which is the strictest: a suite a file, a case a test. Written
+// when the run ends, because a suite begins with its counts.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { nameOf, pathLines } from '../../../sim/index.ts';
+import type { Output } from '../../system/host.ts';
+import { PLAIN, printable } from '../../../sim/view/index.ts';
+import { accountLines } from './account.ts';
+import { renderFailure } from './failure.ts';
+import {
+  acceptedText,
+  type Diagnosed,
+  isAccepted,
+  isFailure,
+  type Reporter,
+  type RunHeader,
+  type RunSummary,
+  type TestOutcome,
+} from './reporter.ts';
+
+interface Case {
+  readonly name: string;
+  readonly outcome: 'passed' | 'failure' | 'error' | 'skipped';
+  readonly message: string;
+  readonly type: string;
+  readonly details: string;
+  readonly line: number;
+  readonly facts: string;
+}
+
+type TimedCase = Case & { readonly milliseconds: number };
+
+/** JUnit XML on an output. */
+export class JunitReporter implements Reporter {
+  private readonly out: Output;
+  private implementation = 'whitewater';
+  private readonly suites = new Map<string, { began: Date; cases: TimedCase[] }>();
+  /** When the last case ended. */
+  private since = performance.now();
+
+  constructor(out: Output) {
+    this.out = out;
+  }
+
+  begin({ implementation }: RunHeader): void {
+    if (implementation !== undefined) this.implementation = nameOf(implementation);
+  }
+
+  unreadable(file: string, problem: string): void {
+    this.add(file, errorCase('unreadable', problem, 1));
+  }
+
+  diagnosed(parsed: Diagnosed): void {
+    for (const { severity, file, span, message, code } of parsed.diagnostics) {
+      if (severity !== 'error') continue;
+      const place = `${file}:${span.line}:${span.column}`;
+      this.add(parsed.path, errorCase(code, `${place}: ${message}`, span.line));
+    }
+  }
+
+  traced(): void {
+    // A build server has no place for traces.
+  }
+
+  tested(outcome: TestOutcome): void {
+    const { result, difference, path } = outcome;
+    const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
+    const followed = path === undefined ? [] : ['', ...pathLines(path)];
+    const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${kind}: ${text}`));
+    const look = { style: PLAIN, columns: 100 };
+    this.add(result.file, {
+      name: test,
+      outcome: caseOutcome(outcome),
+      message:
+        (isAccepted(outcome) ? acceptedText(outcome) : undefined) ??
+        failure?.cause?.sentence ??
+        failure?.message ??
+        difference?.message ??
+        skipText(skipped) ??
+        verdict,
+      type: failure?.property?.name ?? verdict,
+      details: renderFailure(outcome, look).join('\n'),
+      line,
+      facts: [`seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`, ...gaps, ...followed].join(
+        '\n',
+      ),
+    });
+  }
+
+  end(summary: RunSummary): void {
+    const lines = ['<?xml version="1.0" encoding="UTF-8"?>', '<testsuites>'];
+    const account = accountLines(summary).map(printable);
+    for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
+      const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
+      const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
+      const times = `timestamp="${began.toISOString().slice(0, 19)}" time="${secondsOf(time)}"`;
+      // The schema has no place for text about one test, nor about all suites.
+      const said = cases.flatMap(({ name, line, facts }) =>
+        facts === '' ? [] : `${printable(`${file}:${line}: ${name}`)}\n${facts}`,
+      );
+      if (id === this.suites.size - 1 && account.length > 0)
+        said.push(['in all files:', ...account].join('\n'));
+      lines.push(
+        `  <testsuite ${names} ${countsOf(cases)} ${times}>`,
+        `    <properties><property name="implementation" value="${attribute(this.implementation)}"/></properties>`,
+        ...cases.flatMap((item) => caseLines(file, item)),
+        `    <system-out>${escaped(said.join('\n\n'))}</system-out>`,
+        '    <system-err/>',
+        '  </testsuite>',
+      );
+    }
+    this.out.write(`${lines.join('\n')}\n</testsuites>\n`);
+  }
+
+  private add(file: string, item: Case): void {
+    const now = performance.now();
+    const milliseconds = now - this.since;
+    this.since = now;
+    const suite = this.suites.get(file) ?? {
+      began: new Date(Date.now() - milliseconds),
+      cases: [],
+    };
+    suite.cases.push({ ...item, milliseconds });
+    this.suites.set(file, suite);
+  }
+}
+
+function errorCase(type: string, message: string, line: number): Case {
+  return { name: message, outcome: 'error', message, type, details: message, line, facts: '' };
+}
+
+function skipText(skipped: TestResult['skipped']): string | undefined {
+  return skipped === undefined ? undefined : `line ${skipped.line}: ${skipped.reason}`;
+}
+
+function caseOutcome(outcome: TestOutcome): Case['outcome'] {
+  const { verdict } = outcome.result;
+  if (verdict === 'interrupted' || verdict === 'skipped' || isAccepted(outcome)) return 'skipped';
+  if (!isFailure(outcome)) return 'passed';
+  return verdict === 'broken' || outcome.difference !== undefined ? 'error' : 'failure';
+}
+
+function countsOf(cases: readonly Case[]): string {
+  const count = (outcome: Case['outcome']): number =>
+    cases.filter((item) => item.outcome === outcome).length;
+  return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
+}
+
+function secondsOf(milliseconds: number): string {
+  return (milliseconds / 1000).toFixed(3);
+}
+
+function caseLines(file: string, item: TimedCase): string[] {
+  const { name, outcome, message, type, details, milliseconds } = item;
+  const head = `    <testcase name="${attribute(name)}" classname="${attribute(file)}" time="${secondsOf(milliseconds)}"`;
+  if (outcome === 'passed') return [`${head}/>`];
+  const start = `      <${outcome} message="${attribute(message)}"`;
+  const body =
+    outcome === 'skipped'
+      ? `${start}/>`
+      : `${start} type="${attribute(type)}">${escaped(details)}</${outcome}>`;
+  return [`${head}>`, body, '    </testcase>'];
+}
+
+function escaped(text: string): string {
+  return legal(text).replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;');
+}
+
+function attribute(text: string): string {
+  return escaped(text)
+    .replace(/"/g, '&quot;')
+    .replace(/[\r\n\t]/g, ' ');
+}
+
+/** XML 1.0 has no way to write most control characters, nor half of a surrogate pair. */
+function legal(text: string): string {
+  const wellFormed = Buffer.from(text, 'utf8').toString('utf8');
+  // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
+  return wellFormed.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '·');
+}

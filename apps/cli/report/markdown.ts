@@ -1,0 +1,143 @@
+// The report for the summary of a job, in Markdown: at most 15 lines, and a folded account. They say what went wrong in the
+// first test that failed, so that someone who does not know the test can follow it.
+
+import { nameOf, type Step } from '../../../sim/index.ts';
+import { EXIT } from '../../system/exit.ts';
+import type { Output } from '../../system/host.ts';
+import {
+  counted,
+  stepsOf,
+  grouped,
+  PLAIN,
+  printable,
+  replayLine,
+  shortened,
+} from '../../../sim/view/index.ts';
+import { type Account, accountLines } from './account.ts';
+import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
+import { suiteLines } from './suite.ts';
+
+/** The length at which a line becomes hard to read. */
+const LENGTH_MAX = 300;
+
+/** Markdown on an output, written at the end. */
+export function createMarkdownReporter(out: Output): Reporter {
+  const problems: string[] = [];
+  const failed: TestOutcome[] = [];
+  let tested = '';
+  return {
+    begin: ({ implementation }) => {
+      if (implementation !== undefined) tested = ` on ${escaped(nameOf(implementation))}`;
+    },
+    unreadable: (file, problem) => problems.push(`${file}: ${problem}`),
+    diagnosed: ({ diagnostics }) => {
+      for (const { severity, file, span, message } of diagnostics) {
+        if (severity === 'error') problems.push(`${file}:${span.line}: ${message}`);
+      }
+    },
+    traced: () => undefined,
+    tested: (outcome) => {
+      if (isFailure(outcome)) failed.push(outcome);
+    },
+    end: (summary) => {
+      const [first, ...others] = failed;
+      const [problem] = problems;
+      out.write(
+        markdown([
+          `### ${titleOf(summary, failed.length)}${tested}`,
+          ...(problem === undefined ? [] : ['', escaped(problem)]),
+          ...(first === undefined ? [] : storyOf(first)),
+          ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
+          ...suiteSection(summary),
+          ...accountSection(summary),
+        ]),
+      );
+    },
+  };
+}
+
+function suiteSection({ suite }: RunSummary): string[] {
+  return suite === undefined
+    ? []
+    : ['', '```text', ...suiteLines(suite, PLAIN, 120).slice(0, -1), '```'];
+}
+
+function titleOf(summary: RunSummary, failed: number): string {
+  const { verdicts, accepted, badFiles, interrupted, status } = summary;
+  const { passed, skipped } = verdicts;
+  const parts = [
+    failed === 0 ? `${counted(passed, 'test')} passed` : `${counted(failed, 'test')} failed`,
+    ...(failed > 0 ? [`${grouped(passed)} passed`] : []),
+    ...(accepted > 0 ? [`${grouped(accepted)} known to fail`] : []),
+    ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
+    ...(interrupted ? ['interrupted'] : []),
+  ];
+  return `${status === EXIT.ok ? '✓' : '✗'} ${parts.join(', ')}`;
+}
+
+/** What happened in a test that failed, in at most 13 lines. */
+export function storyOf({ result, replay, difference }: TestOutcome): string[] {
+  const { failure, test, verdict } = result;
+  const again = `- see it again: ${code(replayLine(replay))}`;
+  if (failure === undefined) {
+    return ['', `**${escaped(test)}**: ${escaped(difference?.message ?? verdict)}`, again];
+  }
+  const { property, message, observed, why, file, span, cause } = failure;
+  const place = code(`${file}:${span.line}`);
+  const title = property === undefined ? test : `${property.name}: ${property.statement}`;
+  const level = failure.level === undefined ? '' : `${failure.level}, `;
+  const after = failure.after?.map((known) => known.message).join('; ');
+  const facts = { 'after a known finding': after, observed: observed.split('\n')[0], why: why[0] };
+  const told = stepsOf(failure);
+  return [
+    '',
+    `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${level}${place})`,
+    ...Object.entries(facts).flatMap(([name, text = '']) =>
+      text === '' ? [] : [`- ${name}: ${escaped(text)}`],
+    ),
+    ...(told.length === 0 ? [] : ['```text', ...told.map(stepLine), '```']),
+    again,
+  ];
+}
+
+function stepLine({ tick, text }: Step): string {
+  return shortened(printable(`tick ${String(tick).padEnd(5)} ${text}`), 120);
+}
+
+/** Names the other things that failed. */
+export function alsoLine(names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
+  return [`- also failed: ${[...names.slice(0, 3).map(code), ...more].join(', ')}`];
+}
+
+/** What was not tested and what is known, folded, so that it takes one line of the page. */
+export function accountSection(account: Account): string[] {
+  const lines = accountLines(account).map((line) => `- ${escaped(line)}`);
+  if (lines.length === 0) return [];
+  const { gaps, knownFindings: known } = account;
+  const parts = [
+    `${counted(gaps.length, 'thing')} not tested in some runs`,
+    ...(known
+      ? [counted(known.seen.length, 'known finding'), counted(known.stale.length, 'stale case')]
+      : []),
+  ];
+  return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...lines, '', '</details>'];
+}
+
+/** Lines of Markdown as text. */
+export function markdown(lines: readonly string[]): string {
+  return `${lines.join('\n')}\n`;
+}
+
+/** Text in which nothing is Markdown or HTML. */
+export function escaped(text: string): string {
+  return shortened(printable(text), LENGTH_MAX).replace(/[\\`*_[\]<>#|]/g, '\\$&');
+}
+
+/** Text as it is typed. */
+function code(text: string): string {
+  const fence = text.includes('`') ? '``' : '`';
+  return `${fence}${printable(text)}${fence}`;
+}

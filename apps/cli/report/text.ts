@@ -1,0 +1,264 @@
+// The report for people: a line per test as it ends, what went wrong below it, and a summary.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import {
+  type Implementation,
+  nameOf,
+  requestName,
+  type RequestPath,
+  type TraceEvent,
+  uncheckedOn,
+} from '../../../sim/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { EXIT } from '../../system/exit.ts';
+import { lineWidth, type Output, sentenceWidth } from '../../system/host.ts';
+import {
+  fitDiagnostic,
+  hanging,
+  indented,
+  renderPath,
+  type Style,
+  type TraceStart,
+  printable,
+  EventStream,
+  TraceDiagram,
+} from '../../../sim/view/index.ts';
+import type { TraceForm } from '../run/options.ts';
+import { accountLines, isWholeTest } from './account.ts';
+import { renderFailure, reportLook } from './failure.ts';
+import {
+  acceptedText,
+  type Diagnosed,
+  isAccepted,
+  type Reporter,
+  type RunHeader,
+  type RunSummary,
+  type TestOutcome,
+} from './reporter.ts';
+import { sweepLines } from './shrunk.ts';
+import { suiteLines } from './suite.ts';
+import { summaryLines } from './summary-line.ts';
+import { testLines } from './test-line.ts';
+
+/** Places that are listed for each reason to skip tests. */
+const PLACES = 3;
+
+/** What `createTextReporter` needs. */
+export interface TextReporterOptions {
+  readonly out: Output;
+  readonly style: Style;
+  readonly engine: Engine;
+  /** How traces are drawn; what fits best without it. */
+  readonly traceForm?: TraceForm | undefined;
+}
+
+/** The report for people. */
+export class TextReporter implements Reporter {
+  private readonly options: TextReporterOptions;
+  private readonly failed: TestResult[] = [];
+  private readonly skipped: TestResult[] = [];
+  private implementation: Implementation | undefined;
+  private tests = 0;
+  /** Whether the last line is empty. */
+  private spaced = false;
+  private seed = '';
+  /** The test whose trace is being drawn, and how. */
+  private drawn: TraceStart | undefined;
+  private drawing: TraceDrawing | undefined;
+
+  constructor(options: TextReporterOptions) {
+    this.options = options;
+  }
+
+  begin(header: RunHeader): void {
+    this.seed = printable(header.seed);
+    this.implementation = header.implementation;
+    if (header.implementation !== undefined) {
+      const unchecked = uncheckedOn(header.implementation).map(({ name }) => name);
+      const rest = unchecked.length === 0 ? '' : `; not checked: ${unchecked.join(', ')}`;
+      const what = `tests ${printable(nameOf(header.implementation))}${rest}`;
+      this.print(hanging(what, this.width));
+    }
+    if (header.drawn) this.print(hanging(`seed ${this.seed}, drawn for this run`, this.width));
+  }
+
+  unreadable(_file: string, problem: string): void {
+    const { bad } = this.options.style;
+    const lines = hanging(`error: ${printable(problem)}`, this.width);
+    this.print(lines.map((line) => line.replace(/^error:/, bad)));
+  }
+
+  diagnosed(parsed: Diagnosed, refusals: readonly string[]): void {
+    this.print(diagnosticLines(parsed, refusals, { ...this.options, width: this.width }));
+  }
+
+  traced(start: TraceStart, events: readonly TraceEvent[]): void {
+    const { style, out, traceForm } = this.options;
+    if (start !== this.drawn) {
+      this.drawn = start;
+      this.drawing = traceDrawing(start.nodes, traceForm, out, style);
+      this.print(
+        hanging(`trace of ${printable(start.file)}  ${printable(start.test)}`, this.width),
+      );
+    }
+    this.print(this.drawing?.take(events) ?? []);
+  }
+
+  tested(outcome: TestOutcome): void {
+    const { style, out } = this.options;
+    this.tests += 1;
+    if (outcome.result.skipped !== undefined) {
+      // They are listed at the end, by their reasons.
+      this.skipped.push(outcome.result);
+      return;
+    }
+    this.print(this.drawing?.flush() ?? []);
+    const isTraced = this.drawing !== undefined;
+    this.drawing = undefined;
+    const columns = sentenceWidth(out);
+    const details = outputLines(outcome.result, this.width - 4);
+    for (const note of outcome.result.notes) {
+      details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
+    }
+    if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
+    const isKnown = isAccepted(outcome);
+    const known = isKnown
+      ? [acceptedText(outcome)]
+      : (outcome.known?.reasons ?? []).map((reason) => `went on past a known finding: ${reason}`);
+    details.push(...known.flatMap((text) => hanging(printable(text), columns - 4)));
+    const report =
+      isKnown && !isTraced ? [] : renderFailure(outcome, reportLook(out, style), details);
+    if (report.length === 0) {
+      // The summary of the suite counts these.
+      if (outcome.suite !== undefined && !isTraced && outcome.path === undefined) return;
+      this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
+    } else {
+      if (!isKnown) this.failed.push(outcome.result);
+      this.print([...(this.spaced || this.tests === 1 ? [] : ['']), ...report, '']);
+      this.print(indented(sweepLines(outcome, this.width - 2)));
+    }
+  }
+
+  end(summary: RunSummary): void {
+    // The command was mistaken, which its error explains.
+    if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
+    const { style } = this.options;
+    const lines: string[] = this.spaced ? [] : [''];
+    const { suite } = summary;
+    if (suite === undefined) lines.push(...this.skipLines());
+    // Skipped tests have a list of their own.
+    const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
+    const account = accountLines({ ...summary, gaps });
+    if (account.length > 0)
+      lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
+    if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width));
+    else if (this.failed.length > 0 && this.tests > 1) {
+      const names = this.failed.map(({ file, line, test }) =>
+        printable(`  ${file}:${line}  ${test}`),
+      );
+      lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
+    }
+    for (const file of summary.updated) {
+      lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
+    }
+    lines.push(...summaryLines(summary, this.seed, style, this.width));
+    this.print(lines);
+  }
+
+  /** Why tests were skipped: the most frequent reason first, each with some of its places. */
+  private skipLines(): string[] {
+    if (this.skipped.length === 0) return [];
+    const places = new Map<string, string[]>();
+    for (const { file, skipped } of this.skipped) {
+      const { reason = '', line = 1 } = skipped ?? {};
+      places.set(reason, [...(places.get(reason) ?? []), `${file}:${line}`]);
+    }
+    const reasons = [...places].sort(([, one], [, other]) => other.length - one.length);
+    const name = this.implementation === undefined ? '' : `: ${nameOf(this.implementation)}`;
+    return [
+      `skipped${printable(name)}:`,
+      ...reasons.flatMap(([reason, all]) => {
+        const more = all.length > PLACES ? ` and ${all.length - PLACES} more` : '';
+        const text = `${all.length} × ${reason}: ${all.slice(0, PLACES).join(', ')}${more}`;
+        return indented(hanging(printable(text), this.width - 2));
+      }),
+      '',
+    ];
+  }
+
+  /** Letters that a line may have. */
+  private get width(): number {
+    return lineWidth(this.options.out);
+  }
+
+  private print(lines: readonly string[]): void {
+    if (lines.length === 0) return;
+    this.options.out.write(`${lines.join('\n')}\n`);
+    this.spaced = lines.at(-1) === '';
+  }
+}
+
+/** The path of the request that was to be followed. */
+function requestLines(path: RequestPath, room: number, style: Style): string[] {
+  const lines = renderPath(path, room, style);
+  return lines.length > 0 ? lines : hanging(`${requestName(path.request)} was never made`, room);
+}
+
+function outputLines(result: TestResult, width: number): string[] {
+  return result.output.flatMap(({ text }) =>
+    text.flatMap((line) => hanging(`> ${printable(line)}`, width)),
+  );
+}
+
+/** All diagnostics of a file, with an empty line after each. */
+export function diagnosticLines(
+  parsed: Diagnosed,
+  refusals: readonly string[],
+  options: Pick<TextReporterOptions, 'engine' | 'style'> & { readonly width: number },
+): string[] {
+  const { engine, style, width } = options;
+  const lines = parsed.diagnostics.flatMap((diagnostic) => {
+    const source = parsed.sources.get(diagnostic.file) ?? '';
+    const { place, rest } = fitDiagnostic(engine.renderDiagnostic(diagnostic, source), width);
+    const paint = diagnostic.severity === 'error' ? style.bad : style.remark;
+    return [...place.map(paint), ...rest, ''];
+  });
+  const notes = refusals.flatMap((refusal) => hanging(`note: ${printable(refusal)}`, width));
+  return [...lines, ...notes.map((line) => line.replace(/^note:/, style.remark))];
+}
+
+/** Draws the events of one test as they come. */
+interface TraceDrawing {
+  /** The lines that are complete. */
+  take(events: readonly TraceEvent[]): string[];
+  /** The remaining lines, at the end. */
+  flush(): string[];
+}
+
+/** Narrower lines are not indented. */
+const INDENT_FROM = 60;
+
+/** The drawing for an output. */
+function traceDrawing(
+  nodes: number,
+  form: TraceForm | undefined,
+  out: Output,
+  style: Style,
+): TraceDrawing {
+  const width = lineWidth(out);
+  const isDiagram = form === undefined ? out.terminal : form === 'columns';
+  return isDiagram ? new TraceDiagram(nodes, { width, style }) : linesOf(width, style);
+}
+
+function linesOf(width: number, style: Style): TraceDrawing {
+  const indent = width < INDENT_FROM ? '' : '    ';
+  const stream = new EventStream(style, width - indent.length);
+  return {
+    take: (events) =>
+      indented(
+        events.flatMap((event) => stream.lines(event)),
+        indent,
+      ),
+    flush: () => [],
+  };
+}

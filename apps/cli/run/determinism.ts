@@ -1,0 +1,74 @@
+// Two runs of one test, compared; when they differ, the first event that does.
+
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { endpointName, type TraceEvent } from '../../../sim/index.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import { executeTest } from '../../system/execute.ts';
+import type { Difference } from '../report/reporter.ts';
+import type { ComparedRun, SecondRun } from './second-run.ts';
+
+/** What a comparison needs. */
+export interface DeterminismCheck {
+  readonly engine: Engine;
+  readonly secondRun: SecondRun;
+  readonly settings: RunSettings;
+  readonly signal: AbortSignal;
+}
+
+/** Runs the test a second time; what differs from `first`, or undefined. */
+export async function checkDeterminism(
+  test: TestCase,
+  first: TestResult,
+  check: DeterminismCheck,
+): Promise<Difference | undefined> {
+  const { secondRun, settings, signal } = check;
+  const order = { path: test.file, sources: test.sources, index: test.index };
+  const second = await secondRun(order, { ...settings, trace: false }, signal);
+  if (second === undefined || isSame(first, second)) return undefined;
+  const traced = { ...settings, trace: true };
+  const firstTraced = await executeTest(check.engine, test, traced, signal);
+  const secondTraced = await secondRun(order, traced, signal);
+  return describeDifference(
+    { ...first, trace: eventsOf(firstTraced) },
+    { ...second, trace: eventsOf(secondTraced ?? second) },
+  );
+}
+
+function eventsOf({ trace, failure }: ComparedRun): readonly TraceEvent[] {
+  // A library's log may have real times and addresses, which change no run.
+  return (trace ?? failure?.events ?? []).filter(({ said }) => said === undefined);
+}
+
+function isSame(first: ComparedRun, second: ComparedRun): boolean {
+  return (
+    first.hash === second.hash && first.verdict === second.verdict && first.ticks === second.ticks
+  );
+}
+
+/** Two runs that should be one, in words: the first events that differ, or the results if there are none. */
+export function describeDifference(first: ComparedRun, second: ComparedRun): Difference {
+  const [events, others] = [eventsOf(first), eventsOf(second)];
+  const longer = events.length > others.length ? events : others;
+  const event = longer.find((_, at) => eventText(events[at]) !== eventText(others[at]));
+  if (event === undefined) {
+    const summary = (run: ComparedRun): string =>
+      `${run.verdict} after ${run.ticks} ticks, hash ${run.hash}`;
+    return {
+      message: 'two runs with one seed differ, though their traces are alike',
+      first: summary(first),
+      second: summary(second),
+    };
+  }
+  const at = longer.indexOf(event);
+  const place = `tick ${event.tick}, ${endpointName(event.node)}, event #${event.i}`;
+  return {
+    message: `two runs with one seed differ, first at ${place}`,
+    first: eventText(events[at]),
+    second: eventText(others[at]),
+  };
+}
+
+function eventText(event: TraceEvent | undefined): string {
+  if (event === undefined) return 'has ended';
+  return `tick ${event.tick}, ${endpointName(event.node)}: ${event.kind}: ${event.text}`;
+}

@@ -1,0 +1,410 @@
+// `whitewater run`: runs every test of every file, one after the other, and reports it.
+
+import { resolve } from 'node:path';
+import type { GoldenUpdate, TestCase, TestResult } from '../../../dsl/index.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import {
+  executeTest,
+  explainTest,
+  isSilent,
+  type RunListener,
+  SILENCE,
+  SILENT_RUNS_MAX,
+} from '../../system/execute.ts';
+import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
+import type { FoundFile } from '../../system/files/collect.ts';
+import { replaceFile } from '../../system/files/replace.ts';
+import type { Host, Output } from '../../system/host.ts';
+import type { KnownFindings } from '../../system/known/list.ts';
+import type { KeepPage } from '../../system/page/keep.ts';
+import type { Progress } from '../../system/progress.ts';
+import { commandName, counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
+import { internalMistake } from '../mistakes.ts';
+import {
+  isAccepted,
+  isFailure,
+  type Reporter,
+  type ShrunkFailure,
+  type TestOutcome,
+} from '../report/reporter.ts';
+import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
+import { checkDeterminism } from './determinism.ts';
+import { applyGolden } from './golden.ts';
+import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
+import type { RunOptions } from './options.ts';
+import type { SecondRun } from './second-run.ts';
+import { finishReruns } from './strict.ts';
+import { sweep } from './sweep.ts';
+import { Tally } from './tally.ts';
+import { Tracing } from './tracing.ts';
+
+/** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
+const UPDATE_ROUNDS_MAX = 100;
+
+/** What a run works with. */
+export interface RunTools {
+  readonly host: Host;
+  readonly engine: Engine;
+  readonly reporter: Reporter;
+  readonly progress: Progress;
+  readonly secondRun: SecondRun;
+  /** Shrinks what `--seeds` finds. */
+  readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
+  /** With `--known`. */
+  readonly known?: KnownFindings | undefined;
+  /** With `--html`. */
+  readonly keepPage?: KeepPage | undefined;
+  /** Where `--trace-out` goes. */
+  readonly traceFile?: Output | undefined;
+}
+
+/** How a run ended. */
+export interface RunEnd {
+  readonly status: ExitStatus;
+  /** What is wrong with the command, such as a line without a test. */
+  readonly mistake: UsageError | undefined;
+  /** Absolute paths of all files that were read by `use`. */
+  readonly used: readonly string[];
+  /** The first test that did not pass, and where it stands. */
+  readonly failed: FailedTest | undefined;
+  /** That test, or else the last one that ran. */
+  readonly notable?: { readonly test: TestCase; readonly seed: string } | undefined;
+}
+
+/** A test that did not pass. */
+export interface FailedTest {
+  readonly file: FoundFile;
+  readonly text: string;
+  /** Its place among the tests of the file. */
+  readonly test: number;
+  /** The seed that it ran with, unless it has a `seed` line. */
+  readonly seed: string;
+}
+
+/** Runs the tests of some files. The reporter's document is complete whatever happens. */
+export async function runFiles(
+  files: readonly FoundFile[],
+  options: RunOptions,
+  tools: RunTools,
+): Promise<RunEnd> {
+  return new Run(files, options, tools).go();
+}
+
+class Run {
+  private readonly files: readonly FoundFile[];
+  private readonly options: RunOptions;
+  private readonly tools: RunTools;
+  private settings: RunSettings;
+  private readonly tally: Tally;
+  private readonly score: Score;
+  private readonly used = new Set<string>();
+  /** Tests that `--grep` passed over. */
+  private readonly passedOver: TestCase[] = [];
+  /** With `--seeds`: all runs so far, and the tests that ran once. */
+  private readonly swept = { runs: 0, pinned: 0 };
+  private done = 0;
+  /** The last tests in a row in which the implementation did not answer. */
+  private silent = 0;
+  private notable: RunEnd['notable'];
+  private failed: FailedTest | undefined;
+
+  constructor(files: readonly FoundFile[], options: RunOptions, tools: RunTools) {
+    this.files = files;
+    this.options = options;
+    this.tools = tools;
+    this.tally = new Tally(tools.host);
+    this.score = new Score(tools.engine.implementation);
+    const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
+    const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
+    const folder = bug && resolve(tools.host.folder, bug);
+    const tested = {
+      patterns: tools.known?.patterns,
+      cause: false,
+      bug: folder,
+      adapter,
+      adapterTimeout,
+    };
+    this.settings = { seed, trace: isTraced, tested };
+  }
+
+  async go(): Promise<RunEnd> {
+    const { reporter, progress, known } = this.tools;
+    const { seed, isDrawn = false } = this.options;
+    const { implementation } = this.tools.engine;
+    reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation });
+    let mistake: UsageError | undefined;
+    let status: ExitStatus = EXIT.usage;
+    try {
+      for (const file of this.files) {
+        if (this.stopped) {
+          this.tally.filesNotReached += 1;
+        } else {
+          await this.runFile(file);
+          this.done += 1;
+        }
+      }
+      mistake = this.nothingRan();
+      if (this.options.updateKnown && !this.interrupted && mistake === undefined) known?.save();
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      mistake = error;
+    } finally {
+      progress.hide();
+      if (this.silent >= SILENT_RUNS_MAX) this.tools.host.err.write(`${SILENCE}\n`);
+      const counts = this.tally.summary(this.files.length, this.interrupted);
+      if (mistake === undefined) ({ status } = counts);
+      const runTwice = this.options.checkDeterminism ?? false;
+      const { seeds } = this.options;
+      reporter.end({
+        ...counts,
+        knownFindings: known?.summary(this.tally.seen),
+        ...(seeds && { seeds: { ...seeds, ...this.swept } }),
+        ...(this.options.isSuite && { suite: this.score.summary(), gaps: suiteGaps(counts.gaps) }),
+        status,
+        runTwice,
+      });
+    }
+    return { status, mistake, used: [...this.used], failed: this.failed, notable: this.notable };
+  }
+
+  private get interrupted(): boolean {
+    return this.tools.host.interrupted.aborted;
+  }
+
+  private get stopped(): boolean {
+    const { bail, replOnFailure } = this.options;
+    if (this.silent >= SILENT_RUNS_MAX) return true;
+    return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
+  }
+
+  private async runFile(file: FoundFile): Promise<void> {
+    const loaded = this.load(file);
+    if (loaded === undefined) return;
+    if (this.options.update) await this.updateFile(loaded);
+    else await this.runTests(loaded, (outcome) => this.report(outcome));
+  }
+
+  /** Reads a file, and reports it if it cannot be run. */
+  private load(file: FoundFile): LoadedFile | undefined {
+    const { engine, host, reporter, progress } = this.tools;
+    const read = loadFile(engine, file, host.folder);
+    if (!read.ok) {
+      this.tally.badFiles += 1;
+      progress.hide();
+      reporter.unreadable(file.shown, read.problem);
+      return undefined;
+    }
+    const { parsed, refusals } = read.loaded;
+    for (const path of parsed.sources.keys()) this.used.add(resolve(host.folder, path));
+    if (parsed.diagnostics.length > 0 || refusals.length > 0) {
+      progress.hide();
+      reporter.diagnosed(parsed, refusals);
+    }
+    if (!hasErrors(parsed)) return read.loaded;
+    this.tally.badFiles += 1;
+    return undefined;
+  }
+
+  private async runTests(loaded: LoadedFile, done: (outcome: TestOutcome) => void): Promise<void> {
+    const { grep, isSuite } = this.options;
+    const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
+    const tests = pickTests(loaded, grep).filter(isOffered);
+    if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
+    for (const test of tests) {
+      if (this.stopped) this.tally.notRun += 1;
+      else {
+        const outcome = await this.runSeeds(test, loaded);
+        const { file, parsed } = loaded;
+        const { seed, skipped } = outcome.result;
+        if (skipped === undefined) {
+          this.silent = isSilent(outcome.result) ? this.silent + 1 : 0;
+          if (this.failed === undefined) this.notable = { test, seed };
+        }
+        if (isFailure(outcome))
+          this.failed ??= { file, text: parsed.text, test: test.index, seed: this.settings.seed };
+        let { replay } = outcome;
+        try {
+          if (!isAccepted(outcome))
+            replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
+        } finally {
+          const suite = isSuite && placeOf(test, this.tools.host.folder);
+          if (suite !== undefined) this.score.count(test, suite, outcome);
+          done({ ...outcome, replay, suite });
+        }
+      }
+    }
+  }
+
+  /** Runs a test with every seed that was asked for. */
+  private async runSeeds(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
+    const { seeds } = this.options;
+    const { progress, shrink } = this.tools;
+    const { tests } = loaded.parsed;
+    if (seeds === undefined) return this.strictly(await this.runTest(test, loaded), test, tests);
+    const runWith = async (seed: number): Promise<TestOutcome> => {
+      this.settings = { ...this.settings, seed: String(seed) };
+      const outcome = await this.runTest(test, loaded);
+      this.tally.countRun(outcome);
+      if (outcome.result.verdict === 'skipped') return outcome;
+      this.swept.runs += 1;
+      if (test.seed !== null) this.swept.pinned += 1;
+      // The reruns try other seeds themselves, so once is enough.
+      const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
+      return isExamined ? this.strictly(outcome, test, tests) : outcome;
+    };
+    if (test.seed !== null) return runWith(seeds.first);
+    const outcome = await sweep(seeds, runWith);
+    const { failure, seed } = outcome.result;
+    if (failure === undefined || failure.doubt !== undefined || this.interrupted) return outcome;
+    if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
+    progress.hide();
+    return { ...outcome, shrunk: await shrink?.(test, seed) };
+  }
+
+  private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
+    const { engine, host, secondRun, known } = this.tools;
+    const signal = host.interrupted;
+    const { reporter, traceFile } = this.tools;
+    const tracing = new Tracing(test, this.options, reporter, traceFile);
+    let result: TestResult;
+    let difference;
+    try {
+      const listener = this.listenerOf(test, tracing);
+      // Once a rule is known, the run goes further, and may find more.
+      do result = await executeTest(engine, test, this.settings, signal, listener);
+      while (this.options.updateKnown && known?.add(test, result));
+      if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
+        const check = { engine, secondRun, settings: this.settings, signal };
+        difference = await checkDeterminism(test, result, check);
+      }
+      if (known?.match(result).isAccepted !== true)
+        result = await explainTest(engine, test, result, signal, this.tools.progress);
+    } catch (error) {
+      // A report that cannot be written is no mistake of ours.
+      if (error instanceof UsageError) throw error;
+      result = internalMistake(test, this.settings.seed, error, host);
+    }
+    const replay = replayOf(result, test, parsed.tests, this.options);
+    tracing.end(result, replay, engine);
+    return {
+      result,
+      replay,
+      sources: parsed.sources,
+      path: tracing.path,
+      difference,
+      known: known?.match(result),
+    };
+  }
+
+  /** With `--strict`, examines a pass. */
+  private async strictly(
+    outcome: TestOutcome,
+    test: TestCase,
+    all: readonly TestCase[],
+  ): Promise<TestOutcome> {
+    const { result, replay } = outcome;
+    if (!this.options.strict || result.verdict !== 'passed') return outcome;
+    const { engine, host, progress } = this.tools;
+    const show = (): void =>
+      progress.update(
+        this.done / this.files.length,
+        () => `${printable(test.name)}, leaving out lines`,
+      );
+    const strict = await finishReruns(
+      engine.strictResult(test, all, result),
+      host.interrupted,
+      show,
+    );
+    return {
+      ...outcome,
+      result: strict ?? { ...result, verdict: 'interrupted' },
+      replay: { ...replay, isStrict: true },
+    };
+  }
+
+  /** Hears the events of a running test if they are wanted, and otherwise how far it is. */
+  private listenerOf(test: TestCase, tracing: Tracing): RunListener {
+    const { host, progress } = this.tools;
+    const { seeds } = this.options;
+    if (seeds !== undefined && test.seed === null) {
+      const [done, all] = [Number(this.settings.seed) - seeds.first, seeds.last - seeds.first + 1];
+      const facts = (): string =>
+        `${grouped(done)} of ${counted(all, 'seed')}, ${printable(test.name)}`;
+      return { progress: () => progress.update(done / all, facts) };
+    }
+    if (!this.settings.trace) {
+      const files = counted(this.files.length, 'file');
+      return {
+        progress: (ticks) =>
+          progress.update(this.done / this.files.length, () => {
+            return `${this.done} of ${files}, ${printable(test.name)}, ${counted(ticks, 'tick')}`;
+          }),
+      };
+    }
+    return tracing.listener(host);
+  }
+
+  private report(outcome: TestOutcome): void {
+    this.tools.progress.hide();
+    if (this.options.seeds === undefined) this.tally.countRun(outcome);
+    this.tally.count(outcome);
+    this.tools.reporter.tested(outcome);
+  }
+
+  /** Runs a file and rewrites its golden lines until they fit. Then reports its tests. */
+  private async updateFile(first: LoadedFile): Promise<void> {
+    let loaded = first;
+    for (let round = 1; ; round += 1) {
+      const outcomes: TestOutcome[] = [];
+      await this.runTests(loaded, (outcome) => outcomes.push(outcome));
+      const updates = outcomes.flatMap(({ result }) => result.golden);
+      const finished = updates.length === 0 || round === UPDATE_ROUNDS_MAX || this.interrupted;
+      if (finished) {
+        for (const outcome of outcomes) this.report(withUnshown(outcome));
+        return;
+      }
+      this.rewrite(loaded, updates);
+      const again = this.load(loaded.file);
+      if (again === undefined) return;
+      loaded = again;
+    }
+  }
+
+  private rewrite({ parsed }: LoadedFile, updates: readonly GoldenUpdate[]): void {
+    for (const file of new Set(updates.map((update) => update.file))) {
+      const text = parsed.sources.get(file);
+      if (text === undefined) continue;
+      const own = updates.filter((update) => update.file === file);
+      replaceFile(resolve(this.tools.host.folder, file), applyGolden(file, text, own), file);
+      this.tally.updated.add(file);
+    }
+  }
+
+  /** A run without tests is a mistake in the command. */
+  private nothingRan(): UsageError | undefined {
+    const { tests, verdicts } = this.tally;
+    if (tests > 0 && verdicts.skipped === tests) {
+      const all = tests === 1 ? 'the only test was' : `all ${grouped(tests)} tests were`;
+      return new UsageError(`${all} skipped, so nothing was tested`, 'the report says why');
+    }
+    if (tests > 0 || this.tally.badFiles > 0 || this.interrupted) return undefined;
+    if (this.passedOver.length > 0) {
+      const mistake = `no test's name contains ${JSON.stringify(this.options.grep)}`;
+      return new UsageError(mistake, 'the tests are:', ...listOf(this.passedOver));
+    }
+    if (this.options.isSuite) {
+      const hint = `name other topics, or run these with ${commandName()} run`;
+      return new UsageError('these scenarios are only for the implementation that ships', hint);
+    }
+    return noTests(this.files.map(({ shown }) => shown));
+  }
+}
+
+/** Says which golden lines were not rewritten, since the test ended before them. */
+function withUnshown(outcome: TestOutcome): TestOutcome {
+  const { result } = outcome;
+  if (result.unshown.length === 0) return outcome;
+  const lines = `${result.unshown.length === 1 ? 'line' : 'lines'} ${result.unshown.join(', ')}`;
+  const note = `golden lines below ${lines} not rewritten: the test failed before them`;
+  return { ...outcome, result: { ...result, notes: [...result.notes, note] } };
+}

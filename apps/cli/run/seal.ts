@@ -1,0 +1,34 @@
+// A saved failure that is cut off is often still a scenario, and then passes. So a comment on its `edition` line has a
+// checksum of its statements, which ignores comments and what `fmt` changes.
+
+import type { Diagnostic } from '../../../dsl/index.ts';
+import { foldText } from '../../../sim/index.ts';
+import { packageVersion } from '../../system/version.ts';
+
+const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
+
+/** A scenario with that comment. */
+export function sealed(text: string): string {
+  const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOf(text)}`;
+  return text.replace(/^edition [\d.]+$/m, `$&  ${comment}`);
+}
+
+/** A warning if a text has the comment, but other statements than when it was saved. */
+export function brokenSeal(file: string, text: string): Diagnostic | undefined {
+  const found = SEAL.exec(text);
+  if (found === null || found[2] === checksumOf(text)) return undefined;
+  const line = text.slice(0, found.index).split(/\r\n|\n|\r/).length;
+  return {
+    code: 'changed',
+    severity: 'warning',
+    file,
+    span: { line, column: found[1].length + 1, endLine: line, endColumn: found[0].length + 1 },
+    message: 'this failure was cut off or changed after it was saved',
+    hint: 'restore the file; if you changed it on purpose, delete the comment on its `edition` line',
+  };
+}
+
+function checksumOf(text: string): string {
+  const statements = text.replace(/#.*|\s/g, '').toLowerCase();
+  return (foldText(0, statements) >>> 0).toString(16).padStart(8, '0');
+}

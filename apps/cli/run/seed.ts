@@ -1,0 +1,24 @@
+// Seeds on the command line: any text, as in a `seed` line, but for what is more likely a slip.
+
+import { randomInt } from 'node:crypto';
+import { nearest } from '../../../dsl/index.ts';
+import { UsageError } from '../../system/exit.ts';
+
+/** The seed that was typed, or a new one for `random`. Throws a `UsageError`. */
+export function drawnSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
+  if (typed.toLowerCase() === 'random') {
+    return { seed: String(randomInt(1, 1_000_000_000)), isDrawn: true };
+  }
+  const shown = JSON.stringify(typed);
+  if (typed.trim() === '' || /^-(?![0-9]+$)/.test(typed)) {
+    throw new UsageError(
+      `${shown} cannot be a seed`,
+      'type a number as in --seed 42, a word as in --seed river, or --seed random',
+    );
+  }
+  if (nearest(typed, ['random']) === undefined) return { seed: typed, isDrawn: false };
+  throw new UsageError(
+    `${shown} as a seed looks like a mistyped \`random\``,
+    'type --seed random, or another word: any word is a seed that gives the same run each time',
+  );
+}

@@ -1,0 +1,57 @@
+// `run --seeds`: one test with one seed after the other, until one fails.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { breathe } from '../../system/host.ts';
+import { counted, grouped } from '../../../sim/view/index.ts';
+import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
+import type { SeedRange } from './options.ts';
+
+/** The most kinds of notes that are kept of one test. */
+const NOTES_MAX = 20;
+
+/** Notes that differ only in their numbers: the first, its seed, and how many seeds had one. */
+type Notes = Map<string, { readonly text: string; readonly seed: string; count: number }>;
+
+/**
+ * Runs the seeds in order. Returns the first outcome that is not a pass, or else the first with a known failure or the last one, with the notes of all. Memory
+ * does not grow with the number of seeds.
+ */
+export async function sweep(
+  { first, last }: SeedRange,
+  runWith: (seed: number) => Promise<TestOutcome>,
+): Promise<TestOutcome> {
+  const notes: Notes = new Map();
+  let accepted: TestOutcome | undefined;
+  let passed = 0;
+  for (let seed = first; ; seed += 1) {
+    const outcome = await runWith(seed);
+    const { result } = outcome;
+    if (isFailure(outcome) || result.verdict === 'skipped')
+      return { ...outcome, seeds: { first, last: seed, passed } };
+    if (isAccepted(outcome)) accepted ??= outcome;
+    else passed += 1;
+    addNotes(notes, result);
+    if (seed === last) {
+      const shown = accepted ?? outcome;
+      const texts = [...notes.values()].map(
+        ({ text, seed, count }) =>
+          `${text} (${grouped(count)} of ${counted(last - first + 1, 'seed')}, first with --seed ${seed})`,
+      );
+      return {
+        ...shown,
+        result: { ...shown.result, output: [], notes: texts },
+        seeds: { first, last, passed },
+      };
+    }
+    await breathe();
+  }
+}
+
+function addNotes(notes: Notes, { notes: texts, seed }: TestResult): void {
+  const kinds = new Map(texts.map((text) => [text.replace(/(?<!line \d*)\d+/g, ''), text]));
+  for (const [kind, text] of kinds) {
+    const known = notes.get(kind);
+    if (known !== undefined) known.count += 1;
+    else if (notes.size < NOTES_MAX) notes.set(kind, { text, seed, count: 1 });
+  }
+}

@@ -1,0 +1,95 @@
+// Counts the results of a run, and derives the exit status.
+
+import type { Verdict } from '../../../dsl/index.ts';
+import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { type CountedGap, countedGaps, joinedGaps } from '../report/account.ts';
+import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
+
+/** Counts while a run goes on. */
+export class Tally {
+  readonly verdicts: Record<Verdict, number> = {
+    passed: 0,
+    failed: 0,
+    violated: 0,
+    stalled: 0,
+    broken: 0,
+    skipped: 0,
+    interrupted: 0,
+  };
+  readonly updated = new Set<string>();
+  /** By entry of the known findings: the runs that showed it. */
+  readonly seen: Record<number, number> = {};
+  private gaps: readonly CountedGap[] = [];
+  private accepted = 0;
+  badFiles = 0;
+  different = 0;
+  notRun = 0;
+  filesNotReached = 0;
+  /** Whether a test broke by a mistake of ours rather than by a limit. */
+  private ours = false;
+  private readonly now: () => number;
+  private readonly started: number;
+
+  /** `now`: milliseconds, to say how long the run took. */
+  constructor({ now }: Pick<Host, 'now'>) {
+    this.now = now;
+    this.started = now();
+  }
+
+  /** Counts one run of a test, which has several with `--seeds`. */
+  countRun({ result, known }: TestOutcome): void {
+    this.gaps = joinedGaps(this.gaps, countedGaps(result));
+    for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
+  }
+
+  count(outcome: TestOutcome): void {
+    const { result, difference } = outcome;
+    if (isAccepted(outcome)) {
+      this.accepted += 1;
+      return;
+    }
+    this.verdicts[result.verdict] += 1;
+    if (difference !== undefined) this.different += 1;
+    // A limit of the language is the file's mistake and breaks no property; an assertion of ours is one.
+    if (result.verdict === 'broken' && result.failure?.property !== undefined) this.ours = true;
+  }
+
+  get tests(): number {
+    return Object.values(this.verdicts).reduce((sum, count) => sum + count, this.accepted);
+  }
+
+  get failures(): number {
+    return (
+      this.tests - this.accepted - this.verdicts.passed - this.verdicts.skipped + this.different
+    );
+  }
+
+  summary(files: number, interrupted: boolean): Omit<RunSummary, 'runTwice'> {
+    const { verdicts, badFiles, different, notRun, filesNotReached } = this;
+    return {
+      verdicts,
+      accepted: this.accepted,
+      gaps: this.gaps,
+      files,
+      badFiles,
+      different,
+      notRun,
+      filesNotReached,
+      interrupted,
+      updated: [...this.updated],
+      milliseconds: Math.round(this.now() - this.started),
+      status: this.status(interrupted),
+    };
+  }
+
+  /** The worst that happened decides; a run that was stopped says nothing about the rest. */
+  private status(interrupted: boolean): ExitStatus {
+    const { verdicts, different, badFiles } = this;
+    if (interrupted) return EXIT.interrupted;
+    if (this.ours || different > 0) return EXIT.internal;
+    if (badFiles > 0 || verdicts.broken > 0) return EXIT.usage;
+    const failures = verdicts.failed + verdicts.violated + verdicts.stalled;
+    return failures > 0 ? EXIT.failed : EXIT.ok;
+  }
+}

@@ -1,0 +1,128 @@
+// The file of a finished shard. It has all that `merge` needs, even without the implementation.
+
+import { Type } from '@sinclair/typebox';
+import { RANDOM_FAULTS } from '../../../dsl/index.ts';
+import { SITUATIONS } from '../../../sim/index.ts';
+import { UsageError } from '../../system/exit.ts';
+import type { KnownSummary } from '../../system/known/list.ts';
+import { packageVersion } from '../../system/version.ts';
+import type { Ending } from '../fuzz/conduct.ts';
+import type { Reach } from '../fuzz/coverage.ts';
+import { checksumOf, sorted } from '../fuzz/progress-file.ts';
+import {
+  CampaignSchema,
+  checker,
+  closed,
+  contradictionIn,
+  Count,
+  IdentitySchema,
+  oneOf,
+  orNull,
+  SummarySchema,
+  Text,
+} from '../fuzz/schemas.ts';
+import type { Identity } from '../fuzz/subject.ts';
+import type { Search } from '../fuzz/summary.ts';
+import { rangeOf, SHARDS_MAX } from './share.ts';
+
+const FORMAT = { format: 'whitewater shard', version: 1 } as const;
+
+/** What all shards of a campaign have in common. */
+export interface Whole extends Search {
+  readonly identity: Identity;
+  readonly runs: number;
+  readonly shards: number;
+  /** Candidates for each bug; 0 for `--no-shrink`. */
+  readonly shrinkRuns: number;
+}
+
+export interface ShardFile extends Ending {
+  readonly whole: Whole;
+  readonly index: number;
+  readonly reach: Reach;
+  readonly known?: KnownSummary | undefined;
+}
+
+const ShardNumber = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
+
+const problemIn = checker(
+  closed({
+    whole: closed({
+      ...{ campaign: CampaignSchema, bail: Type.Boolean(), identity: IdentitySchema },
+      ...{ runs: Count, shards: ShardNumber, shrinkRuns: Count },
+    }),
+    index: ShardNumber,
+    summary: SummarySchema,
+    smalls: Type.Array(closed({ index: Count, signature: Text, text: orNull(Text) })),
+    elapsedMs: Count,
+    reach: closed({
+      situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
+      faults: Type.Array(oneOf(RANDOM_FAULTS)),
+    }),
+    known: Type.Optional(
+      closed({
+        file: Text,
+        seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
+        stale: Type.Array(
+          closed({
+            ...{ reason: Text, finding: Text, scenario: Text, problem: Text },
+            removed: Type.Boolean(),
+          }),
+        ),
+      }),
+    ),
+  }),
+);
+
+export function shardFileText(file: ShardFile): string {
+  return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, sorted), ...file })}\n`;
+}
+
+/** Errors: a `UsageError` that says what is wrong with the file. */
+export function readShardFile(text: string, shown: string): ShardFile {
+  const damaged = (why: string): UsageError =>
+    new UsageError(`${shown} is cut off or damaged: ${why}`, 'copy it again, or repeat its shard');
+  const data = parsed(text);
+  if (data === undefined) throw damaged('it is not complete JSON');
+  const { format, version, checksum, ...rest } = data;
+  if (format !== FORMAT.format) {
+    throw new UsageError(`${shown} is not a shard`, 'name the --out folders of fuzz --shard');
+  }
+  if (typeof version === 'number' && version > FORMAT.version) {
+    throw new UsageError(
+      `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,
+      'install a newer Whitewater',
+    );
+  }
+  if (version !== FORMAT.version) throw damaged('it has no version');
+  if (checksum !== checksumOf(rest, sorted)) throw damaged('its checksum is wrong');
+  const file = rest as unknown as ShardFile;
+  refuseOtherRelease(file, shown);
+  const problem = problemIn(file) ?? contradictionOf(file);
+  if (problem !== undefined) throw damaged(problem);
+  return file;
+}
+
+function parsed(text: string): Record<string, unknown> | undefined {
+  try {
+    return { ...(JSON.parse(text) as object) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Comes before the schema, because another release may know other faults and situations. */
+function refuseOtherRelease(file: { whole?: Partial<Whole> }, shown: string): void {
+  const [theirs, ours] = [file.whole?.identity?.version, packageVersion()];
+  if (typeof theirs !== 'string' || theirs === ours) return;
+  throw new UsageError(
+    `${shown} was made by Whitewater ${theirs}, and this is ${ours}`,
+    'make and merge all shards with one version',
+  );
+}
+
+function contradictionOf({ whole, index, summary }: ShardFile): string | undefined {
+  const { shards: count, runs } = whole;
+  if (index > count) return `there is no shard ${index} of ${count}`;
+  return contradictionIn(summary, rangeOf({ index, count }, runs), whole);
+}

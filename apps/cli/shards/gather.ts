@@ -1,0 +1,137 @@
+// Reads the shards for `merge`, and makes sure that they are all of one campaign, each once.
+
+import { UsageError } from '../../system/exit.ts';
+import { readText } from '../../system/files/read.ts';
+import type { Host } from '../../system/host.ts';
+import { findShards, type FoundShards } from '../../system/shards/find.ts';
+import { commandName, counted, grouped, printable } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import { identityText } from '../fuzz/subject.ts';
+import { isLast } from '../fuzz/summary.ts';
+import { hashText } from '../fuzz/totals.ts';
+import { readShardFile, type ShardFile, type Whole } from './format.ts';
+
+/** Missing shards that are named. */
+const NAMED_MAX = 30;
+
+type Read = ShardFile & { readonly shown: string };
+
+export interface Gathered {
+  readonly whole: Whole;
+  /** Those that count, in order: with `--bail`, up to the first that failed. */
+  readonly shards: readonly ShardFile[];
+  /** Also the others. */
+  readonly all: readonly ShardFile[];
+  readonly warnings: readonly string[];
+}
+
+/** Errors: a `UsageError` if a shard is missing, damaged, or of another campaign. */
+export async function gatherShards(paths: readonly string[], host: Host): Promise<Gathered> {
+  const found = await findShards(paths, host.folder);
+  const all = found.finished.map(({ path, shown }): Read => {
+    const read = readText(path, shown);
+    if (!read.ok) throw new UsageError(read.problem, 'copy it again, or repeat its shard');
+    return { ...readShardFile(read.text, shown), shown };
+  });
+  const first = all.at(0);
+  if (first === undefined) throw new UsageError('no shard has ended', ...causesOf(found));
+  const { whole } = first;
+  const byIndex = new Map<number, Read>();
+  const warnings = [...found.problems];
+  for (const shard of all) {
+    refuseOtherCampaign(first, shard);
+    const same = byIndex.get(shard.index);
+    if (same === undefined) byIndex.set(shard.index, shard);
+    else warnings.push(repetition(same, shard));
+  }
+  const shards: ShardFile[] = [];
+  const missing: number[] = [];
+  for (let index = 1; index <= whole.shards; index += 1) {
+    const shard = byIndex.get(index);
+    if (shard === undefined) missing.push(index);
+    else if (shards.push(shard) > 0 && isLast(shard.summary, whole.bail)) break;
+  }
+  if (missing.length > 0) throw missingShards(missing, whole, found);
+  for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
+  return { whole, shards, all, warnings };
+}
+
+/** The options of `fuzz` that made a campaign, except those that name programs and files. */
+export function optionsOf({ campaign, runs, bail, shrinkRuns }: Whole) {
+  const { profile, seed, overrides, edition, coverage, audit } = campaign;
+  const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
+  return {
+    ...{ profile, seed, runs, edition, pace, unrestricted },
+    ...Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, String(value)])),
+    ...(coverage && { coverage }),
+    ...(audit && { checkDeterminism: true }),
+    ...(bail && { bail }),
+    ...(shrinkRuns === 0 ? { shrink: false } : { shrinkRuns }),
+  };
+}
+
+/** Stand-ins for the options that a shard does not record. */
+export function placeholdersOf({ campaign: { implementation, bug, known } }: Whole) {
+  return {
+    ...(implementation !== undefined && { adapter: 'COMMAND' }),
+    ...(bug !== null && { bug: 'FOLDER' }),
+    ...(known !== undefined && { known: 'FILE' }),
+  };
+}
+
+function refuseOtherCampaign(first: Read, other: Read): void {
+  const [ours, theirs] = [first, other].map(({ whole }) => factsOf(whole));
+  const name = [...ours.keys(), ...theirs.keys()].find((key) => ours.get(key) !== theirs.get(key));
+  if (name === undefined) return;
+  const [one, two] = [ours, theirs].map((facts) => facts.get(name) ?? `no ${name}`);
+  throw new UsageError(
+    `${other.shown} belongs to another campaign than ${first.shown}: it has ${two} instead of ${one}`,
+    'give all shards the same options, and merge only the folders of one campaign',
+  );
+}
+
+/** Each setting in words, by its name. */
+function factsOf(whole: Whole): Map<string, string> {
+  const { known } = whole.campaign;
+  const options = Object.entries(optionsOf(whole))
+    .map(([name, value]) => typedLine('', { [name]: value }).trim())
+    .filter((words) => words !== '')
+    .map((words) => [words.split(' ')[0], words] as const);
+  return new Map([
+    ['implementation', identityText(whole.identity)],
+    ['shards', counted(whole.shards, 'shard')],
+    ...options,
+    ...(known === undefined ? [] : [['--known', `the known findings ${known}`] as const]),
+  ]);
+}
+
+function repetition(one: Read, other: Read): string {
+  const shard = `shard ${one.index}/${one.whole.shards}`;
+  const [first, second] = [one, other].map(({ summary }) => hashText(summary.totals));
+  const isSame = first === second && one.summary.different.length >= other.summary.different.length;
+  if (isSame) return `${shard} counts once, although it is in ${one.shown} and ${other.shown}`;
+  throw new UsageError(
+    `${shard} has different results in ${one.shown} (hash ${first}) and ${other.shown} (hash ${second})`,
+    'if they come from different builds, leave out the older one',
+    'otherwise the runs are not deterministic; repeat the shard with --check-determinism',
+  );
+}
+
+function missingShards(missing: readonly number[], whole: Whole, found: FoundShards): UsageError {
+  const named = missing.slice(0, NAMED_MAX).map((index) => `${index}/${whole.shards}`);
+  const more = missing.length > NAMED_MAX ? ` and ${grouped(missing.length - NAMED_MAX)} more` : '';
+  const options = { shard: named[0], ...optionsOf(whole), ...placeholdersOf(whole) };
+  return new UsageError(
+    missing.length === 1
+      ? `shard ${named[0]} is missing`
+      : `shards ${named.join(', ')}${more} are missing`,
+    `add the folder of each, or make it: ${typedLine(`${commandName()} fuzz`, options)}`,
+    ...causesOf(found),
+  );
+}
+
+function causesOf({ unfinished, problems }: FoundShards): string[] {
+  const cut = (file: string): string =>
+    `the shard of ${file} was cut off; repeat its command with the same --out, and it continues`;
+  return [...unfinished.map(cut), ...problems];
+}

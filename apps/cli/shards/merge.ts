@@ -1,0 +1,141 @@
+// `whitewater merge`: conducts a campaign whose runs and shrinking the shards have done already.
+
+import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
+import { type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import { CampaignFolder, filesOf } from '../fuzz/campaign.ts';
+import { conduct } from '../fuzz/conduct.ts';
+import { type Examiner, localExaminer } from '../fuzz/examiner.ts';
+import type { Small } from '../fuzz/findings.ts';
+import { readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
+import { campaignReporter } from '../fuzz/reporters.ts';
+import type { Runner } from '../fuzz/runs.ts';
+import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
+import { type Setup, spareWorker, THREADS } from '../fuzz/workers.ts';
+import type { ShardFile, Whole } from './format.ts';
+import { type Gathered, gatherShards, optionsOf, placeholdersOf } from './gather.ts';
+import { rangeOf } from './share.ts';
+
+export type TypedMergeOptions = EngineOptions &
+  Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter'>;
+
+const NOTHING_KEPT = { save: () => undefined, forget: () => undefined };
+
+export async function mergeCommand(
+  paths: readonly string[],
+  typed: TypedMergeOptions,
+  host: Host,
+  setup: Setup = THREADS,
+): Promise<ExitStatus> {
+  const gathered = await gatherShards(paths, host);
+  const { whole, shards, all, warnings } = gathered;
+  const subject = await loadSubject(typed, host, setup);
+  const lacking = await lackingFor(whole, subject, typed);
+  const { edition, ...options } = readFuzzOptions({
+    ...typed,
+    ...optionsOf(whole),
+    ...(lacking !== null && placeholdersOf(whole)),
+  });
+  const campaign = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
+  const folder = new CampaignFolder(options.out, host.folder, campaign);
+  const start = folder.load({ edition, fresh: true });
+  // Shards, or an earlier merge of them, may have written to the same folder.
+  const own = all
+    .flatMap(({ summary }) => summary.totals.bugs)
+    .flatMap(({ smallest }) => Object.values(filesOf(smallest, campaign)));
+  const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
+  const reporter = campaignReporter(options, engineOf(subject.modules), host);
+  const workers = spareWorker(setup, subject.tested, host.interrupted);
+  try {
+    const examiner =
+      lacking === null
+        ? await localExaminer(subject, { campaign, options, workers, host })
+        : recordedExaminer(shards, lacking, host);
+    const command = typedLine(`${commandName()} merge ${paths.map(quoted).join(' ')}`, {
+      ...typed,
+      cause: typed.cause === false ? false : undefined,
+    });
+    const tools = { campaign, options, host, folder, reporter, examiner, command };
+    reporter.begin({ campaign, ...options, resumed: 0, warnings, merged: whole.shards });
+    return await conduct(
+      { ...tools, runner: shardRunner(gathered), journal: NOTHING_KEPT },
+      before,
+    );
+  } finally {
+    subject.modules.raft?.end();
+    await workers.close();
+  }
+}
+
+/**
+ * The options that it would take to run the scenarios of the campaign; null if they were given. Errors: a `UsageError`
+ * if others were given, or if another option needs them.
+ */
+async function lackingFor(
+  whole: Whole,
+  subject: Subject,
+  { adapter, bug, known, html }: TypedMergeOptions,
+): Promise<string | null> {
+  const [ours, theirs] = [await identityOf(subject), whole.identity].map(identityText);
+  if (ours === theirs && subject.names.known === whole.campaign.known) return null;
+  const needed = typedLine('', placeholdersOf(whole)).trim();
+  if ((adapter ?? bug ?? known ?? html) === undefined) return needed;
+  const hint = `give it what the shards had: ${needed || 'no --adapter, --bug or --known'}`;
+  if (ours !== theirs)
+    throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
+  throw new UsageError('the shards had other known findings than this command', hint);
+}
+
+function smallOf(shards: readonly ShardFile[], run: number): Small | undefined {
+  return shards.flatMap(({ smalls }) => smalls).find(({ index }) => index === run);
+}
+
+/** Each range is a shard. The run with the shortest plan of all is also that of its shard, which has shrunk it. */
+function shardRunner({ whole, shards }: Gathered): Runner {
+  const ranges = shards.map(({ index }) => rangeOf({ index, count: whole.shards }, whole.runs));
+  const places = new Map(ranges.map(({ from }, place) => [from, place]));
+  const placeOf = (from: number): number => places.get(from) ?? -1;
+  return {
+    width: 1,
+    milliseconds: Math.max(...shards.map(({ elapsedMs }) => elapsedMs)),
+    sizeOf: ({ from }) => ranges[placeOf(from)].to - from,
+    make: ({ from }) => Promise.resolve(shards[placeOf(from)].summary),
+    shrink: (_order, run) => Promise.resolve(smallOf(shards, run)?.text ?? null),
+    stop: () => undefined,
+  };
+}
+
+/** Without the implementation, it answers with what the shards have seen. */
+function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }: Host): Examiner {
+  const [{ reach, known }] = shards;
+  const seen = shards.flatMap((shard) => shard.known?.seen ?? []);
+  const reasons = new Map(seen.map(({ entry, reason }) => [entry, reason]));
+  let isNoted = false;
+  return {
+    reach,
+    run(file) {
+      throw new UsageError(
+        `${file} was saved before, and this command cannot run it`,
+        `add what the shards had, ${lacking}, or name another folder with --out`,
+      );
+    },
+    examine(_file, { smallest, signature }) {
+      if (!isNoted)
+        err.write(`note: for the steps and the cause of each bug, add ${printable(lacking)}\n`);
+      isNoted = true;
+      const small = smallOf(shards, smallest.index);
+      return Promise.resolve({ outcome: null, signature: small?.signature ?? signature });
+    },
+    withPage: (outcome) => Promise.resolve(outcome),
+    list: () => false,
+    knownSummary: (totals) =>
+      known && {
+        ...known,
+        seen: Object.entries(totals.seen).map(([place, runs]) => {
+          return { entry: Number(place), reason: reasons.get(Number(place)) ?? '', runs };
+        }),
+      },
+  };
+}

@@ -1,0 +1,30 @@
+// The end of `fuzz --shard`: one file for `merge`.
+
+import { BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { SHARD_ENDING } from '../../system/shards/find.ts';
+import type { Ending, Tools } from '../fuzz/conduct.ts';
+import { identityOf, portable, type Subject } from '../fuzz/subject.ts';
+import { shardFileText } from './format.ts';
+import type { Shard } from './share.ts';
+
+/** The function that saves a shard. An older file of it is removed now, so that it cannot stand in for this one. */
+export async function shardSaver(
+  { index, count }: Shard,
+  subject: Subject,
+  { campaign, options, folder, examiner }: Omit<Tools, 'journal' | 'runner'>,
+): Promise<(ending: Ending) => string> {
+  const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
+  const whole = {
+    ...{ campaign: portable(campaign), bail, identity: await identityOf(subject) },
+    ...{ runs, shards: count, shrinkRuns: shrink === false ? 0 : shrinkRuns },
+  };
+  const name = `${folder.stem}${SHARD_ENDING}`;
+  folder.remove(name);
+  return (ending) => {
+    const known = examiner.knownSummary(ending.summary.totals);
+    const elapsedMs = Math.round(ending.elapsedMs);
+    const { reach } = examiner;
+    folder.write(name, shardFileText({ whole, index, ...ending, elapsedMs, reach, known }));
+    return folder.shownFile(name);
+  };
+}

@@ -1,0 +1,68 @@
+// `--shard 2/8`: which runs of a campaign are a shard's.
+
+import { UsageError } from '../../system/exit.ts';
+import { commandName, counted } from '../../../sim/view/index.ts';
+import type { TypedFuzzOptions } from '../fuzz/options.ts';
+import type { Range } from '../fuzz/summary.ts';
+
+export const SHARDS_MAX = 10_000;
+
+/** Shard `index` of `count`, from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** Shards follow each other, so that `--bail` can end a merge where it ends one machine. */
+export function rangeOf({ index, count }: Shard, runs: number): Range {
+  const endOf = (shard: number): number => Math.floor((shard * runs) / count);
+  return { from: endOf(index - 1), to: endOf(index) };
+}
+
+export function shardText({ index, count }: Shard): string {
+  return `${index}/${count}`;
+}
+
+/** The shard that was typed, if any. Errors: a `UsageError`, also for options with which shards would not add up. */
+export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefined {
+  if (typed.shard === undefined) return undefined;
+  const shard = shardOf(typed.shard);
+  if (typed.minutes !== undefined || typed.seconds !== undefined) {
+    throw new UsageError(
+      'a shard cannot have a time limit, because it must make all of its runs',
+      'give the size of the whole campaign with --runs, or use --queue',
+    );
+  }
+  if (typed.seed.toLowerCase() === 'random') {
+    throw new UsageError(
+      'with --seed random, each shard would draw another campaign',
+      'give all shards one seed, such as the number of the CI run',
+    );
+  }
+  if (typed.updateKnown) {
+    throw new UsageError(
+      'a shard cannot update the known findings, because it sees only a part of them',
+      `add --update-known to ${commandName()} merge instead`,
+    );
+  }
+  if (shard.count <= runs) return shard;
+  throw new UsageError(
+    `${counted(runs, 'run')} cannot be divided into ${counted(shard.count, 'shard')}`,
+    `--runs is for the whole campaign: type --runs ${shard.count} or more`,
+  );
+}
+
+function shardOf(typed: string): Shard {
+  const [index, count] = /^(\d{1,9})\/(\d{1,9})$/.exec(typed.trim())?.slice(1).map(Number) ?? [];
+  if (index === undefined || count === undefined || count < 1 || count > SHARDS_MAX) {
+    throw new UsageError(
+      `--shard ${typed} is not possible`,
+      `type the number of this shard and how many there are, as in --shard 2/8; there can be ${counted(SHARDS_MAX, 'shard')}`,
+    );
+  }
+  if (index >= 1 && index <= count) return { index, count };
+  throw new UsageError(
+    `there is no shard ${index} of ${count}`,
+    `shards are counted from 1: type --shard 1/${count} up to --shard ${count}/${count}`,
+  );
+}

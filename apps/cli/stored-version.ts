@@ -1,0 +1,30 @@
+// Which versions' tickets and campaigns this version can run.
+
+import { isNewer } from '../../sim/index.ts';
+import { UsageError } from '../system/exit.ts';
+import { packageVersion } from '../system/version.ts';
+import { commandName } from '../../sim/view/index.ts';
+
+/** Earlier versions drew their runs with another generator. */
+const OLDEST = '0.5.0';
+
+/** Errors: a `UsageError` unless this version makes the same random runs as the one that made `what`. */
+export function refuseOtherVersion(what: string, version: string, ...hints: string[]): void {
+  const ours = packageVersion();
+  if (isNewer(version, ours)) {
+    throw new UsageError(
+      `${what} needs Whitewater ${version} or newer, and this is ${ours}`,
+      'upgrade Whitewater',
+      ...hints,
+    );
+  }
+  if (!isNewer(OLDEST, version)) return;
+  throw new UsageError(
+    `${what} is from version ${version}, whose random runs ${ours} cannot repeat`,
+    version === '0.1.0'
+      ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci'
+      : `run it with version ${version}`,
+    `its saved plan still works: ${commandName()} run FILE.plan.raft${version === '0.1.0' ? ' --edition 0.1' : ''}`,
+    ...hints,
+  );
+}

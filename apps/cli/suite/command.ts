@@ -1,0 +1,32 @@
+// `whitewater suite`: `run` on the scenarios that ship, without the tests of the core.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { packageRoot } from '../../system/version.ts';
+import { commandName } from '../../../sim/view/index.ts';
+import { runCommand } from '../run/command.ts';
+import type { RunOptions } from '../run/options.ts';
+
+/** Runs some topics, or all. Errors: a `UsageError` for an unknown one. */
+export async function suiteCommand(
+  topics: readonly string[],
+  options: RunOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const folder = join(packageRoot(), 'scenarios');
+  const all = readdirSync(folder, { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
+    .sort();
+  const unknown = topics.find((topic) => !all.includes(topic));
+  if (unknown !== undefined) {
+    throw new UsageError(
+      `the suite has no topic ${unknown}`,
+      `the topics are: ${all.join(', ')}`,
+      `name an adapter with --adapter COMMAND, and run your own files with ${commandName()} run`,
+    );
+  }
+  const paths = (topics.length === 0 ? all : topics).map((topic) => join(folder, topic));
+  return runCommand(paths, { ...options, isSuite: true }, host);
+}

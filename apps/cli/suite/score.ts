@@ -1,0 +1,86 @@
+// Which tests are in the suite, and how an implementation does in each topic.
+
+import { resolve, sep } from 'node:path';
+import { lacksFor, type TestCase } from '../../../dsl/index.ts';
+import type { Implementation, Lack } from '../../../sim/index.ts';
+import { type CountedGap, isWholeTest } from '../report/account.ts';
+import {
+  isAccepted,
+  isFailure,
+  type SuitePlace,
+  type SuiteSummary,
+  type TestOutcome,
+  type TopicScore,
+} from '../report/reporter.ts';
+
+/** Whether a scenario that ships holds for every implementation. */
+export function isInSuite({ needs }: TestCase): boolean {
+  return needs.every(({ text }) => text.toLowerCase() !== 'core');
+}
+
+/** Lines that are `for core` are no part of the suite, so nothing is missing without them. */
+export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
+  return gaps.filter(({ code }) => !code.endsWith('/for-core'));
+}
+
+/** `folder` is the one that the test's path starts from. */
+export function placeOf({ file, source }: TestCase, folder: string): SuitePlace {
+  const [topic = '', name = ''] = resolve(folder, file).split(sep).slice(-2);
+  return { topic, scenario: `${topic}/${name}`, source };
+}
+
+/** Counts while the suite runs. */
+export class Score {
+  private readonly about: Implementation | undefined;
+  private readonly topics = new Map<string, TopicScore>();
+  private readonly failures: SuiteSummary['failures'][number][] = [];
+  private readonly lacks = new Map<string, SuiteSummary['lacks'][number]>();
+
+  constructor(about: Implementation | undefined) {
+    this.about = about;
+  }
+
+  count(test: TestCase, place: SuitePlace, outcome: TestOutcome): void {
+    const { verdict, failure } = outcome.result;
+    if (verdict === 'interrupted') return;
+    const { topic } = place;
+    const score = this.topics.get(topic) ?? { topic, passed: 0, failed: 0, known: 0, skipped: 0 };
+    const column = columnOf(outcome);
+    this.topics.set(topic, { ...score, [column]: score[column] + 1 });
+    if (column === 'failed')
+      this.failures.push({ ...place, test: test.name, level: failure?.level });
+    if (column !== 'skipped') return;
+    const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
+    for (const { code, reason, general = reason } of lacks.values()) {
+      const { tests = 0, unlocks = 0 } = this.lacks.get(code) ?? {};
+      this.lacks.set(code, {
+        code,
+        reason: general,
+        tests: tests + 1,
+        unlocks: unlocks + Number(lacks.size === 1),
+      });
+    }
+  }
+
+  summary(): SuiteSummary {
+    const lacks = [...this.lacks.values()].sort(
+      (a, b) => b.unlocks - a.unlocks || b.tests - a.tests,
+    );
+    return { topics: [...this.topics.values()], failures: this.failures, lacks };
+  }
+
+  /** All that the text of a test shows, or else what the run met. */
+  private lacksOf(test: TestCase, { result: { gaps = [], skipped } }: TestOutcome): Lack[] {
+    const written = this.about === undefined ? [] : [...lacksFor(test, this.about, test.plan)];
+    if (written.length > 0 || skipped === undefined) return written;
+    return gaps
+      .filter(isWholeTest)
+      .map(({ code }) => ({ code: code.slice('test/'.length), reason: skipped.reason }));
+  }
+}
+
+function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {
+  if (isAccepted(outcome)) return 'known';
+  if (isFailure(outcome)) return 'failed';
+  return outcome.result.verdict === 'skipped' ? 'skipped' : 'passed';
+}

@@ -1,0 +1,59 @@
+// A ticket as it was typed: the run that it names.
+
+import { basename, resolve } from 'node:path';
+import type { RunSpec } from '../../fuzz/index.ts';
+import { DEFAULT_EDITION, isNewer, nameOf } from '../../sim/index.ts';
+import type { Modules } from '../system/engine-loader.ts';
+import { UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
+import { printable, type Tested } from '../../sim/view/index.ts';
+import { refuseOtherVersion } from './stored-version.ts';
+
+/** Whether a text looks like a ticket, sound or damaged, and not like the name of a file. */
+export function looksLikeTicket(text: string): boolean {
+  return /^\d+\.\d+\.\d+[^:/]*:/.test(text);
+}
+
+/**
+ * The run that a ticket names. If something else is tested than what made it, the warnings say so, and are also written
+ * to standard error. Errors: a `UsageError` when it is no ticket, or this version cannot make its run.
+ */
+export function openTicket(
+  ticket: string,
+  tested: Tested & { readonly anyway?: boolean | undefined },
+  { readTicket, raft, wordOf }: Modules,
+  { err, folder }: Host,
+): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
+  const read = readTicket(ticket);
+  const warnings: string[] = [];
+  try {
+    if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);
+  } catch (error) {
+    if (tested.anyway !== true || !(error instanceof UsageError)) throw error;
+    warnings.push(`${error.message}, so this is another run`);
+  }
+  if (!read.ok) throw new UsageError(read.problem, read.hint);
+  const { version, implementation: made, bug, spec } = read;
+  const { edition = DEFAULT_EDITION } = spec;
+  if ((tested.edition ?? edition) !== edition) {
+    throw new UsageError(`this ticket names a run of edition ${edition}`, 'leave out --edition');
+  }
+  const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
+  if (made !== used) {
+    const shipped = 'the implementation that ships';
+    warnings.push(
+      `this ticket was made with ${made ?? shipped}, and this is ${used ?? shipped}: ` +
+        `the run and its hash ${made === undefined || used === undefined ? 'will' : 'may'} differ`,
+    );
+  }
+  const planted = tested.bug && wordOf(basename(resolve(folder, tested.bug)));
+  if (bug !== planted && isNewer(version, '0.5.0')) {
+    warnings.push(
+      bug === undefined
+        ? 'this ticket was made without a planted bug, so this is another run; leave out --bug'
+        : `this ticket was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
+    );
+  }
+  for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
+  return { spec, warnings };
+}

@@ -1,0 +1,51 @@
+// `--calls-out`: the calls of one run, as the adapter reads them. A command makes many runs in one
+// process, so the run is made once more in a new one, which the file can then stand in for.
+
+import { closeSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
+import type { RaftFactory } from '../../../sim/index.ts';
+import { printable, quoted } from '../../../sim/view/index.ts';
+import type { EngineOptions, RunningTest } from '../engine-loader.ts';
+import { runToEnd } from '../execute.ts';
+import { systemReason, UsageError } from '../exit.ts';
+import { targetPath } from '../files/target.ts';
+import type { Host } from '../host.ts';
+
+/** Makes a run and saves its calls. Errors: a `UsageError` if they cannot be written. */
+export type SaveCalls = (start: (raft: RaftFactory) => RunningTest) => Promise<void>;
+
+/** Undefined without `callsOut`. Errors: a `UsageError` if the options cannot work, so that this shows before a long run. */
+export function callSaver(
+  { callsOut: file, adapter, adapterTimeout }: EngineOptions,
+  host: Host,
+): SaveCalls | undefined {
+  if (file === undefined) return undefined;
+  if (adapter === undefined)
+    throw new UsageError('--calls-out saves the calls of an adapter', 'name it with --adapter');
+  const path = targetPath(file, { option: '--calls-out', folder: host.folder, ownOnly: false });
+  return async (start) => {
+    if (host.interrupted.aborted) return;
+    const { openAdapter } = await import('./command.ts');
+    const descriptor = openSync(path, 'a');
+    let problem: string | undefined;
+    const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
+      try {
+        // A process that replaces a silent one gets all calls again.
+        if (areFirst) ftruncateSync(descriptor);
+        writeFileSync(descriptor, bytes);
+      } catch (error) {
+        // Thrown here, it would count as a failure of the run.
+        problem ??= systemReason(error, 'write');
+      }
+    };
+    const raft = openAdapter({ adapter, adapterTimeout, onCalls });
+    const { test, seed } = await runToEnd(start(raft), host.interrupted, {}).finally(() => {
+      raft.end();
+      closeSync(descriptor);
+    });
+    if (problem !== undefined) throw new UsageError(`cannot write ${file}: ${problem}`);
+    if (host.interrupted.aborted) return;
+    host.err.write(
+      `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(adapter)} < ${quoted(file)}\n`,
+    );
+  };
+}

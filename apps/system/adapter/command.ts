@@ -1,0 +1,82 @@
+// `--adapter`: the program that runs another Raft implementation. Only the command line and the API
+// can name one, and it never passes through a shell.
+
+import { parse } from 'shell-quote';
+import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
+import { UsageError } from '../exit.ts';
+import { AdapterProcess, type Taps } from './process.ts';
+
+/** Seconds that an adapter may take for an answer. */
+export const TIMEOUT_SECONDS = 30;
+
+/** All that were opened. They share one listener, because Node warns about many. */
+const adapters: Adapter[] = [];
+
+/** How an adapter is started. */
+export interface AdapterOptions {
+  /** The program and its arguments, quoted as for a shell, or as a list. */
+  readonly adapter: string | readonly string[];
+  readonly adapterTimeout?: number | undefined;
+}
+
+/**
+ * Starts an adapter, which ends with this process or by `end`. Errors: a `UsageError` if it cannot be
+ * started or does not say what it is. `isStopped` is asked while an answer is late.
+ */
+export function openAdapter(
+  { adapter, adapterTimeout = TIMEOUT_SECONDS, ...taps }: AdapterOptions & Taps,
+  isStopped?: () => boolean,
+): Adapter {
+  const command = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
+  try {
+    const opened = new Adapter(
+      () =>
+        new AdapterProcess(command, adapterTimeout * 1000, isStopped, {
+          onWarning: warnOnce,
+          ...taps,
+        }),
+    );
+    if (adapters.length === 0) process.once('exit', () => adapters.forEach((one) => one.end()));
+    adapters.push(opened);
+    return opened;
+  } catch (error) {
+    if (!(error instanceof AdapterFailure)) throw error;
+    const said = error.lastOutput.split('\n').map((line) => `  ${line}`);
+    throw new UsageError(
+      `cannot test this adapter: ${error.message}`,
+      ...(error.lastOutput === '' ? [] : ['its last output was:', ...said]),
+      HINTS[error.kind],
+    );
+  }
+}
+
+const warned = new Set<string>();
+
+function warnOnce(warning: string): void {
+  if (!warned.has(warning)) process.stderr.write(`warning: ${warning}\n`);
+  warned.add(warning);
+}
+
+export const HINTS = {
+  exited: 'start it by hand to see why; it must wait for calls on standard input',
+  panicked: 'docs/protocol.md says what an adapter does',
+  silent: 'it must answer each line at once and flush it; docs/protocol.md has an example',
+  unclear: 'standard output is only for answers, a line of JSON each; see docs/protocol.md',
+};
+
+/** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */
+export function wordsOf(command: string): readonly string[] {
+  // On Windows, a backslash is a part of a path.
+  const escape = process.platform === 'win32' ? '^' : '\\';
+  const words = parse(command, (name) => `$${name}`, { escape }).map((word) => {
+    if (typeof word === 'string') return word;
+    if ('pattern' in word) return word.pattern;
+    const what = 'comment' in word ? '#' : word.op;
+    throw new UsageError(
+      `the command of an adapter does not pass through a shell, so it cannot contain ${what}`,
+      'put it in quotes, or put the command into a script',
+    );
+  });
+  if (words.length > 0) return words;
+  throw new UsageError('--adapter needs a command', '--adapter ./my-adapter');
+}

@@ -1,0 +1,44 @@
+// Calls as lines of JSON, and lines as checked answers.
+
+import {
+  AdapterFailure,
+  type AnswerTo,
+  type Call,
+  checkAnswer,
+  NOTHING,
+  type TickAnswer,
+} from '../../../sim/protocol/index.ts';
+
+const BASE64 = /^[\w+/=]*$/;
+const QUIET_TICK: TickAnswer = { ticks: 1 };
+
+/** Nine of ten calls are of the three kinds that are faster without `JSON.stringify`. */
+export function lineOf(call: Call): string {
+  if (call.call === 'step' && typeof call.body === 'string' && BASE64.test(call.body)) {
+    return `{"node":${call.node},"call":"step","body":"${call.body}"}\n`;
+  }
+  if (call.call === 'tick') {
+    return `{"call":"tick","nodes":[${call.nodes.join()}],"count":${call.count}}\n`;
+  }
+  if (call.call === 'written') return `{"node":${call.node},"call":"written"}\n`;
+  return `${JSON.stringify(call)}\n`;
+}
+
+/** Errors: throws an `AdapterFailure` if the line is no answer to this call. */
+export function answerIn<C extends Call>(line: string, call: C): AnswerTo<C['call']> {
+  const name = call.call;
+  if (name === 'tick') {
+    if (line === '{"ticks":1}') return QUIET_TICK as AnswerTo<C['call']>;
+  } else if (line === '{}' && name !== 'hello') return NOTHING as AnswerTo<C['call']>;
+  return checkAnswer(call, parse(line));
+}
+
+function parse(line: string): unknown {
+  try {
+    // Some writers, such as those of .NET, begin with a byte order mark.
+    return JSON.parse(line.trimStart());
+  } catch {
+    const shown = line.length > 200 ? `${line.slice(0, 200)}…` : line;
+    throw new AdapterFailure('unclear', `the adapter wrote a line that is not JSON: ${shown}`);
+  }
+}

@@ -1,0 +1,293 @@
+// An adapter in a process of its own. Calls block until it has answered, because the simulator knows
+// no promises. See guard.js for what else comes through the pipes.
+
+import { readlinkSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import {
+  AdapterFailure,
+  type AnswerTo,
+  type Call,
+  type Connection,
+} from '../../../sim/protocol/index.ts';
+import { counted } from '../../../sim/view/index.ts';
+import { answerIn, lineOf } from './lines.ts';
+import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
+import { crashWordsIn, excerptOf } from './standard-error.ts';
+
+/** The longest answer, in bytes. */
+const ANSWER_MAX = 16 * 2 ** 20;
+/** Bytes of an answer from which the user is warned. */
+const ANSWER_LARGE = 2 ** 20;
+const LARGE =
+  'an answer of the adapter has more than 1 MB; if it carries a log, lower the log level';
+/** Calls that are sent ahead of their answers must fit into a pipe, or both sides could wait for ever. */
+const AHEAD_MAX = 4096;
+/** Milliseconds between two signs of the guard. */
+const INTERVAL_MS = 250;
+/** Milliseconds that a program has at least until its first answer, because it must start first. */
+const START_MS = 5000;
+/** Milliseconds in which an adapter can end by itself. */
+const GRACE_MS = 500;
+/** The same if it has answered every call, because a tool for coverage then writes its files. */
+const CLEAN_GRACE_MS = 3000;
+const NEWLINE = 10;
+const NUL = 0;
+/** How a line of the guard ends. */
+const GUARD_END = '\0\n';
+/** Where calls become bytes, of which a character takes up to three. */
+const SENDING = Buffer.allocUnsafe(3 * AHEAD_MAX);
+
+/** How an adapter ended. */
+interface Ending {
+  readonly code?: number | null;
+  readonly signal?: string | null;
+  /** Why it could not be started. */
+  readonly error?: string;
+  /** The end of what it wrote to standard error. */
+  readonly said: string;
+  /** Whether it wrote more than that. */
+  readonly isCut?: boolean;
+}
+
+/** What else is kept of a process. */
+export interface Taps {
+  /** The path of a file to which its standard error is appended. */
+  readonly stderrPath?: string | undefined;
+  /** Hears calls as they are sent. The bytes are valid only until it returns. */
+  readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
+  /** Whether this thread may be bound to a core. Threads and processes that it starts would be, too. */
+  readonly sharesCore?: boolean;
+  /** Hears a sentence for the user. */
+  readonly onWarning?: (warning: string) => void;
+}
+
+export class AdapterProcess implements Connection {
+  received = 0;
+  private readonly program: string;
+  private readonly silenceMs: number;
+  private readonly isStopped: () => boolean;
+  private readonly taps: Taps;
+  private readonly pipes: Pipes;
+  private buffer = Buffer.allocUnsafe(2 ** 16);
+  /** Bytes in the buffer: the start of a line. */
+  private filled = 0;
+  /** Calls that are not sent yet. */
+  private unsent = '';
+  /** How many calls have no answer yet, including those. */
+  private unanswered = 0;
+  /** How many of the next answers do not matter. */
+  private ignored = 0;
+  /** Answers that were read and not returned yet. */
+  private lines: string[] = [];
+  /** When the call was made that waits for an answer. */
+  private since = 0;
+  private hasAnswered = false;
+  private ending: Ending | null = null;
+
+  /**
+   * Starts a program with its arguments. `silenceMs`: how long it may take for an answer.
+   * `isStopped` is asked while an answer is late.
+   */
+  constructor(
+    command: readonly string[],
+    silenceMs: number,
+    isStopped: () => boolean = () => false,
+    taps: Taps = {},
+  ) {
+    const [program = ''] = command;
+    this.program = program;
+    this.silenceMs = silenceMs;
+    this.isStopped = isStopped;
+    this.taps = taps;
+    const file = fileURLToPath(new URL('./guard.js', import.meta.url));
+    const guard = [file, String(Math.min(INTERVAL_MS, silenceMs / 4)), taps.stderrPath ?? ''];
+    this.pipes =
+      namedPipes([...guard, taps.sharesCore ? thisThread() : '', ...command]) ??
+      relayedPipes([...guard, '', ...command]);
+  }
+
+  call<C extends Call>(call: C): AnswerTo<C['call']> {
+    return this.callAll([call])[0];
+  }
+
+  callAll<C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[] {
+    for (const call of calls) this.queue(call);
+    this.exchange();
+    const { lines } = this;
+    this.lines = [];
+    const answers: AnswerTo<C['call']>[] = [];
+    for (let at = 0; at < calls.length; at++) {
+      this.received += lines[at].length;
+      answers.push(answerIn(lines[at], calls[at]));
+    }
+    if (this.unanswered < 0 || (this.filled > 0 && this.hasBegunLine())) {
+      throw unclear('the adapter wrote more than one line for one call');
+    }
+    return answers;
+  }
+
+  repeat(calls: readonly Call[]): void {
+    this.ignored += calls.length;
+    for (const call of calls) this.queue(call);
+  }
+
+  end(): string {
+    this.pipes.endInput();
+    const graceMs = this.unanswered === 0 ? CLEAN_GRACE_MS : GRACE_MS;
+    const { said, isCut = false } = this.waitForEnd(graceMs);
+    this.pipes.close();
+    return excerptOf(said, isCut);
+  }
+
+  /** Whether the buffer holds more than blanks, or the start of a line of the guard. */
+  private hasBegunLine(): boolean {
+    return /^\s*[^\s\0]/.test(this.buffer.toString('utf8', 0, this.filled));
+  }
+
+  private queue(call: Call): void {
+    const line = lineOf(call);
+    if (this.unsent.length + line.length > AHEAD_MAX) this.exchange();
+    this.unsent += line;
+    this.unanswered += 1;
+  }
+
+  /** Sends the calls that wait, and reads their answers. */
+  private exchange(): void {
+    if (this.unsent === '') return;
+    this.send(this.unsent);
+    this.unsent = '';
+    for (this.read(); this.unanswered > 0; this.read()) {
+      if (this.ending !== null) throw this.failure();
+      this.refuseSilence();
+      if (this.filled < ANSWER_MAX) continue;
+      this.filled = 0;
+      throw unclear(
+        `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB; if it carries a log, lower the log level`,
+      );
+    }
+  }
+
+  private send(text: string): void {
+    const bytes = text.length > AHEAD_MAX ? Buffer.from(text) : SENDING;
+    const length = bytes === SENDING ? SENDING.write(text) : bytes.length;
+    this.taps.onCalls?.(bytes.subarray(0, length), !this.hasAnswered);
+    this.since = performance.now();
+    for (let sent = 0; sent < length;) {
+      try {
+        sent += this.pipes.write(bytes, sent, length - sent);
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw this.failure();
+        // The pipe is full.
+        this.refuseSilence();
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      }
+    }
+  }
+
+  /** Waits for more bytes, and takes the lines that they complete. */
+  private read(): void {
+    const { filled } = this;
+    if (filled === this.buffer.length) this.buffer = Buffer.concat([this.buffer], 2 * filled);
+    const count = this.pipes.read(this.buffer, filled, this.buffer.length - filled);
+    this.filled += count;
+    if (count === 0) this.ending ??= { said: '' };
+    this.takeLines(filled);
+  }
+
+  /** No line ends within the first `searched` bytes. */
+  private takeLines(searched: number): void {
+    let end = this.filled;
+    while (end > searched && this.buffer[end - 1] !== NEWLINE) end -= 1;
+    if (end <= searched) return;
+    const text = this.buffer.toString('utf8', 0, end);
+    if (text.includes(GUARD_END)) {
+      this.takeLinesOfGuard();
+      return this.takeLines(0);
+    }
+    this.cut(0, end);
+    for (let from = 0; from < text.length;) {
+      const line = text.slice(from, text.indexOf('\n', from));
+      from += line.length + 1;
+      if (line.trimStart() === '') continue;
+      this.hasAnswered = true;
+      if (line.length > ANSWER_LARGE) this.taps.onWarning?.(LARGE);
+      if (this.ignored > 0) this.ignored -= 1;
+      else if (this.unanswered > 0) this.lines.push(line);
+      this.unanswered -= 1;
+    }
+  }
+
+  /** They can be anywhere, even within a character of the adapter. */
+  private takeLinesOfGuard(): void {
+    for (;;) {
+      const end = this.buffer.subarray(0, this.filled).indexOf(GUARD_END);
+      if (end < 0) return;
+      const begin = this.buffer.subarray(0, end).lastIndexOf(NUL);
+      if (begin >= 0 && begin + 1 < end) this.hear(this.buffer.toString('utf8', begin + 1, end));
+      if (begin >= 0) this.cut(begin, end + GUARD_END.length);
+      else this.cut(end, end + 1);
+    }
+  }
+
+  /** Takes a line of the guard: a warning, how the adapter ended, or both. */
+  private hear(text: string): void {
+    const { warning, said, ...how } = JSON.parse(text) as Partial<Ending> & { warning?: string };
+    if (warning !== undefined) this.taps.onWarning?.(warning);
+    if (said !== undefined) this.ending = { ...how, said };
+  }
+
+  private cut(begin: number, end: number): void {
+    if (end < this.filled) this.buffer.copyWithin(begin, end, this.filled);
+    this.filled -= end - begin;
+  }
+
+  private refuseSilence(): void {
+    if (this.isStopped()) throw new AdapterFailure('exited', 'the adapter was stopped');
+    const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, START_MS);
+    if (performance.now() - this.since < patience) return;
+    const time = counted(patience / 1000, 'second');
+    throw new AdapterFailure('silent', `the adapter did not answer within ${time}`);
+  }
+
+  /** How the adapter has ended, which it has or is about to. */
+  private failure(): AdapterFailure {
+    const ending = this.waitForEnd(GRACE_MS);
+    return new AdapterFailure(
+      'exited',
+      howItEnded(this.program, ending),
+      crashWordsIn(ending.said),
+    );
+  }
+
+  /** Waits until the adapter has ended, and ends it if that takes too long. */
+  private waitForEnd(graceMs: number): Ending {
+    const since = performance.now();
+    while (this.ending === null) {
+      const isLate = performance.now() - since >= graceMs || this.filled >= ANSWER_MAX;
+      if (isLate) this.pipes.kill();
+      this.read();
+    }
+    return this.ending;
+  }
+}
+
+function howItEnded(program: string, { code, signal, error }: Ending): string {
+  if (error === 'ENOENT') return `there is no program ${program}`;
+  if (error !== undefined) return `${program} cannot be started: ${error}`;
+  if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
+  return `the adapter exited with status ${code ?? '?'}`;
+}
+
+/** The number that Linux has for this thread; empty if there is none to be had. */
+function thisThread(): string {
+  try {
+    const [owner, , thread] = readlinkSync('/proc/thread-self').split('/');
+    return Number(owner) === process.pid ? thread : '';
+  } catch {
+    return '';
+  }
+}
+
+function unclear(problem: string): AdapterFailure {
+  return new AdapterFailure('unclear', problem);
+}

@@ -1,0 +1,46 @@
+// `--bug` plants a known bug in the Raft implementation, to see that it is found. That needs the sources, so it works in a
+// clone of the repository only, where the tool for it is beside this command.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Option } from '@commander-js/extra-typings';
+import type * as Planting from '../../tools/planting/index.ts';
+import { type ExitStatus, UsageError } from './exit.ts';
+import type { Host } from './host.ts';
+import { packageRoot } from './version.ts';
+
+/** The source of the tool, or what `npm run build` makes of it. The installed package has neither. */
+const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+const TOOL = pathToFileURL(
+  join(packageRoot(), ending === 'ts' ? '' : 'dist', `tools/planting/index.${ending}`),
+);
+
+/** The option, which the help shows in a clone only. */
+export function bugOption(): Option<'--bug <folder>'> {
+  const option = new Option(
+    '--bug <folder>',
+    'plant a bug and run its code, such as fixtures/bugs/vote-not-persisted',
+  );
+  return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
+}
+
+/** The tool. Errors: a `UsageError` outside of a clone. */
+export function loadPlanting(): Promise<typeof Planting> {
+  return loadTool(TOOL, '--bug');
+}
+
+/** For `whitewater zoo` of 0.1.0, which is now `npm run zoo`. Errors: as `loadPlanting`. */
+export function loadZoo(): Promise<{
+  runZoo(words: readonly string[], host: Host): Promise<ExitStatus>;
+}> {
+  return loadTool(new URL(`../zoo/zoo.${ending}`, TOOL), 'zoo');
+}
+
+async function loadTool<Tool>(file: URL, name: string): Promise<Tool> {
+  if (existsSync(file)) return (await import(/* @vite-ignore */ file.href)) as Tool;
+  throw new UsageError(
+    `${name} needs the sources of Whitewater, which the installed package does not include`,
+    'clone the repository, type npm ci there, and use its command',
+  );
+}

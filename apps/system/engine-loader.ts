@@ -1,0 +1,185 @@
+// What the commands need of the language, as a port: the real one is loaded when it is first needed, which
+// keeps `--help` fast, and tests bring their own.
+
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
+import type * as Language from '../../dsl/index.ts';
+import type {
+  Diagnostic,
+  FilePort,
+  Formatted,
+  ParsedFile,
+  TestCase,
+  TestResult,
+} from '../../dsl/index.ts';
+import type * as Storms from '../../fuzz/index.ts';
+import type { Implementation, RaftFactory, TraceEvent } from '../../sim/index.ts';
+import type { Tested } from '../../sim/view/index.ts';
+import { loadPlanting } from './clone.ts';
+import { UsageError } from './exit.ts';
+import type { KnownFindings } from './known/list.ts';
+import type { KnownPattern } from './known/match.ts';
+import { withKnown } from './known/modules.ts';
+
+/** What is tested, and how. Plain data. */
+export interface EngineOptions extends Tested {
+  /** False for `--no-cause`. */
+  readonly cause?: boolean | undefined;
+  /** Files for the adapter's standard error, and for the calls of a run. */
+  readonly stderrOut?: string | undefined;
+  readonly callsOut?: string | undefined;
+  /** See `Taps.sharesCore`. By default, all threads but the main one, which starts the others. */
+  readonly sharesCore?: boolean;
+  readonly updateKnown?: boolean | undefined;
+  /** For a thread: the known findings that count, so that it does not read the list again. */
+  readonly patterns?: readonly KnownPattern[] | undefined;
+}
+
+/** Options of one run. */
+export interface RunSettings {
+  /** For tests without a `seed` line. */
+  readonly seed: string;
+  readonly trace: boolean;
+  /** What to test in other threads. The engine knows it already. */
+  readonly tested?: EngineOptions | undefined;
+}
+
+/** A test while it runs. See `TestRun` of the language. */
+export interface RunningTest {
+  /** Runs at most about that many ticks; true when the test has ended. */
+  advance(ticks: number): boolean;
+  readonly ticks: number;
+  /** The seed that its draws follow. */
+  readonly seed: string;
+  /** The number of its nodes, including those that have not started. */
+  readonly nodes: number;
+  /** The events since this was asked last; what was taken is soon forgotten. Empty without a trace. */
+  takeEvents(): readonly TraceEvent[];
+  interrupt(): void;
+  result(): TestResult;
+}
+
+/** The language, and what it runs. */
+export interface Engine {
+  /** Another implementation than the one that ships. */
+  readonly implementation?: Implementation | undefined;
+  /** Ends the process of that implementation until it is needed again. */
+  readonly end?: () => void;
+  parseFile(path: string, text: string, files: FilePort): ParsedFile;
+  renderDiagnostic(diagnostic: Diagnostic, source: string): string;
+  formatSource(path: string, text: string): Formatted;
+  start(test: TestCase, settings: RunSettings): RunningTest;
+  /** See `findCause` of the language. */
+  readonly findCause?:
+    ((test: TestCase, result: TestResult) => Generator<number, TestResult, void>) | undefined;
+  /** See `strictResult` of the language. */
+  strictResult(
+    test: TestCase,
+    all: readonly TestCase[],
+    result: TestResult,
+  ): Generator<undefined, TestResult>;
+}
+
+/** The language and the generator of random runs: all that runs a world. */
+export type Modules = typeof Language &
+  typeof Storms & {
+    /** Another implementation than the one that ships. */
+    readonly raft?: RaftFactory;
+    /** With a planted bug: starts a test without it. */
+    readonly twin?: Language.CauseOptions['twin'];
+    /** Whether the search for causes is left out. */
+    readonly skipsCause?: boolean;
+    /** With `--known`: the cases that count, and outside threads, their list. */
+    readonly patterns?: readonly KnownPattern[];
+    readonly known?: KnownFindings;
+  };
+
+/** The real language, or one that tests something else. Errors: as `loadModules`. */
+export async function loadEngine(tested?: Tested, folder?: string): Promise<Engine> {
+  return engineOf(await loadModules(tested, folder));
+}
+
+/** The language of some modules, as a port. */
+export function engineOf(modules: Modules, random = modules.createRandomPort()): Engine {
+  const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
+  return {
+    implementation: raft?.about,
+    end: () => raft?.end(),
+    parseFile,
+    renderDiagnostic,
+    formatSource,
+    start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
+    findCause: modules.skipsCause
+      ? undefined
+      : (test, result) => findCause(test, result, { random, raft, twin }),
+    strictResult: (test, all, result) =>
+      modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
+  };
+}
+
+/**
+ * The real modules, with an adapter or a planted bug if there is one. A bug needs the sources. Errors: a `UsageError` if
+ * the adapter or the bug does not work. `isStopped` is asked while the adapter is late.
+ */
+export async function loadModules(
+  options: EngineOptions = {},
+  folder = '.',
+  isStopped?: () => boolean,
+): Promise<Modules> {
+  const modules = await knowing(await modulesOf(options, folder, isStopped), options, folder);
+  const parseFile: Modules['parseFile'] = (...given) => {
+    const file = modules.parseFile(...given);
+    const tests = file.tests.map((test) => ({ ...test, edition: test.edition ?? options.edition }));
+    return { ...file, tests };
+  };
+  return { ...modules, parseFile, skipsCause: options.cause === false };
+}
+
+async function knowing(modules: Modules, options: EngineOptions, folder: string): Promise<Modules> {
+  const { known: file, updateKnown = false, patterns } = options;
+  if (patterns !== undefined) return withKnown(modules, patterns);
+  if (file === undefined && !updateKnown) return modules;
+  try {
+    if (file === undefined)
+      throw new UsageError('--update-known needs the file to write', 'add --known known.json');
+    const { KnownFindings } = await import('./known/list.ts');
+    const known = new KnownFindings(file, updateKnown, modules, folder);
+    await known.verify();
+    return { ...withKnown(modules, known.patterns), known };
+  } catch (error) {
+    modules.raft?.end();
+    throw error;
+  }
+}
+
+async function modulesOf(
+  tested: EngineOptions,
+  folder: string,
+  isStopped?: () => boolean,
+): Promise<Modules> {
+  const { bug: typedBug, adapter, adapterTimeout, stderrOut, sharesCore = !isMainThread } = tested;
+  const stderrPath = stderrOut && resolve(folder, stderrOut);
+  if (typedBug === undefined) {
+    const real = {
+      ...(await import('../../dsl/index.ts')),
+      ...(await import('../../fuzz/index.ts')),
+    };
+    if (adapter === undefined) return real;
+    const { openAdapter } = await import('./adapter/command.ts');
+    const options = { adapter, adapterTimeout, stderrPath, sharesCore };
+    return { ...real, raft: openAdapter(options, isStopped) };
+  }
+  const bug = resolve(folder, typedBug);
+  const { bugHint, loadBug, plantBug } = await loadPlanting();
+  try {
+    const { TestRun } = await import('../../dsl/index.ts');
+    return {
+      ...(await plantBug(loadBug(bug))),
+      twin: (test, options) => new TestRun(test, options),
+    };
+  } catch (error) {
+    const reason = (error instanceof Error ? error.message : String(error)).replaceAll('\n', '; ');
+    throw new UsageError(reason, existsSync(join(bug, 'bug.json')) ? undefined : bugHint(bug));
+  }
+}

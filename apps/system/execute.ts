@@ -1,0 +1,98 @@
+// One test, run on this thread in small pieces, so that signals are heard and progress is seen.
+
+import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../../dsl/index.ts';
+import type { TraceEvent } from '../../sim/index.ts';
+import { grouped, printable } from '../../sim/view/index.ts';
+import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
+import { breathe } from './host.ts';
+import type { Progress } from './progress.ts';
+import { inSlices } from './time-slices.ts';
+
+/** Hears how a run goes, between the pieces in which it is made. */
+export interface RunListener {
+  readonly progress?: (ticks: number) => void;
+  /** The events since the last piece; the run forgets them then. Without it, the result has them all. */
+  readonly events?: (events: readonly TraceEvent[], run: RunningTest) => Promise<void>;
+}
+
+/**
+ * Runs a test to its end, or until the signal. A failing run that kept no trace is run again with one, so
+ * that its report can show what led to the failure.
+ */
+export async function executeTest(
+  engine: Engine,
+  test: TestCase,
+  settings: RunSettings,
+  signal: AbortSignal,
+  listener: RunListener = {},
+): Promise<TestResult> {
+  const runOnce = async (trace: boolean): Promise<TestResult> => {
+    const result = await runToEnd(engine.start(test, { ...settings, trace }), signal, listener);
+    const { failure, ...rest } = result;
+    if (failure === undefined || engine.implementation === undefined) return result;
+    // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
+    await breathe();
+    await breathe();
+    return signal.aborted ? { ...rest, verdict: 'interrupted' } : result;
+  };
+  const result = await runOnce(settings.trace);
+  const { failure } = result;
+  const hasEvents = settings.trace || failure === undefined || failure.events.length > 0;
+  if (hasEvents || result.verdict === 'interrupted') return result;
+  if (result.ticks > TRACED_TICKS_MAX) {
+    const most = grouped(TRACED_TICKS_MAX);
+    const note = `no events are shown: the run has more than ${most} ticks; --trace shows them all`;
+    return { ...result, notes: [...result.notes, note] };
+  }
+  const again = await runOnce(true);
+  return again.verdict === 'interrupted' ? result : again;
+}
+
+/** Runs a test once, or until the signal. */
+export async function runToEnd(
+  run: RunningTest,
+  signal: AbortSignal,
+  listener: RunListener,
+): Promise<TestResult> {
+  const slice = inSlices((ticks) => run.advance(ticks));
+  let hasEnded = false;
+  while (!hasEnded && !signal.aborted) {
+    hasEnded = slice();
+    if (listener.events !== undefined) await listener.events(run.takeEvents(), run);
+    listener.progress?.(run.ticks);
+    if (!hasEnded) await breathe();
+  }
+  if (!hasEnded) run.interrupt();
+  return run.result();
+}
+
+/**
+ * Adds its cause to the result of a failed test, unless the signal comes first. `progress` hears what share of the budget is
+ * spent.
+ */
+export async function explainTest(
+  engine: Engine,
+  test: TestCase,
+  result: TestResult,
+  signal: AbortSignal,
+  progress: Pick<Progress, 'update'>,
+): Promise<TestResult> {
+  if (result.failure === undefined || engine.findCause === undefined) return result;
+  const search = engine.findCause(test, result);
+  while (!signal.aborted) {
+    const { done, value } = search.next();
+    if (done === true) return value;
+    progress.update(value / 100, () => `searching for the cause: ${printable(test.name)}`);
+    await breathe();
+  }
+  return result;
+}
+
+/** Runs in a row without an answer after which a command gives up, because each has waited for the whole timeout. */
+export const SILENT_RUNS_MAX = 3;
+export const SILENCE = `stopped early, because the adapter did not answer in ${SILENT_RUNS_MAX} runs in a row`;
+
+/** Whether a run ended because the implementation did not answer. */
+export function isSilent({ verdict, failure }: TestResult): boolean {
+  return verdict === 'stalled' && failure !== undefined && failure.property === undefined;
+}

@@ -1,0 +1,246 @@
+// From what the user typed (files, folders, globs, `-`) to the list of scenario files.
+
+import { type Dirent, existsSync, lstatSync, readdir, statSync } from 'node:fs';
+import { dirname, resolve, sep } from 'node:path';
+import type { GlobOptions } from 'tinyglobby';
+import { STANDARD_INPUT } from '../../../sim/view/index.ts';
+import { systemReason, UsageError } from '../exit.ts';
+import type { Host } from '../host.ts';
+import { shownPath } from './port.ts';
+import { FILE_BYTES_MAX, readText } from './read.ts';
+
+/** A file to work on. */
+export interface FoundFile {
+  /** Absolute. */
+  readonly path: string;
+  /** As messages and reports write it: relative to the current folder when it lies in it, `/`-separated. */
+  readonly shown: string;
+  /** Lines of the tests that were asked for, as in `my-test.raft:4`; all tests when absent. */
+  readonly lines?: readonly number[] | undefined;
+  /** What standard input held, if this is that. */
+  readonly text?: string;
+}
+
+/** What scenario files are called. */
+const ENDING = '.raft';
+
+/** Folders never looked into unless they are named. */
+const SKIPPED = ['**/node_modules/**', '**/.*/**'];
+
+/**
+ * A file of this name lists, a path or glob a line, what a search of its folder, or of one above it, leaves
+ * out. What is named by itself is taken all the same, as is all below a folder that is.
+ */
+const IGNORE_FILE = '.whitewaterignore';
+
+/** How files are found. */
+export interface SearchOptions {
+  /** Whether a file may be followed by the line of one of its tests. */
+  readonly picksTests?: boolean;
+  /** The endings of files that a folder is searched for. */
+  readonly endings?: readonly string[];
+}
+
+/**
+ * The files that some paths name, each once. Order: as typed; within a folder or a glob, by path. A folder that
+ * a search may not read stands among them, so that reading it says why. Throws a `UsageError` for a path that names
+ * nothing.
+ */
+export async function collectFiles(
+  paths: readonly string[],
+  folder: string,
+  { picksTests = false, endings = [ENDING] }: SearchOptions = {},
+): Promise<FoundFile[]> {
+  const found = new Map<string, FoundFile>();
+  for (const typed of paths) {
+    const picked = picksTests ? pickedLine(typed, folder) : undefined;
+    for (const path of await filesOf(picked?.path ?? typed, folder, endings)) {
+      const lines = linesOf(found.get(path), picked?.line);
+      found.set(path, { path, shown: shownPath(path, folder), lines });
+    }
+  }
+  return [...found.values()];
+}
+
+/** The file that a path names, perhaps with the line of a test. Errors: a `UsageError` unless it is exactly one. */
+export async function theFile(typed: string, folder: string): Promise<FoundFile> {
+  const [file, ...others] = await collectFiles([typed], folder, { picksTests: true });
+  if (file !== undefined && others.length === 0) return file;
+  throw new UsageError(`${typed} matches ${others.length + 1} files`, 'name one of them');
+}
+
+/** The files that paths name, or standard input for `-`. Errors: a `UsageError` if they cannot be read. */
+export async function filesOrInput(paths: readonly string[], host: Host): Promise<FoundFile[]> {
+  if (!paths.includes('-')) return collectFiles(paths, host.folder);
+  if (paths.length > 1) {
+    throw new UsageError('`-` cannot be combined with other paths', 'it means standard input');
+  }
+  const read = await host.readInput(FILE_BYTES_MAX);
+  if (!read.ok) throw new UsageError(read.problem);
+  const path = resolve(host.folder, STANDARD_INPUT);
+  return [{ path, shown: STANDARD_INPUT, text: read.text }];
+}
+
+/** `my-test.raft:4` as its two parts; undefined for everything else, also for a file that is called so. */
+export function pickedLine(
+  typed: string,
+  folder: string,
+): { readonly path: string; readonly line: number } | undefined {
+  const parts = /^(.+):([0-9]{1,9})$/.exec(typed);
+  if (parts?.[1] === undefined || existsSync(resolve(folder, typed))) return undefined;
+  const path = resolve(folder, parts[1]);
+  return isFile(path) ? { path: parts[1], line: Number(parts[2]) } : undefined;
+}
+
+/** The lines asked for of a file named once more; a file without one is asked for as a whole. */
+function linesOf(
+  known: FoundFile | undefined,
+  line: number | undefined,
+): readonly number[] | undefined {
+  if (line === undefined || (known !== undefined && known.lines === undefined)) return undefined;
+  return [...(known?.lines ?? []), line];
+}
+
+async function filesOf(
+  typed: string,
+  folder: string,
+  endings: readonly string[],
+): Promise<string[]> {
+  if (typed === '') throw new UsageError('a path is empty', 'name a file, a folder or a glob');
+  const path = resolve(folder, typed);
+  const kind = kindOf(path, typed);
+  if (kind === 'file') return [path];
+  if (kind === 'folder') return filesInFolder(path, typed, endings);
+  return filesOfGlob(typed, folder);
+}
+
+function kindOf(path: string, typed: string): 'file' | 'folder' | 'none' {
+  try {
+    return statSync(path).isDirectory() ? 'folder' : 'file';
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== 'ENOENT' && code !== 'ENOTDIR' && code !== 'ENAMETOOLONG') {
+      throw new UsageError(`cannot read ${typed}: ${systemReason(error)}`);
+    }
+    return 'none';
+  }
+}
+
+async function filesInFolder(
+  path: string,
+  typed: string,
+  endings: readonly string[],
+): Promise<string[]> {
+  const patterns = endings.map((ending) => `**/*${ending}`);
+  const { found, refused } = await search(patterns, path, { caseSensitiveMatch: false });
+  const { found: ignoreFiles } = await search([`**/${IGNORE_FILE}`], path, { dot: true });
+  const ignored = new Set<string>();
+  for (const file of ignoreFiles) for (const each of await ignoredBy(file)) ignored.add(each);
+  const left = [...found.filter((file) => !ignored.has(file)), ...refused];
+  if (left.length === 0) {
+    const ignores = found.length === 0 ? '' : ` that ${IGNORE_FILE} does not leave out`;
+    throw new UsageError(
+      `no ${endings.join(', ')} files in ${typed} or below it${ignores}`,
+      'name a folder that has some, or a file',
+    );
+  }
+  return byPath(left);
+}
+
+/** The files that an ignore file leaves out. A line is a path or a glob from its folder; `#` begins a comment. */
+async function ignoredBy(ignoreFile: string): Promise<readonly string[]> {
+  const read = readText(ignoreFile, IGNORE_FILE);
+  if (!read.ok) throw new UsageError(read.problem);
+  const lines = read.text.split(/\r?\n/).map((line) => line.trim());
+  const patterns = lines.filter((line) => line !== '' && !line.startsWith('#'));
+  if (patterns.length === 0) return [];
+  return (
+    await search([...patterns, ...patterns.map(literally)], dirname(ignoreFile), { dot: true })
+  ).found;
+}
+
+async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
+  const { isDynamicPattern } = await import('tinyglobby');
+  // The name of a folder that exists is no pattern, whatever characters it has.
+  const parts = typed.split(sep).join('/').split('/');
+  const startOf = (length: number): string =>
+    resolve(folder, [...parts.slice(0, length), ''].join('/'));
+  const named = parts.findLastIndex((_, length) => existsSync(startOf(length)));
+  const pattern = parts.slice(named).join('/');
+  if (!isDynamicPattern(pattern)) throw unknownPath(typed, folder);
+  const matches = async (glob: string): Promise<string[]> => {
+    const { found, refused } = await search([glob], startOf(named), {
+      ignore: ['**/node_modules/**'],
+    });
+    return [...found, ...refused];
+  };
+  let files = await matches(pattern);
+  if (files.length === 0 && literally(pattern) !== pattern)
+    files = await matches(literally(pattern));
+  if (files.length === 0) {
+    throw new UsageError(
+      `no file matches ${typed}`,
+      `a glob such as 'scenarios/**/*${ENDING}' goes in quotes, so that the shell leaves it alone`,
+    );
+  }
+  return byPath(files);
+}
+
+/** A glob in which brackets stand for themselves, as in `copy (1)`. */
+function literally(glob: string): string {
+  return glob.replace(/[[\]()]/g, '\\$&');
+}
+
+/** A missing path: says which part of it is missing, or proposes the ending. */
+function unknownPath(typed: string, folder: string): UsageError {
+  if (!typed.endsWith(ENDING) && existsSync(resolve(folder, typed + ENDING))) {
+    return new UsageError(`there is no file or folder ${typed}`, `did you mean ${typed}${ENDING}?`);
+  }
+  if (isDangling(resolve(folder, typed))) {
+    return new UsageError(`${typed} is a symbolic link that leads nowhere`);
+  }
+  const parts = typed.split(/[\\/]/);
+  for (let length = 1; length < parts.length; length += 1) {
+    const part = parts.slice(0, length).join('/');
+    if (part !== '' && !existsSync(resolve(folder, part))) {
+      return new UsageError(`there is no ${typed}: the folder ${part} does not exist`, LOOK);
+    }
+  }
+  return new UsageError(`there is no file or folder ${typed}`, LOOK);
+}
+
+const LOOK = 'check the spelling, and the folder you are in';
+
+function isFile(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+function isDangling(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+}
+
+/** By code units: the order must not depend on the machine's language. */
+function byPath(files: readonly string[]): string[] {
+  return files.map((file) => resolve(file)).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+}
+
+/** Searches a folder and those below it. `refused` are the folders that could not be listed. */
+async function search(
+  patterns: readonly string[],
+  cwd: string,
+  options: Pick<GlobOptions, 'ignore' | 'dot' | 'caseSensitiveMatch'> = {},
+): Promise<{ readonly found: readonly string[]; readonly refused: ReadonlySet<string> }> {
+  const { glob } = await import('tinyglobby');
+  const refused = new Set<string>();
+  const list = (path: string, listing: { withFileTypes: true }, answer: OnList): void =>
+    readdir(path, listing, (error, entries) => {
+      if (error !== null && error.code !== 'ENOENT') refused.add(path);
+      answer(error, entries);
+    });
+  // Of the many ways to call it, the search uses one.
+  const fs = { readdir: list as typeof readdir };
+  const usual = { cwd, fs, absolute: true, followSymbolicLinks: false, ignore: SKIPPED };
+  return { found: await glob(patterns, { ...usual, ...options }), refused };
+}
+
+type OnList = (error: NodeJS.ErrnoException | null, entries: Dirent[]) => void;

@@ -1,0 +1,115 @@
+// The file of known findings, which docs/known-findings.md describes. It names scenarios, and never a program.
+
+import { type Static, Type } from '@sinclair/typebox';
+import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
+import { EDITION_NAMES, PROPERTIES } from '../../../sim/index.ts';
+import { UsageError } from '../exit.ts';
+import { readText } from '../files/read.ts';
+
+export const FORMAT = { format: 'whitewater known findings', version: 1 } as const;
+
+const CLOSED = { additionalProperties: false, description: 'an object' };
+const Text = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
+const Codes = Type.Optional(Type.Array(Text, { description: 'a list of texts' }));
+
+function oneOf<Word extends string>(words: readonly Word[], description: string) {
+  return Type.Unsafe<Word>(
+    Type.Union(
+      words.map((word) => Type.Literal(word)),
+      { description },
+    ),
+  );
+}
+
+const Case = Type.Object(
+  {
+    property: oneOf<string>(
+      ['statement', ...PROPERTIES.map(({ id }) => id)],
+      'the id of a property, or "statement"',
+    ),
+    rule: Type.Optional(Text),
+    facts: Codes,
+    ignoring: Codes,
+    after: Codes,
+    scenario: Type.String({
+      pattern: '\\.[rR][aA][fF][tT]$',
+      description: 'the path of a .raft file',
+    }),
+    test: Type.Optional(Text),
+    seed: Type.Optional(Text),
+    edition: Type.Optional(oneOf(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`)),
+  },
+  CLOSED,
+);
+
+const Entry = Type.Object(
+  {
+    title: Type.Optional(Text),
+    reason: Text,
+    upstream: Type.Optional(Text),
+    certainty: Type.Optional(Text),
+    cases: Type.Array(Case, { minItems: 1, description: 'a list of at least one case' }),
+  },
+  CLOSED,
+);
+
+const File = Type.Object(
+  {
+    format: Type.Literal(FORMAT.format),
+    version: Type.Literal(FORMAT.version, { description: String(FORMAT.version) }),
+    implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED),
+    findings: Type.Array(Entry, { description: 'a list' }),
+  },
+  CLOSED,
+);
+
+/** One way in which a finding shows, with a test that shows it. */
+export type KnownCase = Static<typeof Case>;
+/** Something that a team has accepted. */
+export type KnownEntry = Static<typeof Entry>;
+export type KnownFile = Static<typeof File>;
+
+/** How the reasons begin that `--update-known` writes. */
+export const UNEXPLAINED = 'Not explained yet';
+
+const REPAIR = 'correct it or restore it; docs/known-findings.md describes the file';
+const CREATE = 'to start a list, name a file that does not exist, and add --update-known';
+
+/** Reads a list. Errors: a `UsageError` that names the first mistake. */
+export function readKnownFile(path: string, shown: string): KnownFile {
+  const read = readText(path, shown);
+  if (!read.ok) throw new UsageError(read.problem, CREATE);
+  const data = parsed(read.text, shown);
+  const { format, version } = (data ?? {}) as Record<string, unknown>;
+  if (format !== FORMAT.format)
+    throw new UsageError(`${shown} is not a list of known findings`, CREATE);
+  if (typeof version === 'number' && version > FORMAT.version) {
+    throw new UsageError(
+      `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,
+      'install a newer Whitewater',
+    );
+  }
+  const error = Errors(File, data).First();
+  if (error === undefined) return data as KnownFile;
+  throw new UsageError(`${shown} is damaged: ${problemOf(error)}`, REPAIR);
+}
+
+function parsed(text: string, shown: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    const why = (error as Error).message.replace(/\s+/g, ' ');
+    throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR);
+  }
+}
+
+function problemOf({ type, path, schema }: ValueError): string {
+  const field = path
+    .slice(1)
+    .replace(/\/(\d+)/g, '[$1]')
+    .replaceAll('/', '.');
+  if (type === ValueErrorType.ObjectRequiredProperty) return `${field} is missing`;
+  if (type === ValueErrorType.ObjectAdditionalProperties)
+    return `${field} is not a field of the format`;
+  return `${field} must be ${String(schema.description)}`;
+}

@@ -1,0 +1,45 @@
+// Reads the built page. The package contains it; a clone builds it when it is missing or older than its sources.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../exit.ts';
+import { packageRoot } from '../version.ts';
+import { filesIn, type PageFiles } from './archive.ts';
+import { isCurrent } from './stamp.ts';
+
+const BUILDER = 'apps/web/build/main.ts';
+
+type Form = 'viewer' | 'playground';
+
+/** The viewer has only `index.html`, which is a template. Errors: a `UsageError` if it cannot be built or read. */
+export async function builtPage(form: Form, root = packageRoot()): Promise<PageFiles> {
+  const file = `dist/${form}.br`;
+  const isClone = existsSync(join(root, BUILDER));
+  const isBuilt = (): boolean =>
+    existsSync(join(root, file)) && isCurrent(root, `dist/${form}.stamp`);
+  if (isClone && !isBuilt()) await build(form, root);
+  try {
+    return filesIn(readFileSync(join(root, file)));
+  } catch {
+    throw new UsageError(
+      `${file} is missing or damaged in this copy of Whitewater`,
+      isClone ? `type npm run page in ${root}` : 'install it again, without --ignore-scripts',
+    );
+  }
+}
+
+async function build(form: Form, root: string): Promise<void> {
+  process.stderr.write('building the page …\n');
+  const builder = spawn(process.execPath, ['--import', 'tsx', BUILDER, form], {
+    cwd: root,
+    stdio: ['ignore', 2, 2],
+  });
+  await once(builder, 'close');
+  if (builder.exitCode === 0) return;
+  throw new UsageError(
+    'the page could not be built; its first build downloads libraries',
+    `to try again, type npm run page in ${root}`,
+  );
+}

@@ -1,0 +1,95 @@
+// Decides what the page of a test carries: only its scenario, or also its events.
+
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import type { RandomRun } from '../../../fuzz/index.ts';
+import { type Replay, reproduceLine, testedName } from '../../../sim/view/index.ts';
+import {
+  type CarriedRun,
+  EVENTS_MAX,
+  EventWindow,
+  recordedOf,
+  scenarioOf,
+} from '../../web/data/index.ts';
+import type { Engine } from '../engine-loader.ts';
+import { executeTest, explainTest } from '../execute.ts';
+import { UsageError } from '../exit.ts';
+import { packageVersion } from '../version.ts';
+
+/** Above this many events, reading a run is noticeably faster than computing it. */
+const PREVIEW_EVENTS = 50_000;
+
+/** A test that has run. */
+export interface Finished {
+  readonly test: TestCase;
+  readonly result: TestResult;
+  readonly replay: Replay;
+  /** Whether it ran with limits that the page does not know. */
+  readonly hasOwnLimits?: boolean;
+}
+
+/** What its page carries. Runs the test again if the result does not have its events. */
+export async function carriedRun(
+  finished: Finished,
+  engine: Engine,
+  signal: AbortSignal,
+): Promise<CarriedRun> {
+  const { test, result, replay, hasOwnLimits = false } = finished;
+  const { failure, seed, hash } = result;
+  const window = new EventWindow();
+  const notices: string[] = [];
+  let nodes = failure?.state.length ?? 0;
+  // It threw or hung, and would do so again.
+  const isLost = failure?.property?.source === 'internal' && nodes === 0;
+  if (isLost || failure?.events.at(0)?.i === 0) window.add(failure?.events ?? []);
+  else {
+    const again = await executeTest(engine, test, { seed, trace: true }, signal, {
+      events: async (events, run) => {
+        window.add(events);
+        ({ nodes } = run);
+      },
+    });
+    if (again.hash !== hash) {
+      notices.push(
+        `These events are from a second run, which differed: its hash is ${again.hash}.`,
+      );
+    }
+  }
+  const implementation = testedName(replay.tested, engine.implementation);
+  // The page limits its time, so it might not reach the end of a long run.
+  const isLong = window.count > EVENTS_MAX;
+  // The page takes the edition from the text alone.
+  const isComputable =
+    implementation === null &&
+    replay.tested?.edition === undefined &&
+    failure?.doubt === undefined &&
+    !(hasOwnLimits || isLost || isLong);
+  const isPreview = isComputable && window.count > PREVIEW_EVENTS;
+  return {
+    version: packageVersion(),
+    implementation,
+    reproduce: reproduceLine(replay),
+    scenario: scenarioOf(test, seed),
+    recorded: isComputable && !isPreview ? null : recordedOf(result, nodes, window),
+    ...(isPreview && { isPreview }),
+    notices,
+  };
+}
+
+/** A random run that has ended, as the scenario of its statements, so that each fault has a line on the page. */
+export async function asScenario(
+  run: RandomRun,
+  replay: Replay,
+  engine: Engine,
+  signal: AbortSignal,
+): Promise<Finished> {
+  const { tests } = engine.parseFile('ticket.raft', run.planText(), { read: () => undefined });
+  const test = tests.at(0);
+  if (test === undefined)
+    throw new UsageError(
+      'this run is too long for a scenario',
+      'record it with replay --trace-out trace.jsonl, and view that file',
+    );
+  const ran = await executeTest(engine, test, { seed: run.seed, trace: false }, signal);
+  const result = await explainTest(engine, test, ran, signal, { update: () => undefined });
+  return { test, result, replay };
+}

@@ -1,0 +1,55 @@
+// How far long work is, on standard error: a bar on a terminal, elsewhere a line every half minute.
+
+import type { SingleBar } from 'cli-progress';
+import { counted, shortened } from '../../sim/view/index.ts';
+import type { Host } from './host.ts';
+
+/** Milliseconds before the first bar or line, and between two of them. */
+const BAR = { first: 500, next: 200 };
+const LINE = { first: 30_000, next: 30_000 };
+/** Steps of the bar. */
+const STEPS = 1_000;
+
+/** Shows how far something is. */
+export interface Progress {
+  /** `share`: how much is done, up to 1. `facts` are only computed when they are shown. */
+  update(share: number, facts: () => string): void;
+  /** Removes the bar, because something else is about to be written. */
+  hide(): void;
+}
+
+/** Nothing is shown of work that is over soon. */
+export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): Promise<Progress> {
+  const bar = err.terminal ? await createBar() : null;
+  const { first, next } = bar === null ? LINE : BAR;
+  let due = now() + first;
+  let isShown = false;
+  return {
+    update(share, facts) {
+      if (now() < due) return;
+      due = now() + next;
+      if (bar === null) return err.write(`${facts()}\n`);
+      const payload = { facts: shortened(facts(), Math.max(20, err.columns - 24)) };
+      const value = Math.min(STEPS, Math.round(share * STEPS));
+      if (isShown) bar.update(value, payload);
+      else bar.start(STEPS, value, payload);
+      isShown = true;
+    },
+    hide() {
+      if (isShown) bar?.stop();
+      isShown = false;
+    },
+  };
+}
+
+async function createBar(): Promise<SingleBar> {
+  const { SingleBar: Bar, Presets } = await import('cli-progress');
+  const look = { format: ' {bar} {facts}', barsize: 20, clearOnComplete: true, hideCursor: true };
+  return new Bar(look, Presets.shades_classic);
+}
+
+/** A speed in words, rounded down: `1,204 runs/min`. */
+export function speedText(runs: number, milliseconds: number): string {
+  const rate = milliseconds <= 0 ? 0 : Math.trunc((runs * 60_000) / milliseconds);
+  return `${counted(rate, 'run')}/min`;
+}

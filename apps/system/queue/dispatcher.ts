@@ -1,0 +1,195 @@
+// The command's side of a queue: adds jobs, and waits for what becomes of them. A job is removed when its result has
+// arrived. Events bring results at once, and a regular look finds those that were missed and jobs that Redis has lost.
+
+import type { Queue, QueueEvents } from 'bullmq';
+import { counted } from '../../../sim/view/index.ts';
+import { UsageError } from '../exit.ts';
+import { Connection, isRefusal, PREFIX, type QueueOptions } from './connection.ts';
+import { readRoster, type WorkerCard } from './roster.ts';
+
+/** Milliseconds between two looks. */
+const LOOK_MS = 1_000;
+/** Events that Redis keeps, about. They contain results. */
+const EVENTS_KEPT = 1_000;
+/** Jobs that no command has collected: how many are kept, and for how many seconds. */
+const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
+/** BullMQ's words for a job whose workers vanished. */
+const STALLED = 'job stalled more than allowable limit';
+
+export type JobOutcome =
+  | { readonly kind: 'answer'; readonly answer: unknown }
+  | { readonly kind: 'refused'; readonly reason: string }
+  /** Two workers took it, and neither was heard of again. */
+  | { readonly kind: 'stalled' }
+  | { readonly kind: 'withdrawn' };
+
+export interface DispatcherOptions extends QueueOptions {
+  /** Called when a worker of this queue comes or goes. `workers` has the change already. */
+  readonly onWorker: (change: 'joined' | 'left', card: WorkerCard) => void;
+  /** The error for jobs that have had no worker for so long. `others` work for other queues. */
+  readonly unserved: (time: string, others: readonly WorkerCard[]) => UsageError;
+}
+
+interface Pending {
+  readonly data: object;
+  readonly resolve: (outcome: JobOutcome) => void;
+  readonly reject: (error: unknown) => void;
+  /** Whether a look has come across it. */
+  isOld: boolean;
+}
+
+export class Dispatcher {
+  workers = new Map<string, WorkerCard>();
+  private readonly options: DispatcherOptions;
+  private readonly connection: Connection;
+  private readonly queue: Queue;
+  private readonly events: QueueEvents;
+  private readonly pending = new Map<string, Pending>();
+  private readonly removals = new Set<Promise<unknown>>();
+  private readonly timer: NodeJS.Timeout;
+  private failure: UsageError | undefined;
+  private isLooking = false;
+  /** Counted in looks, so that a machine that slept does not give up when it wakes. */
+  private silentMs = 0;
+  private unservedMs = 0;
+
+  /** Errors: as `Connection.open`. */
+  static async open(options: DispatcherOptions): Promise<Dispatcher> {
+    const connection = await Connection.open(options);
+    try {
+      const key = `${PREFIX}:${options.name}:events`;
+      const [last] = await connection.redis.xrevrange(key, '+', '-', 'COUNT', 1);
+      return new Dispatcher(options, connection, last?.[0] ?? '0-0');
+    } catch (error) {
+      await connection.close(Promise.resolve());
+      throw connection.mistakeOf(error);
+    }
+  }
+
+  private constructor(options: DispatcherOptions, connection: Connection, lastEventId: string) {
+    const { Queue, QueueEvents } = connection.bull;
+    const common = { connection: connection.redis, prefix: PREFIX };
+    const onError = (error: unknown): void => this.judge(error);
+    this.options = options;
+    this.connection = connection;
+    this.queue = new Queue(options.name, {
+      ...common,
+      streams: { events: { maxLen: EVENTS_KEPT } },
+      defaultJobOptions: { removeOnComplete: UNCOLLECTED, removeOnFail: UNCOLLECTED },
+    }).on('error', onError);
+    this.events = new QueueEvents(options.name, { ...common, lastEventId })
+      .on('completed', ({ jobId, returnvalue }) => this.end(jobId, answerOf(returnvalue)))
+      .on('failed', ({ jobId, failedReason }) => this.end(jobId, failureOf(failedReason)))
+      .on('duplicated', ({ jobId }) => void this.lookAt(jobId).catch(onError))
+      .on('error', onError);
+    const lookMs = Math.min(LOOK_MS, options.patienceMs / 10);
+    this.timer = setInterval(() => this.watch(lookMs), lookMs);
+  }
+
+  /**
+   * Has a job done. If Redis still has one with this id, that one counts. Errors: a `UsageError` when Redis or the
+   * workers are gone for too long, or Redis takes no more.
+   */
+  ask(id: string, data: object): Promise<JobOutcome> {
+    if (this.failure !== undefined) return Promise.reject(this.failure);
+    return new Promise((resolve, reject) => {
+      this.pending.set(id, { data, resolve, reject, isOld: false });
+      this.add(id, data).catch((error: unknown) => this.judge(error));
+    });
+  }
+
+  /** Takes back all jobs. A worker finishes one that it has begun. */
+  withdraw(): void {
+    for (const id of [...this.pending.keys()]) this.end(id, { kind: 'withdrawn' });
+  }
+
+  async close(): Promise<void> {
+    clearInterval(this.timer);
+    this.withdraw();
+    const last = [...this.removals, this.events.close(), this.queue.waitUntilReady()];
+    await this.connection.close(Promise.allSettled(last).then(() => this.queue.close()));
+  }
+
+  /** Reads which workers there are. Returns those of other queues. */
+  async readWorkers(): Promise<WorkerCard[]> {
+    const { name, onWorker } = this.options;
+    const all = [...(await readRoster(this.connection.redis))];
+    const before = this.workers;
+    this.workers = new Map(all.filter(([, { queue }]) => queue === name));
+    for (const [id, card] of before) if (!this.workers.has(id)) onWorker('left', card);
+    for (const [id, card] of this.workers) if (!before.has(id)) onWorker('joined', card);
+    return all.map(([, card]) => card).filter(({ queue }) => queue !== name);
+  }
+
+  private async add(id: string, data: object): Promise<void> {
+    await this.queue.add(PREFIX, data, { jobId: id });
+  }
+
+  private end(id: string, outcome: JobOutcome): void {
+    const job = this.pending.get(id);
+    if (job === undefined) return;
+    this.pending.delete(id);
+    const removal = this.queue.remove(id).catch(() => undefined);
+    this.removals.add(removal);
+    void removal.then(() => this.removals.delete(removal));
+    job.resolve(outcome);
+  }
+
+  private watch(lookMs: number): void {
+    const { patienceMs } = this.options;
+    this.silentMs += lookMs;
+    if (this.silentMs >= patienceMs) this.fail(this.connection.silence(timeText(patienceMs)));
+    if (this.isLooking || this.failure !== undefined) return;
+    this.isLooking = true;
+    void this.look(lookMs)
+      .catch((error: unknown) => this.judge(error))
+      .finally(() => (this.isLooking = false));
+  }
+
+  private async look(lookMs: number): Promise<void> {
+    const { patienceMs, unserved } = this.options;
+    await this.connection.probe();
+    const others = await this.readWorkers();
+    this.silentMs = 0;
+    const isUnserved = this.workers.size === 0 && this.pending.size > 0;
+    this.unservedMs = isUnserved ? this.unservedMs + lookMs : 0;
+    if (this.unservedMs >= patienceMs) return this.fail(unserved(timeText(patienceMs), others));
+    const old = [...this.pending].filter(([, { isOld }]) => isOld);
+    for (const job of this.pending.values()) job.isOld = true;
+    await Promise.all(old.map(([id]) => this.lookAt(id)));
+  }
+
+  private async lookAt(id: string): Promise<void> {
+    if (!this.pending.has(id)) return;
+    const job = await this.queue.getJob(id);
+    const data = this.pending.get(id)?.data;
+    if (data === undefined) return;
+    if (job === undefined) return this.add(id, data);
+    if (!job.finishedOn) return;
+    this.end(id, job.failedReason ? failureOf(job.failedReason) : answerOf(job.returnvalue));
+  }
+
+  /** Anything but a refusal is left to the next look. */
+  private judge(error: unknown): void {
+    if (isRefusal(error)) this.fail(this.connection.mistakeOf(error));
+  }
+
+  /** The jobs stay in Redis, for the command that continues. */
+  private fail({ message, hint }: UsageError): void {
+    this.failure ??= new UsageError(message, ...hint, 'then repeat this command, and it continues');
+    for (const { reject } of this.pending.values()) reject(this.failure);
+    this.pending.clear();
+  }
+}
+
+function answerOf(answer: unknown): JobOutcome {
+  return { kind: 'answer', answer };
+}
+
+function failureOf(reason: string): JobOutcome {
+  return reason === STALLED ? { kind: 'stalled' } : { kind: 'refused', reason };
+}
+
+function timeText(milliseconds: number): string {
+  return milliseconds === 60_000 ? 'a minute' : counted(milliseconds / 1_000, 'second');
+}

@@ -1,0 +1,56 @@
+// Finds the files of shards. A CI system may put the folder of each job into a folder of its own.
+
+import { statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { glob } from 'tinyglobby';
+import { commandName } from '../../../sim/view/index.ts';
+import { systemReason, UsageError } from '../exit.ts';
+import type { FoundFile } from '../files/collect.ts';
+
+export const SHARD_ENDING = '.shard.json';
+/** The progress of a shard that has not ended. */
+const UNFINISHED = '*-shard-*-of-*.progress.json';
+/** How many levels of folders are searched. */
+const DEPTH = 4;
+
+export interface FoundShards {
+  readonly finished: readonly FoundFile[];
+  /** As people type them. */
+  readonly unfinished: readonly string[];
+  /** The paths that could not be read, each with the reason. */
+  readonly problems: readonly string[];
+}
+
+/** The shards in some folders and files, each path once. Errors: a `UsageError` if there are none. */
+export async function findShards(paths: readonly string[], folder: string): Promise<FoundShards> {
+  const found = new Map<string, string>();
+  const problems: string[] = [];
+  for (const typed of paths) {
+    try {
+      for (const shown of await filesAt(typed, folder)) found.set(resolve(folder, shown), shown);
+    } catch (error) {
+      problems.push(`cannot read ${typed}: ${systemReason(error)}`);
+    }
+  }
+  if (found.size === 0) {
+    throw new UsageError(
+      problems.at(0) ?? `there are no shards in ${paths.join(', ')}`,
+      `name the folders that ${commandName()} fuzz --shard 1/8 --out FOLDER has written`,
+    );
+  }
+  const files = [...found].map(([path, shown]) => ({ path, shown }));
+  const isUnfinished = ({ path }: FoundFile): boolean => path.endsWith('.progress.json');
+  return {
+    finished: files.filter((file) => !isUnfinished(file)),
+    unfinished: files.filter(isUnfinished).map(({ shown }) => shown),
+    problems,
+  };
+}
+
+async function filesAt(typed: string, folder: string): Promise<string[]> {
+  const cwd = resolve(folder, typed);
+  if (!statSync(cwd).isDirectory()) return [typed];
+  const patterns = [`**/*${SHARD_ENDING}`, `**/${UNFINISHED}`];
+  const names = await glob(patterns, { cwd, deep: DEPTH, ignore: '**/node_modules/**' });
+  return names.sort().map((name) => join(typed, name));
+}

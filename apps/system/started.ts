@@ -1,0 +1,47 @@
+// How the command was started, so that the commands in its reports start the same program.
+
+import { realpathSync } from 'node:fs';
+import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { quoted } from '../../sim/view/index.ts';
+
+const NAME = 'whitewater';
+
+/** What to type in `folder` to start `script`, which is an absolute path, possibly of a link. */
+export function commandIn(folder: string, script: string, env = process.env): string {
+  const file = realPathOf(script) ?? script;
+  // A package manager puts its folders on the PATH only while it runs.
+  const isManaged = env.npm_execpath !== undefined;
+  const path = (env.PATH ?? '')
+    .split(delimiter)
+    .filter((place) => !isManaged || !place.includes('node_modules'));
+  if (basename(script) === NAME && firstIn(path, NAME) === file) return NAME;
+  const installed = join('node_modules', NAME, 'bin/whitewater.js');
+  if (isManaged && firstIn(foldersAbove(folder), installed) === file) return `npx ${NAME}`;
+
+  const start = isManaged ? file : script;
+  const below = relative(folder, start);
+  const place = below.startsWith('..') || isAbsolute(below) ? start : below;
+  const word = quoted(place.includes(sep) && !place.startsWith('-') ? place : `.${sep}${place}`);
+  return start.endsWith('.js') ? `node ${word}` : word;
+}
+
+/** The real path of the file in the first folder that has it. */
+function firstIn(folders: readonly string[], file: string): string | undefined {
+  for (const folder of folders) {
+    const found = realPathOf(join(folder, file));
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function foldersAbove(folder: string): string[] {
+  return dirname(folder) === folder ? [folder] : [folder, ...foldersAbove(dirname(folder))];
+}
+
+function realPathOf(path: string): string | undefined {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return undefined;
+  }
+}

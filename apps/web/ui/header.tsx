@@ -1,0 +1,264 @@
+// What runs, how it ended, and how to repeat and share it.
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { counted, printable } from '../../../sim/view/index.ts';
+import { MUSEUM, STORIES } from '../content/index.ts';
+import { shareText } from '../data/index.ts';
+import { HOMEPAGE, SHIPPED, VERSION } from '../host.ts';
+import { fragmentOfMoment, isViewer, openFile, visit, visitBlank } from '../state/address.ts';
+import { dialog, recall, showPanel, toggleTheme } from '../state/preferences.ts';
+import {
+  activity,
+  diagnostics,
+  draft,
+  isRecorded,
+  isStale,
+  opened,
+  origin,
+  reproduce,
+  setBug,
+  setSeed,
+  setTest,
+  stop,
+} from '../state/session.ts';
+import { goToOutcome } from '../state/time.ts';
+import { run, shown } from '../state/versions.ts';
+import { classes, CopyButton, IconButton, verdictSign, verdictText } from './common.tsx';
+import { download } from './dialogs.tsx';
+
+export function Header() {
+  const [isExpanded, setExpanded] = useState(false);
+  const share = (): void => void (dialog.value = 'share');
+  return (
+    <header class={classes({ expanded: isExpanded, viewer: origin.value !== null })}>
+      <h1>Whitewater</h1>
+      {isViewer.value ? <b class="title">{run.value?.test}</b> : <Library />}
+      <Settings />
+      <Verdict />
+      <div class="tools">
+        {!isRecorded.value && (
+          <>
+            <span class="roomy">
+              <CopyButton
+                text={async () => shareText(HOMEPAGE, await fragmentOfMoment())}
+                onRefusal={share}
+              >
+                Copy link
+              </CopyButton>
+            </span>
+            <button onClick={share}>
+              <span class="roomy">Embed</span>
+              <span class="cramped">Share</span>
+            </button>
+          </>
+        )}
+        <IconButton
+          icon="more"
+          label="Seed, engine and details"
+          class="expander"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        />
+        <IconButton icon="theme" label="Light or dark" class="roomy" onClick={toggleTheme} />
+        <IconButton icon="help" label="Help and keys" onClick={() => (dialog.value = 'help')} />
+      </div>
+      <Facts />
+    </header>
+  );
+}
+
+const SHELVES = [
+  {
+    name: 'Stories',
+    items: STORIES.map(({ id, title, path }, at) => ({
+      path,
+      title: `${at + 1}. ${title}`,
+      link: `story=${id}`,
+    })),
+  },
+  {
+    name: 'Museum of real bugs',
+    items: MUSEUM.map(({ bug, title, path }) => ({ path, title, link: `bug=${bug}` })),
+  },
+  {
+    name: 'All scenarios',
+    items: SHIPPED.filter((path) => path.startsWith('scenarios/')).map((path) => ({
+      path,
+      title: path.replace(/^scenarios\/|\.raft$/g, ''),
+      link: `scenario=${path}`,
+    })),
+  },
+];
+const OPTIONS = SHELVES.map(({ name, items }) => (
+  <optgroup label={name}>
+    {items.map(({ title, link }) => (
+      <option value={link}>{title}</option>
+    ))}
+  </optgroup>
+));
+
+function Library() {
+  const [isStocked, setStocked] = useState(false);
+  useEffect(() => setStocked(isStocked || activity.value !== 'running'), [activity.value]);
+  const picker = useRef<HTMLInputElement>(null);
+  const { file } = draft.value.scenario;
+  const current =
+    SHELVES.flatMap(({ items }) => items).find(({ path }) => path === file)?.link ?? '';
+  const choose = (select: HTMLSelectElement): void => {
+    const choice = select.value;
+    select.value = current;
+    if (choice === 'new') void visitBlank();
+    else if (choice === 'file') picker.current?.click();
+    else visit(choice === 'draft' ? (recall('draft') ?? '') : choice);
+  };
+  return (
+    <>
+      <select
+        class="title"
+        aria-label="Open a story or scenario"
+        value={current}
+        onChange={({ currentTarget }) => choose(currentTarget)}
+      >
+        <optgroup label="Yours">
+          {current === '' && <option value="">{run.value?.test ?? printable(file)}</option>}
+          <option value="new">New scenario</option>
+          <option value="file">Open a scenario or trace file…</option>
+          {activity.value === 'idle' && recall('draft') !== null && (
+            <option value="draft">Your last edit</option>
+          )}
+        </optgroup>
+        {/* Laying out hundreds of options would delay the first picture. */}
+        {isStocked ? OPTIONS : OPTIONS.slice(0, -1)}
+      </select>
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        onChange={({ currentTarget }) => {
+          const chosen = currentTarget.files?.item(0);
+          if (chosen) void openFile(chosen);
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}
+
+function Settings() {
+  if (isRecorded.value) return null;
+  const { scenario, bug = '' } = draft.value;
+  const { hasOwnSeed = false, seed = '' } = run.value ?? {};
+  return (
+    <div class="settings">
+      <label>
+        seed{' '}
+        <input
+          size={4}
+          value={hasOwnSeed ? seed : scenario.seed}
+          disabled={hasOwnSeed}
+          title={
+            hasOwnSeed ? 'The seed line of the scenario sets it' : 'Decides all random choices'
+          }
+          onChange={({ currentTarget }) => setSeed(currentTarget.value.trim() || '1')}
+        />
+      </label>
+      {!isViewer.value && (
+        <label>
+          engine{' '}
+          <select
+            aria-label="engine"
+            value={bug}
+            onChange={({ currentTarget }) => void setBug(currentTarget.value || undefined)}
+          >
+            <option value="">correct</option>
+            <optgroup label="With a real bug">
+              {MUSEUM.map((each) => (
+                <option value={each.bug}>bug: {each.title}</option>
+              ))}
+            </optgroup>
+          </select>
+        </label>
+      )}
+    </div>
+  );
+}
+
+/** The choice among the tests of a file. */
+export function TestPicker() {
+  const { tests = [] } = run.value ?? {};
+  if (tests.length < 2) return null;
+  const current = Math.min(draft.value.scenario.test, tests.length - 1);
+  return (
+    <label class="tests">
+      test {current + 1} of {tests.length}
+      <select
+        value={current}
+        onChange={({ currentTarget }) => setTest(Number(currentTarget.value))}
+      >
+        {tests.slice(0, current + 1000).map((name, at) => (
+          <option value={at}>{name}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function Verdict() {
+  const errors = diagnostics.value.filter(({ severity }) => severity === 'error').length;
+  const isRunning = activity.value === 'running';
+  const ended = errors > 0 || (isStale.value && !isRunning) ? undefined : run.value;
+  const [sign, text] = ended
+    ? [verdictSign(ended), verdictText(ended)]
+    : errors > 0
+      ? ['✕', `${counted(errors, 'error')} in the scenario`]
+      : ['○', isRunning ? 'loading' : 'nothing has run'];
+  const explain = (): void => {
+    showPanel(ended ? 'why' : 'scenario');
+    goToOutcome();
+  };
+  return (
+    <div class="outcome" role="status">
+      <button class={classes({ verdict: true, bad: sign === '✕' })} onClick={explain}>
+        {sign} <span>{text}</span>
+      </button>
+      {isRunning && (
+        <button class="outlined stop" onClick={stop}>
+          Stop
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Facts() {
+  if (shown.value === undefined) return <div class="facts" />;
+  const {
+    scenario,
+    bug,
+    run: { seed, hash },
+  } = shown.value;
+  const implementation =
+    origin.value?.implementation ??
+    (bug === undefined ? 'built-in Raft' : 'built-in Raft with a bug');
+  return (
+    <div class="facts">
+      <span>{printable(scenario.file)}</span>
+      <span>seed {printable(seed)}</span>
+      <span>version {printable(origin.value?.version ?? VERSION)}</span>
+      <span>
+        {printable(implementation)}
+        {isRecorded.value && ', recorded'}
+      </span>
+      {hash !== '' && (
+        <span>
+          hash <code id="hash">{hash}</code>
+        </span>
+      )}
+      <span class="command">
+        {scenario.text !== opened.value.text && <button onClick={download}>Download, then</button>}
+        <code title={reproduce.value}>{printable(reproduce.value)}</code>
+        <CopyButton text={() => reproduce.value}>Copy</CopyButton>
+      </span>
+    </div>
+  );
+}

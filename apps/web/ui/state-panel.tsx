@@ -1,0 +1,117 @@
+// Everything that the ring and the logs show, as text.
+
+import { endpointName, positionName } from '../../../sim/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { cutsAt, lastIndexOf, logOf, requestsAt, sentenceOf } from '../model/queries.ts';
+import { canCampaign, statusOf } from '../model/status.ts';
+import { linkKey, type NodeState } from '../model/timeline.ts';
+import { nodes, row, tick } from '../state/time.ts';
+import { run, timeline } from '../state/versions.ts';
+import { pressable } from './common.tsx';
+import { openMessageMenu } from './menu.tsx';
+import { flying, FLYING_MAX } from './ring/messages.tsx';
+
+const ENTRIES_MAX = 12;
+const REQUESTS_MAX = 50;
+
+export function StatePanel() {
+  const cuts = cutsAt(timeline.value, row.value).links;
+  const requests = requestsAt(timeline.value, row.value);
+  const ids = [...nodes.value.keys()];
+  const underWay = flying.value.filter(({ endRow }) => endRow > row.value);
+  const timers = timeline.value.timers.get(tick.value);
+  return (
+    <section class="state" aria-label="State" tabindex={0}>
+      <table>
+        <thead>
+          <tr>
+            {['node', 'role', 'term', 'vote', 'commit', 'timer'].map((name) => (
+              <th scope="col">{name}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {nodes.value.map((node, id) => (
+            <tr>
+              <th scope="row">n{id}</th>
+              <td>{statusOf(node, id).join(', ')}</td>
+              <td>{node.term}</td>
+              <td>{node.vote < 0 ? '-' : `n${node.vote}`}</td>
+              <td>{node.commit}</td>
+              <td>{timers && canCampaign(node) ? `${timers[id] ?? 0} %` : '-'}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {nodes.value.some(({ view }) => view !== '') && <h2>The library’s own view</h2>}
+      {nodes.value.map(
+        ({ view }, id) =>
+          view !== '' && (
+            <p>
+              <b>n{id}</b> <samp>{view}</samp>
+            </p>
+          ),
+      )}
+      <h2>Logs, as index@term</h2>
+      {nodes.value.map((node, id) => (
+        <p>
+          <b>n{id}</b> {logText(node)}
+        </p>
+      ))}
+      {requests.length > 0 && <h2>Clients that wait</h2>}
+      {requests.slice(0, REQUESTS_MAX).map(({ client, text, row: sent }) => (
+        <p>
+          <b>{endpointName(client)}</b> {text}, since tick {timeline.value.events.tick[sent]}
+        </p>
+      ))}
+      {cuts.size > 0 && <h2>Cut links</h2>}
+      {ids.map((from) => {
+        const unreached = ids.filter((to) => cuts.has(linkKey(from, to)));
+        return (
+          unreached.length > 0 && (
+            <p>
+              <b>n{from}</b> cannot send to n{unreached.join(', n')}
+            </p>
+          )
+        );
+      })}
+      {underWay.length > 0 && (
+        <h2>{flying.value.length < FLYING_MAX ? 'Messages' : 'The latest messages'} under way</h2>
+      )}
+      {underWay.map((flight) => (
+        <p>
+          <a
+            {...pressable((element) =>
+              openMessageMenu(flight.row, element.getBoundingClientRect()),
+            )}
+          >
+            {sentenceOf(timeline.value, flight.row)}
+          </a>
+          {flight.heldRow <= row.value && ' (held)'}
+        </p>
+      ))}
+      {run.value?.output.map(({ line, text }) => (
+        <>
+          <h2>Output of line {line}</h2>
+          <pre>{text.slice(0, 200).map(printable).join('\n')}</pre>
+        </>
+      ))}
+    </section>
+  );
+}
+
+function logText(node: NodeState): string {
+  const last = lastIndexOf(timeline.value, node);
+  const entries = logOf(timeline.value, node, last - ENTRIES_MAX + 1, last);
+  const earlier = last - node.base - entries.length;
+  const parts = [
+    node.base > 0 ? `snapshot up to ${node.base}` : [],
+    earlier > 0 ? `${earlier} more` : [],
+    entries.map(
+      ({ index, term, text }) =>
+        `${positionName(index, term)} ${text}`.trim() +
+        (index < node.pendingFrom ? '' : ' (not durable)'),
+    ),
+  ];
+  return parts.flat().join(', ') || 'empty';
+}

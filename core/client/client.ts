@@ -1,0 +1,337 @@
+// A client. It sends one request at a time, and repeats it under the same number until it gets a
+// response or times out. It keeps a guess of the leader and follows redirects. It does no I/O: it
+// pushes requests and outcomes into an outbox, and its caller supplies the time. So the same code
+// serves simulations and real sockets. Source: paper section 8, thesis chapter 6.
+
+import { NOBODY, type NodeId, type RequestId } from '../index.ts';
+import type { Answer, Ask, Refusal, Request } from './protocol.ts';
+
+/** One operation for a client to carry out. */
+export interface Operation {
+  readonly ask: Ask;
+  /** The node to ask first. Null lets the client choose. */
+  readonly to: NodeId | null;
+  /** Whether the client follows redirects, and asks another node if it gets no response. */
+  readonly redirects: boolean;
+}
+
+/** Why a request certainly had no effect. `cas-mismatch`: its condition did not hold. */
+export type ErrorReason = Exclude<Refusal['reason'], 'session-expired'> | 'cas-mismatch';
+
+/**
+ * How a request ended. `unknown`: it may have taken effect, or may still do so. `timed-out`: no
+ * response arrived in time. `session-expired`: the nodes no longer know whether it took effect.
+ */
+export type Outcome =
+  | {
+      readonly status: 'ok';
+      readonly value: string;
+      /** See `Answer`; -1 except for stale reads. */
+      readonly staleTicks: number;
+    }
+  | { readonly status: 'error'; readonly reason: ErrorReason; readonly value: string }
+  | {
+      readonly status: 'unknown';
+      readonly reason: 'timed-out' | 'session-expired';
+      readonly value: string;
+    };
+
+/** A request with its outcome. */
+export interface Ended {
+  readonly request: RequestId;
+  readonly operation: Operation;
+  readonly submittedAt: number;
+  readonly endedAt: number;
+  /** The node whose response ended it. `NOBODY` if it timed out. */
+  readonly answeredBy: NodeId;
+  readonly outcome: Outcome;
+  /** The last refusal that any attempt got. Null if there was none. */
+  readonly refusal: Refusal | null;
+}
+
+/** A request in progress. */
+export interface Outstanding {
+  readonly request: RequestId;
+  readonly operation: Operation;
+  readonly submittedAt: number;
+  /** The node that got the current attempt. */
+  target: NodeId;
+  /**
+   * The node that the client last chose by itself. If it has to choose again, it takes the next
+   * one, even if refusals led elsewhere in between.
+   */
+  chosen: NodeId;
+  /** When the client tries again. */
+  retryAt: number;
+  attempts: number;
+  /** When it last learned that an attempt was superseded; null before. */
+  supersededAt: number | null;
+  /** The node that refused last and why, for diagnosis; null before. */
+  refused: { readonly by: NodeId; readonly answer: Refusal } | null;
+  /** Whether a leader accepted the membership change that this request asks for. */
+  accepted: boolean;
+}
+
+/** What a client asks its caller to do. The caller handles and empties it after every call. */
+export interface Outbox {
+  readonly requests: Request[];
+  readonly ended: Ended[];
+}
+
+/** The client's timeouts, in the unit of `now`. */
+export interface Patience {
+  /** Until the client gives up, with an unknown outcome. */
+  readonly timeout: number;
+  /** Without a response, until the client asks another node. */
+  readonly retry: number;
+  /** Before the client repeats a request to a node that temporarily refused it. */
+  readonly pause: number;
+}
+
+/** One client. `copy` makes another one that continues in the same way. */
+export class Client {
+  readonly number: number;
+  queue: { operation: Operation; sequence: number; submittedAt: number }[] = [];
+  outstanding: Outstanding | null = null;
+  ended: Ended[] = [];
+  /** The node that sent the last response, or that a refusal named as the leader. */
+  likelyLeader: NodeId = NOBODY;
+  private lastSequence = 0;
+
+  /** `number` identifies the client's session. No other client of the cluster may ever use it. */
+  constructor(number: number) {
+    this.number = number;
+  }
+
+  /** The sequence number of the last queued operation. 0 before the first. */
+  get newestSequence(): number {
+    return this.lastSequence;
+  }
+
+  /** Queues an operation. Returns its sequence number. */
+  submit(operation: Operation, now: number): number {
+    this.lastSequence += 1;
+    this.queue.push({ operation, sequence: this.lastSequence, submittedAt: now });
+    return this.lastSequence;
+  }
+
+  /**
+   * Queues the last completed operation again under the same number. Returns the number, or 0 if
+   * none has ended.
+   */
+  retry(now: number): number {
+    const last = this.ended.at(-1);
+    if (last === undefined) return 0;
+    const { sequence } = last.request;
+    const { ask, redirects } = last.operation;
+    this.queue.unshift({ operation: { ask, to: null, redirects }, sequence, submittedAt: now });
+    return sequence;
+  }
+
+  /** The latest outcome of a request. Undefined while it is in progress. */
+  outcomeOf(sequence: number): Ended | undefined {
+    return this.ended.findLast((ended) => ended.request.sequence === sequence);
+  }
+
+  /** Whether `advance` would do something now. `timeout`: see `Patience`. */
+  isDue(now: number, timeout: number): boolean {
+    const { outstanding } = this;
+    if (outstanding === null) return this.queue.length > 0;
+    const { submittedAt, operation, retryAt } = outstanding;
+    return now - submittedAt >= timeout || (operation.redirects && now >= retryAt);
+  }
+
+  /**
+   * Starts the next operation, repeats an unanswered request, or gives up on it. `nodes` are those
+   * it may ask.
+   */
+  advance(now: number, nodes: readonly NodeId[], patience: Patience, out: Outbox): void {
+    const { outstanding } = this;
+    if (outstanding === null) {
+      this.startNext(now, nodes, patience, out);
+    } else if (now - outstanding.submittedAt >= patience.timeout) {
+      const outcome: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
+      this.end(outstanding, outcome, NOBODY, now, out);
+      this.startNext(now, nodes, patience, out);
+    } else if (outstanding.operation.redirects && now >= outstanding.retryAt) {
+      // There was no response, or the node knew no leader, so ask another one.
+      if (outstanding.refused === null) this.likelyLeader = NOBODY;
+      outstanding.chosen = nodeAfter(nodes, outstanding.chosen);
+      outstanding.target = outstanding.chosen;
+      this.send(outstanding, now, patience, out);
+    }
+  }
+
+  /** Handles a response. Ignores late responses to requests that have ended. */
+  receive(
+    from: NodeId,
+    request: RequestId,
+    answer: Answer,
+    now: number,
+    nodes: readonly NodeId[],
+    patience: Patience,
+    out: Outbox,
+  ): void {
+    const { outstanding } = this;
+    if (outstanding === null || outstanding.request.sequence !== request.sequence) return;
+    if (answer.ok && answer.kind === 'accepted') {
+      outstanding.accepted = true;
+      this.likelyLeader = from;
+      return;
+    }
+    if (!answer.ok) outstanding.refused = { by: from, answer };
+    const outcome = outcomeOf(answer, outstanding);
+    if (outcome === null) {
+      if (!answer.ok) this.follow(outstanding, answer, from, now, patience, out);
+      return;
+    }
+    if (answer.ok) this.likelyLeader = from;
+    this.end(outstanding, outcome, from, now, out);
+    this.startNext(now, nodes, patience, out);
+  }
+
+  copy(): Client {
+    const copy = new Client(this.number);
+    copy.queue = this.queue.slice();
+    copy.outstanding = this.outstanding === null ? null : copyOf(this.outstanding);
+    copy.ended = this.ended.slice();
+    copy.likelyLeader = this.likelyLeader;
+    copy.lastSequence = this.lastSequence;
+    return copy;
+  }
+
+  private startNext(now: number, nodes: readonly NodeId[], patience: Patience, out: Outbox): void {
+    const next = this.queue.shift();
+    if (next === undefined) return;
+    const { operation, sequence, submittedAt } = next;
+    const guess = this.likelyLeader === NOBODY ? (nodes.at(0) ?? 0) : this.likelyLeader;
+    const chosen = operation.to ?? guess;
+    const outstanding: Outstanding = {
+      request: { client: this.number, sequence },
+      operation,
+      submittedAt,
+      target: chosen,
+      chosen,
+      retryAt: 0,
+      attempts: 0,
+      supersededAt: null,
+      refused: null,
+      accepted: false,
+    };
+    this.outstanding = outstanding;
+    this.send(outstanding, now, patience, out);
+  }
+
+  private send(outstanding: Outstanding, now: number, patience: Patience, out: Outbox): void {
+    outstanding.attempts += 1;
+    outstanding.retryAt = now + patience.retry;
+    const { target: to, request, operation } = outstanding;
+    out.requests.push({ to, request, ask: operation.ask });
+  }
+
+  /** Follows a refusal: to the leader that it names, or to the same node after a pause. */
+  private follow(
+    outstanding: Outstanding,
+    refusal: Refusal,
+    from: NodeId,
+    now: number,
+    patience: Patience,
+    out: Outbox,
+  ): void {
+    if (refusal.reason === 'superseded') {
+      // A new term supersedes many attempts at once. Repeating each would make them pile up.
+      if (outstanding.supersededAt === now) return;
+      outstanding.supersededAt = now;
+    }
+    const leader = leaderAfter(refusal, from);
+    if (leader === NOBODY) {
+      outstanding.target = from;
+      outstanding.retryAt = now + patience.pause;
+      return;
+    }
+    this.likelyLeader = leader;
+    outstanding.target = leader;
+    this.send(outstanding, now, patience, out);
+  }
+
+  private end(
+    outstanding: Outstanding,
+    outcome: Outcome,
+    answeredBy: NodeId,
+    now: number,
+    out: Outbox,
+  ): void {
+    const { request, operation, submittedAt } = outstanding;
+    this.outstanding = null;
+    const refusal = outstanding.refused?.answer ?? null;
+    const ended = { request, operation, submittedAt, endedAt: now, answeredBy, outcome, refusal };
+    this.ended.push(ended);
+    out.ended.push(ended);
+  }
+}
+
+/** Field by field, because a spread gives the copy another shape, which slows down its readers. */
+function copyOf(outstanding: Outstanding): Outstanding {
+  const { request, operation, submittedAt, target, chosen, retryAt, attempts } = outstanding;
+  const { supersededAt, refused, accepted } = outstanding;
+  return {
+    request,
+    operation,
+    submittedAt,
+    target,
+    chosen,
+    retryAt,
+    attempts,
+    supersededAt,
+    refused,
+    accepted,
+  };
+}
+
+function nodeAfter(nodes: readonly NodeId[], node: NodeId): NodeId {
+  return nodes.find((id) => id > node) ?? nodes.at(0) ?? node;
+}
+
+/** The node to ask after a refusal. `NOBODY` to wait first. */
+function leaderAfter(refusal: Refusal, from: NodeId): NodeId {
+  if (refusal.reason === 'not-leader') return refusal.leader;
+  return refusal.reason === 'superseded' ? from : NOBODY;
+}
+
+/** The outcome that a response gives a request. Null if the client should keep trying. */
+function outcomeOf(answer: Answer, outstanding: Outstanding): Outcome | null {
+  if (answer.ok) return outcomeOfSuccess(answer);
+  const { operation, attempts, accepted } = outstanding;
+  const { reason } = answer;
+  if (reason === 'session-expired') return { status: 'unknown', reason, value: '' };
+  // An earlier attempt may have started the change, or completed it.
+  const mayBeOurs = accepted || attempts > 1;
+  if (reason === 'no-change' && mayBeOurs) return { status: 'ok', value: '', staleTicks: -1 };
+  const isTemporary = TEMPORARY.has(reason) || (reason === 'change-in-progress' && mayBeOurs);
+  if (isTemporary && operation.redirects) return null;
+  return { status: 'error', reason, value: '' };
+}
+
+/** Refusals after which another node, or the same one a little later, may accept the request. */
+const TEMPORARY: ReadonlySet<Refusal['reason']> = new Set([
+  'not-leader',
+  'superseded',
+  'transfer-in-progress',
+  'no-commit-in-term',
+  'refused',
+]);
+
+function outcomeOfSuccess(answer: Extract<Answer, { readonly ok: true }>): Outcome {
+  switch (answer.kind) {
+    case 'applied': {
+      const { outcome, value } = answer.result;
+      return outcome === 'done'
+        ? { status: 'ok', value, staleTicks: -1 }
+        : { status: 'error', reason: 'cas-mismatch', value };
+    }
+    case 'read':
+      return { status: 'ok', value: answer.value, staleTicks: answer.staleTicks };
+    default:
+      return { status: 'ok', value: '', staleTicks: -1 };
+  }
+}

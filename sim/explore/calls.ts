@@ -1,0 +1,195 @@
+// Calls of the core, each made only once. Millions of states of a cluster consist of the same few
+// thousand states of single nodes, so nearly every call has been made before.
+
+import { membersAfter } from '../../core/client/index.ts';
+import {
+  restoreNode,
+  type Entry,
+  type LogIndex,
+  type Node,
+  type NodeId,
+  type Snapshot,
+} from '../../core/index.ts';
+import {
+  Before,
+  CORE,
+  type Disk,
+  firstChange,
+  type Packet,
+  positionOf,
+  type Server,
+  StateMachine,
+  type World,
+} from '../index.ts';
+import { Label } from './fingerprint.ts';
+import type { Effect, NodeView } from './moves.ts';
+
+/** A node with its disk. It never changes, so all states share it. */
+export interface Local extends NodeView {
+  readonly disk: Disk;
+  readonly label: Label;
+  readonly calls: Map<Input, Call>;
+  /** What the checker keeps about its log; null until the checker has seen it. */
+  checked: Pick<Server, 'chain' | 'configurations'> | null;
+}
+
+/** A packet. Equal ones are the same object. */
+export interface Sent {
+  readonly kind: 'packet';
+  readonly from: number;
+  readonly to: NodeId;
+  readonly packet: Packet;
+  readonly label: Label;
+}
+
+/** The report that a write is durable. */
+export const WRITTEN = { kind: 'written' } as const;
+export type Input = Effect | Sent | typeof WRITTEN;
+
+/** What came of a call, as far as the network and the checker need it. */
+export interface Call {
+  readonly next: Local;
+  readonly before: Before;
+  readonly peer: NodeId;
+  readonly changedFrom: LogIndex;
+  readonly writes: boolean;
+  /** Whether it may give a vote or win an election. */
+  readonly votes: boolean;
+  readonly install: Snapshot | null;
+  readonly sent: readonly Sent[];
+  readonly committed: readonly Entry[];
+}
+
+/** Bytes that a call takes, and a node without its entries, as measured. */
+const CALL_BYTES = 450;
+const LOCAL_BYTES = 1_600;
+
+/** The calls of one search. */
+export class Calls {
+  /** An estimate of the memory that they take. */
+  bytes = 0;
+  private readonly locals = new Map<string, Local>();
+  private readonly packets = new Map<string, Sent>();
+  private readonly world: World;
+  private readonly bytesMax: number;
+
+  /** `world` has the options of the nodes. At `bytesMax`, all calls are forgotten. */
+  constructor(world: World, bytesMax: number) {
+    this.world = world;
+    this.bytesMax = bytesMax;
+  }
+
+  localOf(id: NodeId, { core, condition }: NodeView, disk: Disk): Local {
+    const label = Label.ofNode({ core, condition }, disk, this.world.nodes.length);
+    const local = { core, condition, disk, label, calls: new Map<Input, Call>(), checked: null };
+    const first = interned(this.locals, `${id} ${label.key}`, local);
+    if (first === local) this.bytes += LOCAL_BYTES + 24 * disk.lastIndex;
+    return first;
+  }
+
+  sentOf(packet: Packet): Sent {
+    const label = Label.ofPacket(packet, this.world.nodes.length);
+    return interned(this.packets, label.key, {
+      kind: 'packet',
+      from: packet.from,
+      to: packet.to,
+      packet,
+      label,
+    });
+  }
+
+  /** Makes a call that `local.calls` does not have yet. Errors: whatever the core throws. */
+  make(id: NodeId, local: Local, input: Input): Call {
+    const { out, nodes } = this.world;
+    const before = new Before();
+    const peer = input.kind === 'packet' && 'matchIndex' in input.packet ? input.from : -1;
+    let { disk } = local;
+    let core = local.core && CORE.copyNode(local.core);
+    out.clear();
+    if (core === null) core = restored(nodes[id], disk);
+    else if (input.kind === 'crash') {
+      core = null;
+      (disk = disk.copy()).losePending(false);
+    } else {
+      before.capture(core, peer);
+      this.call(core, input);
+      if (out.install !== null) before.skipTo(out.install);
+      if (out.write.needed) (disk = disk.copy()).syncNow(core, out.write);
+      for (const { index } of out.committed) CORE.acknowledgeApply(core, index);
+    }
+    this.bytes += CALL_BYTES;
+    if (this.bytes > this.bytesMax) this.forget();
+    const sent = [...out.messages, ...out.messagesAfterWrite];
+    const call = {
+      next: this.localOf(id, { core, condition: core === null ? 'down' : 'up' }, disk),
+      before,
+      peer,
+      changedFrom: core === null ? 0 : firstChange(before, core, out.write.fromIndex),
+      writes: out.write.needed,
+      install: out.install,
+      votes:
+        sent.some((one) => one.kind === 'vote-response') ||
+        (core !== null && core.role.kind !== 'follower' && !before.hasSameRole(core)),
+      sent: sent.map((message) => this.sentOf(message)),
+      committed: out.committed.items.slice(0, out.committed.count),
+    };
+    local.calls.set(input, call);
+    return call;
+  }
+
+  private call(core: Node, input: Input): void {
+    const { out, setup } = this.world;
+    if (input.kind === 'written') CORE.acknowledgeWrite(core, positionOf(core), out);
+    else if (input.kind === 'heartbeat') CORE.tick(core, core.options.electionTimeoutTicksMax, out);
+    else if (input.kind === 'campaign') {
+      CORE.campaign(
+        core,
+        { preVote: core.options.preVote && !input.force, force: input.force },
+        out,
+      );
+    } else if (input.kind === 'compact') {
+      const { snapshot, log, lastApplied } = core;
+      const machine =
+        snapshot === null
+          ? new StateMachine(setup.sessionsMax)
+          : StateMachine.ofText(snapshot.data);
+      for (const entry of log.entriesFrom(machine.lastApplied + 1))
+        if (entry.index <= lastApplied) machine.apply(entry);
+      CORE.takeSnapshot(core, machine.toText(), out);
+      CORE.compactLog(core, lastApplied, out);
+    } else if (input.kind === 'packet') {
+      const { packet } = input;
+      if (packet.kind === 'client-request') {
+        const { ask, request } = packet;
+        if (ask.kind === 'command') CORE.propose(core, ask.command, request, out);
+        if (ask.kind === 'change')
+          CORE.changeConfiguration(
+            core,
+            membersAfter(core.configuration, ask.change),
+            request,
+            out,
+          );
+      } else if (packet.kind !== 'client-response' && packet.kind !== 'other') {
+        CORE.step(core, packet, out);
+      }
+    }
+  }
+
+  private forget(): void {
+    for (const { calls } of this.locals.values()) calls.clear();
+    this.locals.clear();
+    this.bytes = 0;
+  }
+}
+
+function restored({ id, options, initialConfiguration }: Server, disk: Disk): Node {
+  const verdict = disk.inspect();
+  if (!verdict.ok) throw new Error('a node cannot read what it wrote');
+  return restoreNode(id, options, initialConfiguration, verdict.state);
+}
+
+function interned<Value>(known: Map<string, Value>, key: string, value: Value): Value {
+  const first = known.get(key);
+  if (first === undefined) known.set(key, value);
+  return first ?? value;
+}

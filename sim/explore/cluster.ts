@@ -1,0 +1,106 @@
+// What a search tries its lines on, and the general way to do it: in a copy of the running test.
+
+import { Disk, isClient, type World } from '../index.ts';
+import { Label, type State } from './fingerprint.ts';
+import type { Move } from './moves.ts';
+
+/** A running test that takes further lines. */
+export interface Trial {
+  readonly world: World;
+  readonly hasFailed: boolean;
+  /** Carries out a line in which no time passes. As in a plan, a refusal is no failure. */
+  run(line: string): void;
+  copy(): Trial;
+}
+
+/** A state that lines can change. */
+export interface Cluster extends State {
+  readonly hasFailed: boolean;
+  /** Carries out a line, and delivers nothing. */
+  act(move: Move): void;
+  /** Delivers the packets that are in flight, but not those that follow from them. */
+  deliverRound(): void;
+  /** Delivers packets until none is left, or 10,000 have not been enough. */
+  settle(): void;
+  copy(): Cluster;
+}
+
+/** A node that a change may still add. */
+const ABSENT = { core: null, condition: 'absent', disk: new Disk() } as const;
+
+/** A whole world, with any implementation and every check. */
+export class WorldCluster implements Cluster {
+  /** The statements that it has carried out since it was copied. */
+  readonly lines: string[] = [];
+  private readonly trial: Trial;
+  private readonly size: number;
+  private labelled: State['nodes'] | null = null;
+
+  constructor(trial: Trial, size: number) {
+    this.trial = trial;
+    this.size = size;
+  }
+
+  get hasFailed(): boolean {
+    return this.trial.hasFailed;
+  }
+
+  get nodes(): State['nodes'] {
+    return (this.labelled ??= Array.from({ length: this.size }, (_, id) => {
+      const { core, condition, disk } = this.trial.world.nodes.at(id) ?? ABSENT;
+      return { core, condition, disk, label: Label.ofNode({ core, condition }, disk, this.size) };
+    }));
+  }
+
+  get queue(): State['queue'] {
+    const { network, now } = this.trial.world;
+    return (network.wheel.count === 0 ? [] : network.wheel.list(now))
+      .map(({ travelling }) => travelling.packet)
+      .filter(({ to }) => !isClient(to))
+      .map((packet) => ({
+        from: packet.from,
+        to: packet.to,
+        label: Label.ofPacket(packet, this.size),
+      }));
+  }
+
+  get cuts(): readonly number[] {
+    const { network, nodes } = this.trial.world;
+    return Array.from({ length: this.size }, (_, from) =>
+      nodes.reduce((bits, { id }) => bits | (Number(network.isCut(from, id)) << id), 0),
+    );
+  }
+
+  get history(): State['history'] {
+    return this.trial.world.checker;
+  }
+
+  act({ line }: Move): void {
+    this.run(line(this.trial.world));
+  }
+
+  deliverRound(): void {
+    this.run(`deliver next ${this.trial.world.network.wheel.count}`);
+  }
+
+  settle(): void {
+    const { network, nodes } = this.trial.world;
+    if (network.wheel.count > 0 || nodes.some(({ disk }) => disk.pending.length > 0))
+      this.run('settle');
+  }
+
+  copy(): WorldCluster {
+    return new WorldCluster(this.trial.copy(), this.size);
+  }
+
+  private run(line: string): void {
+    if (this.hasFailed) return;
+    this.labelled = null;
+    this.trial.run(line);
+    const [before, now] = [this.lines.at(-1), line].map((one) =>
+      Number(one?.split('deliver next ')[1]),
+    );
+    if (before + now > 0) this.lines.splice(-1, 1, `deliver next ${before + now}`);
+    else this.lines.push(line);
+  }
+}

@@ -1,0 +1,313 @@
+// The fast way to try lines: the core and its disks, without clients, state machines or time. Calls
+// are looked up (calls.ts), and the simulator's safety checker sees every one of them.
+
+import type { Node, NodeId } from '../../core/index.ts';
+import {
+  clientEndpoint,
+  CORE,
+  isClient,
+  type SafetyChecker,
+  type Server,
+  type World,
+} from '../index.ts';
+import { type Call, Calls, type Input, type Local, type Sent, WRITTEN } from './calls.ts';
+import type { Cluster } from './cluster.ts';
+import type { Effect, Move } from './moves.ts';
+
+/** What the checker remembers. States share each part until a call may change it. */
+type History = Pick<
+  SafetyChecker,
+  | 'leaders'
+  | 'votes'
+  | 'durable'
+  | 'seen'
+  | 'committed'
+  | 'configurations'
+  | 'promisedTerm'
+  | 'promisedIndex'
+>;
+
+/** What all states of a search share. */
+interface Shared {
+  /** Never runs. Its checker looks at its servers, which stand for the state in turn. */
+  readonly world: World;
+  readonly calls: Calls;
+  readonly requests: Map<Effect, Sent>;
+}
+
+const DELIVERIES_MAX = 10_000;
+const START: Effect = { kind: 'restart' };
+
+/** Whether a settled world has nothing that a `CoreCluster` leaves out. */
+export function needsOnlyCore({
+  raft,
+  setup,
+  settings,
+  generation,
+  clients,
+  nodes,
+}: World): boolean {
+  const isPlain = ({ condition, disk, options }: Server): boolean =>
+    (condition === 'up' || condition === 'down') &&
+    disk.inspect().ok &&
+    disk.syncedIndex === disk.lastIndex &&
+    !disk.hasSeenDamage &&
+    options.memberAfterIndex === 0;
+  return (
+    raft === CORE &&
+    setup.machine === undefined &&
+    settings.snapshotEvery === 0 &&
+    generation === 0 &&
+    [...clients.values()].every(({ outstanding }) => outstanding === null) &&
+    nodes.every(isPlain)
+  );
+}
+
+export class CoreCluster implements Cluster {
+  hasFailed = false;
+  readonly shared: Shared;
+  readonly nodes: Local[];
+  queue: Sent[];
+  cuts: readonly number[];
+  readonly history: History;
+  /** Which answers have arrived. */
+  evidence: World['evidence'];
+  private ownsAnswers = false;
+  private ownsVotes = false;
+  private ownsEntries = false;
+  private ownsCommits = false;
+
+  private constructor(
+    other: Pick<CoreCluster, 'shared' | 'nodes' | 'queue' | 'cuts' | 'history' | 'evidence'>,
+  ) {
+    const { leaders, votes, durable, seen, committed, configurations } = other.history;
+    const { promisedTerm, promisedIndex } = other.history;
+    this.shared = other.shared;
+    this.nodes = other.nodes.slice();
+    this.queue = other.queue.slice();
+    this.cuts = other.cuts;
+    this.history = {
+      leaders,
+      votes,
+      durable,
+      seen,
+      committed,
+      configurations,
+      promisedTerm,
+      promisedIndex,
+    };
+    this.evidence = other.evidence;
+  }
+
+  /** The state of a settled world, with a node for each of `cuts`. Its calls take up to `bytesMax`. */
+  static of(original: World, cuts: readonly number[], bytesMax: number): CoreCluster {
+    const world = original.copy();
+    world.makeRoom(cuts.length - 1);
+    const calls = new Calls(world, bytesMax);
+    const nodes = world.nodes.map((server) => {
+      const { id, disk, chain, configurations } = server;
+      return Object.assign(calls.localOf(id, server, disk), { checked: { chain, configurations } });
+    });
+    return new CoreCluster({
+      shared: { world, calls, requests: new Map() },
+      nodes,
+      queue: [],
+      cuts,
+      history: world.checker,
+      evidence: world.evidence,
+    });
+  }
+
+  /** Once it has been copied, a state must not change. */
+  copy(): CoreCluster {
+    return new CoreCluster(this);
+  }
+
+  act({ node, effect }: Move): void {
+    if (effect.kind === 'partition') {
+      const present = this.nodes.reduce(
+        (bits, { condition }, id) => (condition === 'absent' ? bits : bits | (1 << id)),
+        0,
+      );
+      this.cuts = this.nodes.map(
+        (_, id) =>
+          ((present >> id) & 1) *
+          (present & ((effect.side >> id) & 1 ? ~effect.side : effect.side)),
+      );
+      return;
+    }
+    this.show();
+    if (effect.kind === 'request') return this.request(node, effect);
+    const times =
+      effect.kind === 'heartbeat' ? this.shared.world.nodes[node].options.heartbeatTicks : 1;
+    for (let time = 0; time < times; time++) this.take(node, effect);
+  }
+
+  deliverRound(): void {
+    const { queue } = this;
+    this.queue = [];
+    for (const sent of queue) {
+      if (this.nodes[sent.to].core !== null && !this.isCut(sent)) this.take(sent.to, sent);
+    }
+  }
+
+  settle(): void {
+    if (this.queue.length > 0) this.show();
+    for (let count = 0; this.queue.length > 0 && count < DELIVERIES_MAX;) {
+      count += this.queue.length;
+      this.deliverRound();
+    }
+  }
+
+  private isCut({ from, to }: Sent): boolean {
+    return !isClient(from) && ((this.cuts[from] >> to) & 1) === 1;
+  }
+
+  private request(to: NodeId, effect: Extract<Effect, { kind: 'request' }>): void {
+    const { calls, requests } = this.shared;
+    const { client, ask } = effect;
+    if (
+      ask.kind === 'change' &&
+      ask.change.kind === 'add' &&
+      this.nodes[ask.change.node].condition === 'absent'
+    ) {
+      this.take(ask.change.node, START);
+    }
+    const sent =
+      requests.get(effect) ??
+      calls.sentOf({
+        kind: 'client-request',
+        from: clientEndpoint(client),
+        to,
+        id: 0,
+        request: { client, sequence: 1 },
+        ask,
+      });
+    requests.set(effect, sent);
+    this.queue.push(sent);
+  }
+
+  /** Makes this the state that the checker sees. */
+  private show(): void {
+    const { checker, listeners, nodes, violations } = this.shared.world;
+    const { history } = this;
+    if (violations.length > 0) violations.length = 0;
+    checker.leaders = history.leaders;
+    checker.votes = history.votes;
+    checker.durable = history.durable;
+    checker.seen = history.seen;
+    checker.committed = history.committed;
+    checker.configurations = history.configurations;
+    checker.promisedTerm = history.promisedTerm;
+    checker.promisedIndex = history.promisedIndex;
+    listeners.evidence = this.evidence;
+    for (let id = 0; id < nodes.length; id++) {
+      const { core, disk, checked } = this.nodes[id];
+      nodes[id].core = core;
+      nodes[id].disk = disk;
+      nodes[id].chain = checked?.chain ?? [];
+      nodes[id].configurations = checked?.configurations ?? [];
+    }
+  }
+
+  /** Calls a node, and does what follows. */
+  private take(id: NodeId, input: Input): void {
+    if (this.hasFailed) return;
+    const { world } = this.shared;
+    const local = this.nodes[id];
+    const call = local.calls.get(input) ?? this.make(id, input);
+    this.hasFailed = call === undefined;
+    if (call === undefined) return;
+    const server = world.nodes[id];
+    const { next, sent } = call;
+    this.nodes[id] = next;
+    server.core = next.core;
+    this.noteAnswer(server, input);
+    if (next.core !== null) this.check(server, local.core, next.core, call);
+    server.disk = next.disk;
+    next.checked ??= { chain: server.chain, configurations: server.configurations };
+    for (let at = 0; at < sent.length; at++) {
+      this.evidence.sent(sent[at].packet);
+      world.checker.sent(sent[at].packet);
+      if (!this.isCut(sent[at])) this.queue.push(sent[at]);
+    }
+    this.hasFailed = world.halted;
+    if (call.writes) this.take(id, WRITTEN);
+  }
+
+  /** Tells the checks what has reached a node, or that it has crashed. */
+  private noteAnswer(server: Server, input: Input): void {
+    const { history, shared } = this;
+    const { checker, listeners } = shared.world;
+    if (!this.ownsAnswers) {
+      this.ownsAnswers = true;
+      listeners.evidence = this.evidence = this.evidence.copy(shared.world);
+      checker.promisedTerm = history.promisedTerm = history.promisedTerm.slice();
+      checker.promisedIndex = history.promisedIndex = history.promisedIndex.slice();
+    }
+    if (server.core === null) return this.evidence.crashing(server);
+    if (!('packet' in input)) return;
+    const { packet } = input;
+    if (packet.kind === 'append-response' || packet.kind === 'snapshot-response')
+      this.evidence.answered(server, server.core, packet.from, packet.term, packet);
+    else this.evidence.delivered(packet);
+  }
+
+  /** Undefined if the core throws. The replay in a whole world will show what. */
+  private make(id: NodeId, input: Input): Call | undefined {
+    const { world, calls } = this.shared;
+    try {
+      return world.guarded(() => calls.make(id, this.nodes[id], input));
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Reports a call to the checker, in the order of sim/server/output-handler.ts. */
+  private check(server: Server, old: Node | null, core: Node, call: Call): void {
+    const { checker } = this.shared.world;
+    const { before, changedFrom, install, committed } = call;
+    this.unshare(server, core, call);
+    // No state machine is at this index, so the checker compares none.
+    server.machine.lastApplied = -1;
+    if (old === null) return checker.started(server, core);
+    if (install !== null)
+      checker.installed(server, core, install, { lastIndex: old.log.lastIndex });
+    else if (core.snapshot !== null && core.snapshot.index !== old.snapshot?.index)
+      checker.snapshotTaken(server, core, core.snapshot);
+    checker.changed(server, core, before, changedFrom, call.peer);
+    server.disk = call.next.disk;
+    if (call.writes) checker.synced(server, core);
+    for (let at = 0; at < committed.length; at++) {
+      server.machine.lastApplied = (install?.index ?? old.lastApplied) + at;
+      checker.applying(server, core, committed[at]);
+    }
+  }
+
+  /** Copies what the checker may change when it sees a call. */
+  private unshare(server: Server, core: Node, { changedFrom, votes }: Call): void {
+    const { history } = this;
+    const { checker } = this.shared.world;
+    const durable = history.durable[server.id];
+    if (
+      !this.ownsVotes &&
+      (votes || durable.term !== core.currentTerm || durable.votedFor !== core.votedFor)
+    ) {
+      this.ownsVotes = true;
+      checker.leaders = history.leaders = new Map(history.leaders);
+      checker.votes = history.votes = history.votes.map((byTerm) => new Map(byTerm));
+      checker.durable = history.durable = history.durable.slice();
+    }
+    if (changedFrom > 0) {
+      server.chain = server.chain.slice();
+      server.configurations = server.configurations.slice();
+      if (!this.ownsEntries) checker.seen = history.seen = history.seen.copy();
+      this.ownsEntries = true;
+    }
+    if (!this.ownsCommits && core.commitIndex > checker.committedIndex) {
+      this.ownsCommits = true;
+      checker.committed = history.committed = history.committed.slice();
+      checker.configurations = history.configurations = history.configurations.slice();
+    }
+  }
+}

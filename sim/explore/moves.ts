@@ -1,0 +1,181 @@
+// The lines that a search can choose from.
+
+import type { Ask, MemberChange } from '../../core/client/index.ts';
+import { isMember, type Node, type NodeId } from '../../core/index.ts';
+import type { Capability, Server, World } from '../index.ts';
+import { type Limit, limitOf, NODES_MAX, type Scope } from './scope.ts';
+
+/** What a line does to its node, or to the network. */
+export type Effect =
+  | { readonly kind: 'heartbeat' | 'crash' | 'restart' | 'compact' }
+  | { readonly kind: 'campaign'; readonly force: boolean }
+  | { readonly kind: 'request'; readonly client: number; readonly ask: Ask }
+  /** `side`: one of two groups, with a bit for each node; 0 heals the network. */
+  | { readonly kind: 'partition'; readonly side: number };
+
+/** What a line depends on, of one node. */
+export type NodeView = Pick<Server, 'core' | 'condition'>;
+
+/** A line of the language that may be possible in some state. */
+export interface Move {
+  readonly node: NodeId;
+  readonly effect: Effect;
+  /** The limit that it counts towards. */
+  readonly costs: Limit | null;
+  /** Whether it makes sense for its node, after `used` other lines with the same cost. */
+  readonly applies: (node: NodeView, used: number) => boolean;
+  readonly line: (world: World) => string;
+}
+
+/** All moves of a scope, for a search that starts in `world`. They may add one node to it. */
+export function movesOf(world: World, scope: Scope): readonly Move[] {
+  const ids = Array.from({ length: sizeOf(world, scope) }, (_, id) => id);
+  const moves = [
+    ...ids.flatMap((id) => [...ownMoves(world, scope, id), ...requests(world, scope, id, ids)]),
+    ...(limitOf(scope, 'partitions') > 0 ? partitions(ids) : []),
+  ];
+  return moves.filter(({ costs }) => costs === null || limitOf(scope, costs) > 0);
+}
+
+/** The number of nodes, including the one that a change may add. */
+export function sizeOf({ nodes }: World, scope: Scope): number {
+  return nodes.length + Math.min(1, limitOf(scope, 'changes'));
+}
+
+/** Lines that can come next for the first nodes of a world, without heartbeats and changes. */
+export function nextLines(world: World): readonly string[] {
+  const { nodes, network } = world;
+  const scope = {
+    terms: 1,
+    commands: 1,
+    crashes: 1,
+    snapshots: 1,
+    partitions: nodes.length <= 5 ? 1 : 0,
+  };
+  const isPossible = ({ node, effect, applies }: Move): boolean => {
+    const { core, pausedSince } = nodes[node];
+    if (node >= NODES_MAX || !applies(nodes[node], 0)) return false;
+    if (effect.kind === 'partition') {
+      const isApart = (a: NodeId, b: NodeId): boolean =>
+        (((effect.side >> a) ^ (effect.side >> b)) & 1) === 1;
+      return nodes.some(({ id: a }) =>
+        nodes.some(({ id: b }) => network.isCut(a, b) !== isApart(a, b)),
+      );
+    }
+    if (effect.kind === 'campaign' && core?.configuration.voters.includes(node) !== true)
+      return false;
+    return effect.kind !== 'heartbeat' && pausedSince < 0;
+  };
+  return movesOf(world, scope)
+    .filter(isPossible)
+    .map(({ line }) => line(world))
+    .sort();
+}
+
+const leads = ({ core }: NodeView): boolean => core?.role.kind === 'leader';
+
+function ownMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
+  const { preVote, checkQuorum, heartbeatTicks } = (nodes.at(node) ?? nodes[0]).options;
+  const lastTerm = Math.max(...nodes.map(({ disk }) => disk.term)) + limitOf(scope, 'terms');
+  // Learners and removed nodes are asked too, because they must refuse.
+  const mayCampaign = (view: NodeView): boolean =>
+    view.core !== null && !leads(view) && view.core.currentTerm < lastTerm;
+  const mayCompact = ({ core }: NodeView): boolean =>
+    core !== null && core.lastApplied > core.log.baseIndex;
+  const move = (
+    effect: Effect,
+    costs: Move['costs'],
+    applies: Move['applies'],
+    line: Move['line'],
+  ): Move => ({ node, effect, costs, applies, line });
+  const mayForce = (preVote || checkQuorum) && raft.about.can.has('forced-campaigns');
+  return [
+    ...(mayForce ? [false, true] : [false]).map((force) =>
+      move(
+        { kind: 'campaign', force },
+        'campaigns',
+        mayCampaign,
+        () => `campaign ${node}${force ? ' by force' : ''}`,
+      ),
+    ),
+    move({ kind: 'heartbeat' }, null, leads, () => `tick ${node} ${heartbeatTicks} times`),
+    move(
+      { kind: 'crash' },
+      'crashes',
+      ({ core }) => core !== null,
+      () => `crash ${node}`,
+    ),
+    move(
+      { kind: 'restart' },
+      null,
+      ({ condition }) => condition === 'down',
+      () => `restart ${node}`,
+    ),
+    move(
+      { kind: 'compact' },
+      'snapshots',
+      mayCompact,
+      (world) => `compact ${node} to ${world.nodes[node].machine.lastApplied}`,
+    ),
+  ];
+}
+
+/** Each kind of change, what it needs of an implementation, and which nodes it applies to. */
+const CHANGES = [
+  ['add', 'changes', ({ configuration }, id) => !isMember(configuration, id)],
+  ['remove', 'changes', ({ configuration }, id) => isMember(configuration, id)],
+  ['demote', 'learners', ({ configuration }, id) => configuration.voters.includes(id)],
+  ['promote', 'learners', ({ configuration }, id) => configuration.learners.includes(id)],
+] as const satisfies [MemberChange['kind'], Capability, (leader: Node, id: NodeId) => boolean][];
+
+/** What a node is asked while it believes it is the leader. Each command has a new client. */
+function requests(
+  { clients, raft }: World,
+  scope: Scope,
+  node: NodeId,
+  ids: readonly NodeId[],
+): Move[] {
+  const moves: Move[] = [];
+  for (let client = 1; moves.length < limitOf(scope, 'commands'); client++) {
+    if (clients.has(client)) continue;
+    const [command, earlier] = [`x${client}`, moves.length];
+    moves.push({
+      node,
+      effect: { kind: 'request', client, ask: { kind: 'command', command } },
+      costs: 'commands',
+      applies: (view, used) => used === earlier && leads(view),
+      line: () => `client ${client} sends ${command} to ${node} without redirects`,
+    });
+  }
+  for (const [kind, needs, suits] of CHANGES) {
+    for (const id of limitOf(scope, 'changes') > 0 && raft.about.can.has(needs) ? ids : []) {
+      moves.push({
+        node,
+        effect: { kind: 'request', client: 0, ask: { kind: 'change', change: { kind, node: id } } },
+        costs: 'changes',
+        applies: (view) => view.core !== null && leads(view) && suits(view.core, id),
+        line: () => `${kind} ${id} through ${node}`,
+      });
+    }
+  }
+  return moves;
+}
+
+/** Every split into two groups. The side without n0 names it, and its last node must exist. */
+function partitions(ids: readonly NodeId[]): Move[] {
+  return Array.from({ length: 1 << (ids.length - 1) }, (_, half): Move => {
+    const side = half << 1;
+    const group = (bit: number, size: number): NodeId[] =>
+      ids.filter((id) => id < size && ((side >> id) & 1) === bit);
+    return {
+      node: group(1, ids.length).at(-1) ?? 0,
+      effect: { kind: 'partition', side },
+      costs: 'partitions',
+      applies: ({ condition }) => condition !== 'absent',
+      line: ({ nodes: { length } }) =>
+        side === 0
+          ? 'heal'
+          : `partition ${group(0, length).join(' ')} | ${group(1, length).join(' ')}`,
+    };
+  });
+}

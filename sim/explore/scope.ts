@@ -1,0 +1,155 @@
+// What a search may do, and the scopes that it refuses before it starts.
+
+import { CORE, grouped, type Server, type World } from '../index.ts';
+import { STATE_BYTES } from './visited.ts';
+
+/** What a scope can limit, each with its singular. */
+export const LIMITS = {
+  terms: 'term',
+  campaigns: 'campaign',
+  commands: 'command',
+  crashes: 'crash',
+  changes: 'change',
+  snapshots: 'snapshot',
+  races: 'race',
+  partitions: 'partition',
+  interruptions: 'interruption',
+  lines: 'line',
+} as const;
+export type Limit = keyof typeof LIMITS;
+
+/** How often something may happen, as a test says it. Infinity is any number of times. */
+export type Scope = Readonly<Partial<Record<Limit, number>>>;
+
+/** How often something may happen. Most things do not happen unless the scope names them. */
+export function limitOf(scope: Scope, limit: Limit): number {
+  if (limit === 'interruptions') return scope[limit] ?? Math.min(1, scope.partitions ?? 0);
+  const isFree =
+    limit === 'lines' || limit === 'campaigns' || (limit === 'terms' && 'campaigns' in scope);
+  return scope[limit] ?? (isFree ? Infinity : 0);
+}
+
+/** `3 terms, 1 crash, partitions`. */
+export function scopeText(scope: Scope): string {
+  const words = ([limit, most]: [string, number]): string =>
+    most === Infinity ? limit : `${most} ${most === 1 ? LIMITS[limit as Limit] : limit}`;
+  return Object.entries(scope).map(words).join(', ');
+}
+
+/** A scope that takes seconds. Pre-vote and check-quorum add states, and adapters are slow. */
+export function defaultScope({ nodes, raft }: World): string {
+  const isPlain = nodes.every(({ options }) => !options.preVote && !options.checkQuorum);
+  const partitions = isPlain && nodes.length <= 3 && raft === CORE ? Infinity : 1;
+  return scopeText({ [isPlain ? 'terms' : 'campaigns']: 2, commands: 1, crashes: 1, partitions });
+}
+
+/** The memory that a search may use, unless it is given another limit. */
+export const MEGABYTES = 4_000;
+/** Beyond this, there are too many partitions and ways to renumber the nodes. */
+export const NODES_MAX = 7;
+
+/** How many states fit into some memory. A quarter of it is for calls of the core. */
+export function capacityOf(megabytes: number): number {
+  return Math.trunc((megabytes * 750_000) / STATE_BYTES);
+}
+
+/** Why a search does not start, and what to write instead. */
+export interface Refusal {
+  readonly message: string;
+  readonly hint: string;
+}
+
+/** Why a scope cannot be explored from a world; undefined if it can. */
+export function refusalOf(world: World, scope: Scope, megabytes = MEGABYTES): Refusal | undefined {
+  const [, obstacle, hint = 'write `calm` before `explore`'] =
+    obstaclesIn(world).find(([is]) => is) ?? [];
+  if (obstacle !== undefined) return { message: `\`explore\` cannot handle ${obstacle}`, hint };
+  const write = (more: Scope): string => `write \`explore ${scopeText({ ...scope, ...more })}\``;
+  const { terms = 0, campaigns, lines } = scope;
+  if (
+    terms > 0 &&
+    (campaigns ?? lines) === undefined &&
+    world.nodes.some(({ options }) => options.preVote)
+  ) {
+    return {
+      message:
+        'this scope never ends, because with pre-vote a node can campaign any number of times in one term',
+      hint: `${write({ campaigns: terms })}, or start the cluster \`with preVote off, checkQuorum off\``,
+    };
+  }
+  const capacity = capacityOf(megabytes);
+  const fits = (most: number): boolean =>
+    fewestStates(world.nodes.length, { ...scope, lines: most }) <= capacity;
+  if (fits(lines ?? Infinity)) return undefined;
+  let most = 1;
+  while (fits(most + 1)) most += 1;
+  return {
+    message: `this scope has more than the ${grouped(capacity)} states that fit into ${grouped(megabytes)} MB`,
+    hint: `use smaller numbers, or ${write({ lines: Math.ceil(most / 2) })}`,
+  };
+}
+
+/** What needs time to pass, or makes the same line end differently each time. */
+function obstaclesIn({
+  nodes,
+  network,
+  settings,
+  setup,
+  chaos,
+}: World): [is: boolean, what: string, hint?: string][] {
+  const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
+  const timeless = 'because it lets no time pass';
+  return [
+    [nodes.length > NODES_MAX, `more than ${NODES_MAX} nodes`, 'write `cluster of 3`'],
+    [some(({ options }) => options.leaseReads), `leases, ${timeless}`, 'leave `leaseReads` off'],
+    [
+      settings.diskLatency.max > 0,
+      `slow disks, ${timeless}`,
+      'write `set disk.latency to 0` before `explore`',
+    ],
+    [some(({ disk }) => disk.latency !== null), `slow disks, ${timeless}`],
+    [
+      some(({ clock, lastTick }) => clock.ratePercent !== 100 || clock.stoppedUntil > lastTick),
+      `skewed or stopped clocks, ${timeless}`,
+    ],
+    [
+      some(({ options }) => options.maxLeaderTicks > 0),
+      `leaders that take turns, ${timeless}`,
+      'leave out `maxLeaderTicks`',
+    ],
+    [chaos !== null, `chaos, ${timeless}`],
+    [some(({ pausedSince }) => pausedSince >= 0), 'paused nodes'],
+    [
+      some(({ applier }) => applier.isSlow) || setup.hasDurableMachines === true,
+      'state machines that lag or are durable',
+    ],
+    [
+      some(
+        ({ disk, crashesBeforeSync }) =>
+          disk.fullSince >= 0 || disk.failsNextSync || disk.failsNextRead || crashesBeforeSync,
+      ),
+      'full or failing disks',
+    ],
+    [
+      network.latency.min < network.latency.max,
+      'a random latency',
+      'write `set network.latency to 1` before `explore`',
+    ],
+    [!network.isOrderly, 'faults of the network other than cut links'],
+  ];
+}
+
+/** A low estimate of the states in a scope, fitted to small scopes with two to five nodes. */
+function fewestStates(nodes: number, scope: Scope): number {
+  const most = (limit: Limit): number => Math.min(limitOf(scope, limit), 100);
+  const power = (base: number, times: number): number =>
+    times > 0 ? base * power(base, times - 1) : 1;
+  const terms = Math.max(1, Math.min(most('terms'), most('campaigns')));
+  const [commands, crashes, changes] = [most('commands'), most('crashes'), most('changes')];
+  const requests = power(1 + commands, Math.min(terms, 3)) * power(1 + changes, 4);
+  const all =
+    power(12, nodes - 1) * power(terms, nodes + 1) * requests * (1 + Math.min(crashes, nodes));
+  // A partition can come after any line, and split the nodes in many ways.
+  const byPartitions = power((terms + commands + changes) << (nodes - 1), most('partitions') + 1);
+  return Math.min(all, byPartitions, power(nodes, most('lines')));
+}

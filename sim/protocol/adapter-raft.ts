@@ -1,0 +1,357 @@
+// The calls of the world as calls of the protocol. Their answers go to mirror/.
+
+import {
+  type AttachOutcome,
+  type CampaignManner,
+  configurationOf,
+  copyNode,
+  type Entry,
+  type LogIndex,
+  type Members,
+  type Message,
+  type Node,
+  type NodeId,
+  type Options,
+  Output,
+  type ReadManner,
+  type ReadStart,
+  type RequestId,
+  sameConfiguration,
+  type Snapshot,
+  takeSnapshot,
+  type WritePosition,
+} from '../../core/index.ts';
+import {
+  type Ahead,
+  designOf,
+  type Implementation,
+  isSameRequest,
+  type Library,
+  type Raft,
+  unfollowed,
+  UNPLACED,
+  Unsupported,
+} from '../index.ts';
+import type { Adapter } from './adapter.ts';
+import { AdapterFailure } from './connection.ts';
+import { standsStill } from './former-names.ts';
+import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
+import { handOut } from './mirror/answers.ts';
+import type { MirroredNode } from './mirror/mirror.ts';
+import { compactTo } from './mirror/writes.ts';
+import { type NodeCall, type Past, WRITTEN } from './past.ts';
+import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
+import type { Turn } from './remote-node.ts';
+import { settingsOf, startNode } from './start.ts';
+import { membersOf, requestText, snapshotTo } from './translate.ts';
+
+/** Writes that may follow each other without another call. Each takes a level of the stack. */
+const WRITES_IN_ROW_MAX = 500;
+
+/** The nodes of one cluster that an adapter runs. */
+export class AdapterRaft implements Raft {
+  readonly about: Implementation;
+  readonly library: Library;
+  private readonly adapter: Adapter;
+  /** Version 1 promised adapters that they get no impossible changes and transfers. */
+  private readonly isFirstVersion: boolean;
+  /** The past of its nodes before they start. */
+  private readonly root: Past;
+
+  constructor(adapter: Adapter, root: Past) {
+    this.root = root;
+    this.adapter = adapter;
+    this.about = adapter.about;
+    this.isFirstVersion = adapter.hello.protocol === 1;
+    this.library = libraryOf(adapter);
+  }
+
+  restoreNode(...parameters: Parameters<Raft['restoreNode']>): Node {
+    return startNode(this.adapter, this.root, ...parameters);
+  }
+
+  stopNode(node: Node): void {
+    mirrored(node).remote.stop();
+  }
+
+  copyNode(original: Node): Node {
+    const { remote, mirror } = mirrored(original);
+    return Object.assign(copyNode(original), {
+      isMirror: true,
+      waitingCommit: (original as MirroredNode).waitingCommit ?? 0,
+      remote: remote.copy(),
+      mirror: mirror.copy(),
+    });
+  }
+
+  workAhead(
+    steps: readonly Ahead[],
+    ticking: readonly Node[],
+    writing: readonly Node[] = [],
+  ): void {
+    workAhead(this.adapter, steps, ticking, writing);
+  }
+
+  tick(node: Node, _electionTimeout: number, out: Output): void {
+    if (standsStill(node)) return;
+    const { remote, mirror } = mirrored(node);
+    mirror.writesInRow = 0;
+    mirror.unheardTicks += 1;
+    if (remote.reach('tick') === undefined) {
+      this.workAhead([], [node]);
+      remote.reach('tick');
+    }
+    for (const delivery of remote.deliveries) remote.ask({ call: 'delivered', ...delivery });
+    if (remote.deliveries.length > 0) remote.deliveries = [];
+    if (!this.isFirstVersion) ageTransfer(node);
+    handOut(mirrored(node), out);
+  }
+
+  step(node: Node, message: Message, out: Output): void {
+    const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
+    if (isOfLeader && message.term >= node.currentTerm) mirrored(node).mirror.unheardTicks = 0;
+    ask(node, callFor(mirrored(node), message), message);
+    handOut(mirrored(node), out, message);
+  }
+
+  acknowledgeWrite(node: Node, { term, lastIndex, lastTerm }: WritePosition, out: Output): void {
+    node.stableTerm = Math.max(node.stableTerm, term);
+    if (node.log.holds(lastIndex, lastTerm)) node.stableIndex = lastIndex;
+    const { remote, mirror } = mirrored(node);
+    const count = mirror.writes.at(0) ?? 0;
+    mirror.writes = mirror.writes.slice(1);
+    mirror.writesDurable += count;
+    for (let done = 0; done < count; done++) {
+      const { write } = remote.reach('written') ?? remote.ask(WRITTEN);
+      if (write !== undefined) this.countWriteInRow(mirrored(node));
+    }
+    handOut(mirrored(node), out);
+  }
+
+  private countWriteInRow({ id, mirror }: MirroredNode): void {
+    mirror.writesInRow += 1;
+    this.adapter.writesInRow = Math.max(this.adapter.writesInRow, mirror.writesInRow + 1);
+    if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
+    const message = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row: report each write once`;
+    throw new AdapterFailure('unclear', message);
+  }
+
+  acknowledgeApply(node: Node, index: LogIndex): void {
+    node.lastApplied = index;
+  }
+
+  propose(node: Node, command: string, request: RequestId, out: Output) {
+    const { lastIndex } = node.log;
+    const refused = act(node, proposalOf(command, request), out, request);
+    if (refused !== undefined) return refusalOf(node, refused);
+    const index = placeOf(node, lastIndex, (entry) => isSameRequest(entry.request, request));
+    return { ok: true, index, term: node.currentTerm } as const;
+  }
+
+  changeConfiguration(node: Node, members: Members, by: RequestId, out: Output) {
+    const { voters, learners, joint } = members;
+    const target = configurationOf(voters, learners);
+    if (node.role.kind === 'leader' && !isChanging(node) && joint !== 'leave') {
+      if (this.isFirstVersion && voters.length === 0)
+        return { ok: false, reason: 'no-voters' } as const;
+      // An operator that asks again for what is done already has nothing to tell the library.
+      if (sameConfiguration(node.configuration, target)) {
+        return { ok: false, reason: 'no-change' } as const;
+      }
+    }
+    const { lastIndex } = node.log;
+    const name = this.isFirstVersion ? {} : { request: requestText(by) };
+    const refused =
+      act(
+        node,
+        { call: 'change', members: membersOf(target), ...name, ...(joint && { joint }) },
+        out,
+      ) ?? takeFailure(node, by);
+    if (refused !== undefined) return changeRefusalOf(node, members, refused);
+    const index = placeOf(node, lastIndex, ({ kind }) => kind === 'configuration');
+    return { ok: true, index, term: node.currentTerm } as const;
+  }
+
+  transferLeadership(node: Node, to: NodeId, out: Output) {
+    const impossible = impossibleTransfer(node, to);
+    if (impossible !== undefined && this.isFirstVersion) return impossible;
+    const refused = act(node, { call: 'transfer', to }, out);
+    if (refused !== undefined) return impossible ?? refusalOf(node, refused);
+    mirrored(node).mirror.transferTarget = to;
+    // Until when is not reported. It explains what the node refuses meanwhile.
+    if (node.role.kind === 'leader') node.role.transfer = { target: to, isOrdered: true, ticks: 0 };
+    out.events.push({ kind: 'transfer-started', target: to });
+    return { ok: true } as const;
+  }
+
+  readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output): ReadStart {
+    const { remote, mirror } = mirrored(node);
+    const request = remote.beginRead(id);
+    const call = readOf(mirrored(node), request, manner === 'lease');
+    const why = act(node, call, out, id);
+    if (why === undefined) return { ok: true };
+    remote.endRead(request);
+    if (node.role.kind !== 'leader')
+      return { ok: false, reason: 'not-leader', leader: node.leaderId };
+    // A leader may refuse reads for a while, such as before its first commit.
+    mirror.notify({ kind: 'failed', request: id, why });
+    return { ok: true };
+  }
+
+  campaign(node: Node, { force }: CampaignManner, out: Output): void {
+    const manner = force && this.about.can.has('forced-campaigns') ? { force } : {};
+    if (!standsStill(node)) act(node, { call: 'campaign', ...manner }, out);
+  }
+
+  setElectionTimeout(node: Node, ticks: number): void {
+    ask(node, { call: 'timeout', ticks });
+  }
+
+  takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
+    const { mirror } = mirrored(node);
+    const snapshot = this.onlyOffers
+      ? offerOf(mirrored(node), data)
+      : takeSnapshot(node, data, out);
+    if (snapshot !== null) {
+      mirror.offeredSnapshot = snapshot.index;
+      act(node, { call: 'snapshot', snapshot: snapshotTo(snapshot) }, out);
+    }
+    mirror.wantsSnapshot = false;
+    return snapshot;
+  }
+
+  compactLog(node: Node, upTo: LogIndex, out: Output): void {
+    const { mirror, log, snapshot } = mirrored(node);
+    const index = Math.min(upTo, snapshot?.index ?? 0);
+    if (index <= Math.max(log.baseIndex, mirror.offeredCompaction)) return;
+    if (this.onlyOffers) mirror.offeredCompaction = index;
+    else compactTo(mirrored(node), index, out);
+    act(node, { call: 'compact', index }, out);
+  }
+
+  private get onlyOffers(): boolean {
+    return designOf(this.about).snapshots === 'library';
+  }
+
+  /** The network lost a snapshot that this node sent, or delivered it. */
+  snapshotSent(node: Node, to: NodeId, arrived: boolean): void {
+    mirrored(node).remote.deliveries.push({ to, arrived });
+  }
+
+  reportUnreachable(node: Node, to: NodeId, out: Output): void {
+    act(node, { call: 'unreachable', to }, out);
+  }
+
+  attach(): AttachOutcome {
+    throw Unsupported.of('read-only-peers');
+  }
+
+  damageEntry(): void {
+    throw Unsupported.of('damaged-memory');
+  }
+
+  forgetLeader(node: Node, out: Output): boolean {
+    if (!this.about.can.has('forget-leader')) throw Unsupported.of('forget-leader');
+    const { leaderId: leader } = node;
+    if (act(node, { call: 'forgetLeader' }, out) !== undefined) return false;
+    out.events.push({ kind: 'leader-forgotten', leader });
+    return true;
+  }
+
+  setOptions(node: Node, options: Options): void {
+    if (!this.about.can.has('changing-options')) throw Unsupported.of('changing-options');
+    const lacking = unfollowed(node.options, options, this.about);
+    if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
+    const refused = ask(node, { call: 'configure', options: settingsOf(options, this.adapter) });
+    if (refused !== undefined) throw new Unsupported(refused);
+    node.options = options;
+  }
+
+  stepDown(node: Node, out: Output): boolean {
+    if (!this.about.can.has('step-down')) throw Unsupported.of('step-down');
+    const { currentTerm: term } = node;
+    const isAccepted = act(node, { call: 'stepDown' }, out) === undefined;
+    const offset = [...out.events].findIndex(({ kind }) => kind === 'stepped-down');
+    if (offset >= 0) out.events.items[offset] = { kind: 'stepped-down', reason: 'requested', term };
+    return isAccepted;
+  }
+}
+
+function libraryOf({ hello }: Adapter): Library {
+  return {
+    hearsOfLosses: hello.can.includes('lost-messages'),
+    afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
+    order(node, order, out) {
+      if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
+      return act(node, order as NodeCall, out);
+    },
+    stored: (node) => mirrored(node).mirror.stored,
+    unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
+    takeNotices(node) {
+      const { mirror } = mirrored(node);
+      const { notices } = mirror;
+      if (notices.length > 0) mirror.notices = [];
+      return notices;
+    },
+    wantsSnapshot: (node) =>
+      mirrored(node).mirror.wantsSnapshot && offerOf(mirrored(node), '') !== null,
+  };
+}
+
+/** The world hands back only nodes that it got from here. */
+function mirrored(node: Node): MirroredNode {
+  return node as MirroredNode;
+}
+
+/** Makes a call, unless the node has answered it ahead of its `turn`. Returns why it was refused. */
+function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
+  const { remote, mirror } = mirrored(node);
+  if (call.call !== 'snapshot') mirror.writesInRow = 0;
+  const ahead = turn === undefined ? undefined : remote.reach(turn, call);
+  return (ahead ?? remote.ask(call)).refused;
+}
+
+/** The same, and hands out what follows. */
+function act(node: Node, call: NodeCall, out: Output, turn?: Turn): string | undefined {
+  const refused = ask(node, call, turn);
+  handOut(mirrored(node), out);
+  return refused;
+}
+
+/** A call that fails in its own answer is refused, although the library may have done something else. */
+function takeFailure(node: Node, request: RequestId): string | undefined {
+  const { mirror } = mirrored(node);
+  for (const notice of mirror.notices) {
+    if (notice.kind !== 'failed' || !isSameRequest(notice.request, request)) continue;
+    mirror.notices = mirror.notices.filter((other) => other !== notice);
+    return notice.why;
+  }
+  return undefined;
+}
+
+/**
+ * A snapshot that leaves the node as it is. Null if it was offered before, and the library does not ask
+ * for it. A library may well take a snapshot of a state that it has just installed.
+ */
+function offerOf(node: MirroredNode, data: string): Snapshot | null {
+  const { mirror, lastApplied, log } = node;
+  const isNews = lastApplied > mirror.offeredSnapshot;
+  if (!(isNews || mirror.wantsSnapshot) || log.termAt(lastApplied) === undefined) return null;
+  return takeSnapshot({ ...node, snapshot: null }, data, new Output());
+}
+
+/** A transfer explains refusals only for as long as it may take. Source: thesis section 3.10. */
+function ageTransfer({ role, options }: Node): void {
+  if (role.kind !== 'leader' || role.transfer === null) return;
+  role.transfer.ticks += 1;
+  if (role.transfer.ticks > options.electionTimeoutTicksMax) role.transfer = null;
+}
+
+/** The index of a new entry, if the node has already written it into its log. */
+function placeOf({ log }: Node, after: LogIndex, isIt: (entry: Entry) => boolean): LogIndex {
+  for (let index = after + 1; index <= log.lastIndex; index++) {
+    const entry = log.entryAt(index);
+    if (entry !== undefined && isIt(entry)) return index;
+  }
+  return UNPLACED;
+}

@@ -1,0 +1,158 @@
+// An adapter for as long as its connection is open: what it runs, and one cluster after the other.
+
+import type { Implementation, Raft, RaftFactory } from '../index.ts';
+import { AdapterRaft } from './adapter-raft.ts';
+import { checkAnswer } from './check-answer.ts';
+import { AdapterFailure, type Connection } from './connection.ts';
+import { implementationOf } from './hello.ts';
+import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
+import { KnownPast, type Past, UNBORN } from './past.ts';
+
+/** Answers that are remembered are all forgotten when they take about this much memory. */
+const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
+
+/**
+ * An adapter, which is replaced when it has failed. It has the nodes of one cluster at a time. The
+ * nodes of others start again when they are needed.
+ */
+export class Adapter implements RaftFactory {
+  readonly about: Implementation;
+  readonly hello: HelloAnswer;
+  private readonly open: () => Connection;
+  private connection: Connection | null;
+  private readonly isProcess: boolean;
+  /** `Connection.received` of those that have ended. */
+  private receivedBefore = 0;
+  /** The numbers of the nodes that it has. */
+  readonly nodes = new Set<number>();
+  /** The most writes in a row that a call has led to. It makes guesses better, and decides nothing. */
+  writesInRow = 1;
+  private lastNumber = 0;
+  /** Whether the present run has not been repeated yet. */
+  private isFirstAttempt = true;
+
+  /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. */
+  constructor(open: () => Connection) {
+    this.open = open;
+    this.connection = open();
+    this.isProcess = this.connection.received !== undefined;
+    this.hello = this.attempt(greet);
+    this.about = this.attempt(() => implementationOf(this.hello));
+  }
+
+  begin(): Raft {
+    return this.beginAt(UNBORN);
+  }
+
+  remembering(): RaftFactory {
+    if (!this.isProcess) return this;
+    let [root, since] = [new KnownPast(), this.received];
+    const begin = (): Raft => {
+      const bytes = root.tree.bytes + this.received - since;
+      if (bytes > REMEMBERED_BYTES_MAX) [root, since] = [new KnownPast(), this.received];
+      return this.beginAt(root);
+    };
+    return { about: this.about, begin, end: () => this.end() };
+  }
+
+  private get received(): number {
+    return this.receivedBefore + (this.connection?.received ?? 0);
+  }
+
+  private beginAt(root: Past): Raft {
+    const calls = [...this.nodes].map((node) => ({ call: 'stop', node }) as const);
+    try {
+      if (calls.length > 0) this.connection?.callAll(calls);
+    } catch {
+      // The new cluster gets another adapter.
+      this.end();
+    }
+    this.nodes.clear();
+    this.isFirstAttempt = true;
+    return new AdapterRaft(this, root);
+  }
+
+  /**
+   * Makes calls. If the adapter does not answer, the run is repeated in another one up to this point,
+   * because the machine may have been busy. Errors: throws an `AdapterFailure`, also if the run was
+   * repeated before.
+   */
+  ask<Answer>(make: (connection: Connection) => Answer): Answer {
+    try {
+      return this.attempt(make);
+    } catch (error) {
+      const isSilent = error instanceof AdapterFailure && error.isSilent;
+      if (!isSilent || !this.isFirstAttempt) throw error;
+      this.isFirstAttempt = false;
+      return this.attempt(make);
+    }
+  }
+
+  /** A number that no node had, for one that is about to start. */
+  addNode(): number {
+    this.lastNumber += 1;
+    this.nodes.add(this.lastNumber);
+    return this.lastNumber;
+  }
+
+  /** Ends a node, if the adapter has it. */
+  stop(node: number): void {
+    if (this.nodes.delete(node)) {
+      this.attempt((connection) => connection.call({ call: 'stop', node }));
+    }
+  }
+
+  /** Ends the adapter. Returns the last lines that it wrote for people. */
+  end(): string {
+    const { connection } = this;
+    this.receivedBefore = this.received;
+    this.connection = null;
+    this.nodes.clear();
+    return connection?.end() ?? '';
+  }
+
+  /** Ends the adapter because of an error, and adds its last output to that. */
+  fail<Thrown>(error: Thrown): Thrown {
+    const lastOutput = this.end();
+    if (error instanceof AdapterFailure) error.lastOutput = lastOutput;
+    return error;
+  }
+
+  private attempt<Answer>(make: (connection: Connection) => Answer): Answer {
+    try {
+      if (this.connection === null) {
+        this.connection = this.open();
+        greet(this.connection);
+      }
+      return make(this.connection);
+    } catch (error) {
+      throw this.fail(error);
+    }
+  }
+}
+
+/**
+ * Opens an adapter that is written in JavaScript and runs in this process. `create` makes one that
+ * has no nodes yet.
+ */
+export function connectionTo(create: () => (call: Call) => unknown): Connection {
+  const answer = create();
+  const call = (made: Call): unknown => {
+    try {
+      return answer(made);
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      throw new AdapterFailure('panicked', `the adapter throws an error: ${message}`, message);
+    }
+  };
+  return {
+    call: (made) => checkAnswer(made, call(made)),
+    callAll: (calls) => calls.map((made) => checkAnswer(made, call(made))),
+    repeat: (calls) => calls.forEach(call),
+    end: () => '',
+  };
+}
+
+function greet(connection: Connection): HelloAnswer {
+  return connection.call({ call: 'hello', protocol: PROTOCOL });
+}

@@ -1,0 +1,146 @@
+// What the answer to `hello` means for the checks, and which answers contradict themselves.
+
+import { type Capability, type Design, type Implementation, SETTING_MAX } from '../index.ts';
+import { AdapterFailure } from './connection.ts';
+import type { HelloAnswer } from './messages.ts';
+
+/** Events that neither the status of a node nor its messages and writes show. */
+const UNREPORTED = [
+  'attach-refused',
+  'attached',
+  'checksum-mismatch',
+  'learner-caught-up',
+  'snapshot-refused',
+  'source-lost',
+];
+
+/** Errors: throws an `AdapterFailure` if the answer contradicts itself. */
+export function implementationOf(hello: HelloAnswer): Implementation {
+  const contradiction = contradictionIn(hello);
+  if (contradiction !== undefined) {
+    throw new AdapterFailure('unclear', `the adapter’s answer to \`hello\` ${contradiction}`);
+  }
+  const { name, version, options, contract = {} } = hello;
+  const { configuration = 'apply' } = contract;
+  const design = designIn(hello);
+  const fixed = fixedOptions(hello);
+  return {
+    name,
+    version,
+    can: capabilitiesOf(hello, fixed),
+    unreported: new Set([
+      ...UNREPORTED,
+      ...(configuration === 'append' ? [] : ['configuration-rolled-back']),
+      ...(hello.can.includes('aborted-transfers') ? [] : ['transfer-aborted']),
+    ]),
+    options: new Set([
+      'electionTimeoutTicksMin',
+      ...(design.heartbeatsPerTimeout > 0 ? [] : ['heartbeatTicks']),
+      ...options,
+    ]),
+    fixed,
+    membersCountOn: configuration,
+    appliesDuringWrite: contract.applies === 'during-write',
+    removedLeaderStepsDown: design.removedLeader !== 'keeps-leading',
+    isAlwaysCurrent: false,
+    design,
+    settings: hello.settings ?? [],
+    writeOrder: hello.writeOrder ?? 'atomic',
+  };
+}
+
+function designIn({ contract = {}, fixed }: HelloAnswer): Design {
+  const { firstEntry = 'none' } = contract;
+  return {
+    removedLeader: contract.removedLeader ?? 'steps-down',
+    commitQuorum: contract.commitQuorum ?? 'majority',
+    joiners: contract.joiners ?? (firstEntry === 'none' ? 'first-members' : 'empty'),
+    firstEntry,
+    termStart: fixed?.noOp === true ? 'no-op' : 'command',
+    snapshots: contract.snapshots ?? 'host',
+    rpcTimeout: contract.rpcTimeout ?? 0,
+    heartbeatsPerTimeout: contract.heartbeatsPerTimeout ?? 0,
+  };
+}
+
+function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation['fixed'] {
+  const all = {
+    noOp: true,
+    leaseReads: false,
+    preVote: false,
+    checkQuorum: false,
+    // Version 1 cannot say whether a change of one voter is joint.
+    ...(protocol === 1 ? {} : { jointConsensus: false }),
+    ...fixed,
+  };
+  const adjustable = new Set<string>(options);
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !adjustable.has(name)));
+}
+
+function capabilitiesOf(
+  { can, options, contract = {} }: HelloAnswer,
+  fixed: Implementation['fixed'],
+): ReadonlySet<Capability> {
+  const all = new Set<Capability>(can.filter((capability) => capability !== 'lost-messages'));
+  if (fixed.preVote !== false) all.add('pre-vote');
+  if (fixed.checkQuorum !== false) all.add('check-quorum');
+  // A library that cannot choose for each read uses its lease for all of them.
+  if (all.has('lease-reads')) all.add('reads-beside-leases');
+  if (fixed.leaseReads !== false && all.has('reads')) all.add('lease-reads');
+  const isLimited = !all.has('joint-consensus') || options.includes('jointConsensus');
+  if (isLimited && all.has('changes')) all.add('single-changes');
+  if (fixed.noOp !== false) all.add('no-op');
+  if (contract.configuration === 'append') all.add('members-on-append');
+  if (contract.terms !== 'mapped') all.add('plain-terms');
+  if (contract.firstEntry !== 'members') all.add('given-logs');
+  if (contract.ids !== 'never-reused') all.add('reused-ids');
+  if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');
+  if (contract.removedNodes === 'told') all.add('telling-removed');
+  if (contract.snapshots !== 'library' && all.has('snapshots')) all.add('exact-snapshots');
+  return all;
+}
+
+/** Contract values that are about something that the library must be able to do. */
+const ABOUT = [
+  ['snapshots', 'library', 'snapshots'],
+  ['removedNodes', 'told', 'changes'],
+  ['removedLeader', 'steps-down-later', 'changes'],
+] as const;
+
+function contradictionIn(hello: HelloAnswer): string | undefined {
+  const { protocol, can, options, fixed = {}, contract = {} } = hello;
+  const both = options.find((option) => option in fixed);
+  if (both !== undefined) {
+    return `has \`${both}\` in both \`options\` and \`fixed\`: keep it in \`options\` if a test can choose it, and otherwise in \`fixed\``;
+  }
+  if (contract.firstEntry === 'members' && contract.joiners === 'first-members') {
+    return 'says that the first members are in the first entry, but also that a node with an empty log knows them: leave out `contract.joiners`';
+  }
+  if (fixed.jointConsensus === true && !can.includes('joint-consensus')) {
+    return 'has `fixed.jointConsensus`, but `can` lacks `joint-consensus`: add the second, or remove the first';
+  }
+  if (protocol > 1 && can.includes('joint-consensus') && !can.includes('changes')) {
+    return 'has `joint-consensus` in `can`, but not `changes`: add the second, or remove the first';
+  }
+  if (can.includes('explicit-joint') && !can.includes('joint-consensus')) {
+    return 'has `explicit-joint` in `can`, but not `joint-consensus`: add the second, or remove the first';
+  }
+  for (const [field, value, capability] of ABOUT) {
+    if (contract[field] !== value || can.includes(capability)) continue;
+    return `says that \`contract.${field}\` is \`${value}\`, but \`can\` lacks \`${capability}\`: add it there, or leave out \`contract.${field}\``;
+  }
+  return contradictionInSettings(hello);
+}
+
+function contradictionInSettings({ settings = [] }: HelloAnswer): string | undefined {
+  const names = settings.map(({ name }) => name.toLowerCase());
+  for (const [offset, { name, min, max, usual }] of settings.entries()) {
+    if (!/^[a-z][a-z0-9]*$/i.test(name))
+      return `has a setting ${JSON.stringify(name)}: use only letters and digits, and begin with a letter`;
+    if (names.indexOf(name.toLowerCase()) < offset)
+      return `has the setting \`${name}\` twice: remove one`;
+    if (usual < min || usual > max || max > SETTING_MAX)
+      return `says that \`${name}\` is usually ${usual}, and goes from ${min} to ${max}: choose min ≤ usual ≤ max ≤ ${SETTING_MAX}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,165 @@
+// Writes the answers of a node into its mirror, and what they ask for into the world's output.
+
+import type { LogIndex, Message, Output } from '../../../core/index.ts';
+import { isInFormerName } from '../../index.ts';
+import { AdapterFailure } from '../connection.ts';
+import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
+import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
+import { adoptMembers } from './members.ts';
+import type { MirroredNode } from './mirror.ts';
+import { messageFrom } from './packets.ts';
+import { noteResponses } from './responses.ts';
+import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
+import { takeWrite } from './writes.ts';
+
+/** The most lines of one answer that are passed on. */
+const LOG_LINES_MAX = 100;
+
+/** Hands out the answers whose turn has come. `taken`: the message that the node was given. */
+export function handOut(node: MirroredNode, out: Output, taken?: Message): void {
+  const { remote, mirror } = node;
+  const { writesAsked } = mirror;
+  mirror.newestRequest = Math.max(mirror.newestRequest, taken?.id ?? 0);
+  if (mirror.waiting.length > 0) releaseCommits(node, out);
+  for (let next = remote.take(); next !== undefined; next = remote.take()) take(node, next, out);
+  if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
+  noteResponses(node, out, taken);
+}
+
+function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
+  const { mirror } = node;
+  const { write, stopped, statusAfterWrite } = output;
+  if (mirror.hasStopped) return;
+  const panic = output.panic ?? (mirror.mayStop ? undefined : stopped);
+  const status = statusAfterWrite ?? output.status;
+  if (panic !== undefined) {
+    throw mirror.adapter.fail(
+      new AdapterFailure('panicked', `n${node.id} panics: ${panic}`, panic),
+    );
+  }
+  takeWords(node, output);
+  if (stopped !== undefined) {
+    // It ends before any of this answer is carried out.
+    mirror.hasStopped = true;
+    return mirror.notify({ kind: 'stopped', why: stopped });
+  }
+  const next = node.handedOutIndex + 1;
+  const { leaderId } = node;
+  if (write !== undefined) takeWrite(node, write, out);
+  if (status !== undefined) takeStatus(node, status, out);
+  if (write !== undefined) {
+    const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
+    mirror.stored = { currentTerm: term, votedFor: vote, state };
+  }
+  takeProgress(node, output.progress);
+  send(node, output.messages, out.messages);
+  send(node, output.messagesAfterWrite, out.messagesAfterWrite);
+  // Entries up to the snapshot were to be applied before it, so they are part of it.
+  const covered = write?.snapshot?.index ?? 0;
+  const committed =
+    output.committed?.filter(({ index }, at) => index > covered || index !== next + at) ?? [];
+  const awaited =
+    statusAfterWrite === undefined ? (mirror.waiting.at(-1)?.write ?? 0) : mirror.writesAsked;
+  if (awaited <= mirror.writesDurable) takeCommit(node, status?.commit, committed, out);
+  else if (status !== undefined || committed.length > 0) {
+    mirror.waiting = [...mirror.waiting, { write: awaited, commit: status?.commit, committed }];
+    if (status !== undefined) node.waitingCommit = status.commit;
+  }
+  takeOutcomes(node, output, node.leaderId !== leaderId, out);
+  if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;
+  if (output.transferAborted === true && node.role.kind === 'leader') {
+    node.role.transfer = null;
+    out.events.push({ kind: 'transfer-aborted', target: mirror.transferTarget });
+  }
+}
+
+function takeWords({ mirror }: MirroredNode, { log, view }: AdapterOutput): void {
+  if (log !== undefined) {
+    for (const text of log.slice(0, LOG_LINES_MAX)) mirror.notify({ kind: 'log', text });
+    const rest = log.length - LOG_LINES_MAX;
+    if (rest > 0)
+      mirror.notify({ kind: 'log', text: `(${rest} more: lower the library’s log level)` });
+  }
+  if (view !== undefined) mirror.notify({ kind: 'view', text: view });
+}
+
+function send(
+  node: MirroredNode,
+  messages: readonly AdapterMessage[] | undefined,
+  out: Output['messages'],
+): void {
+  if (messages === undefined) return;
+  for (const each of messages) {
+    // The core's output has no kind `other`, but the world sends all of it as packets, which do.
+    const message = messageFrom(node, each) as Message;
+    if (!isInFormerName(node, message)) out.push(message);
+  }
+}
+
+function releaseCommits(node: MirroredNode, out: Output): void {
+  const { mirror } = node;
+  const due = mirror.waiting.filter(({ write }) => write <= mirror.writesDurable);
+  mirror.waiting = mirror.waiting.slice(due.length);
+  for (const { commit, committed } of due) takeCommit(node, commit, committed, out);
+}
+
+function takeCommit(
+  node: MirroredNode,
+  commit: LogIndex | undefined,
+  committed: readonly AdapterEntry[],
+  out: Output,
+): void {
+  if (commit !== undefined) takeCommitIndex(node, commit);
+  for (const entry of committed) takeCommitted(node, entry, out);
+}
+
+/** An entry is to be applied: the one in the log, unless the implementation hands out another. */
+function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output): void {
+  const { index, members } = committed;
+  const own = node.log.entryAt(index);
+  const wasAdopted = own !== undefined && own.configuration !== null;
+  const entry = entryFrom(node.log.checksumAt(index - 1) ?? 0, committed, wasAdopted);
+  out.committed.push(own?.checksum === entry.checksum ? own : entry);
+  node.handedOutIndex = index;
+  node.commitIndex = Math.max(node.commitIndex, Math.min(index, node.log.lastIndex));
+  if (members === undefined) return;
+  const configuration = configurationFrom(members);
+  if (!wasAdopted) {
+    adoptMembers(node, index, configuration);
+    out.events.push({ kind: 'configuration-adopted', configuration, index });
+  }
+  out.events.push({ kind: 'configuration-changed', configuration, index });
+}
+
+/** Takes what became of earlier requests. */
+function takeOutcomes(
+  node: MirroredNode,
+  output: AdapterOutput,
+  hasNewLeader: boolean,
+  out: Output,
+): void {
+  const { remote, mirror } = node;
+  // With version 1, a read that is confirmed as its leader changes is refused.
+  if (hasNewLeader && mirror.adapter.hello.protocol === 1) refuseReads(node, out);
+  for (const { request: name, index } of output.reads ?? []) {
+    // A read that was asked for again may be confirmed more than once.
+    const request = remote.endRead(name);
+    if (request !== undefined) out.reads.push({ request, ok: true, readIndex: index });
+    else if (mirror.adapter.hello.protocol > 1) mirror.notify({ kind: 'late-read', name, index });
+  }
+  for (const { call, request: name, why } of output.failed ?? []) {
+    const request = call === 'read' ? remote.endRead(name) : readRequest(name);
+    if (request !== undefined) mirror.notify({ kind: 'failed', request, why });
+  }
+  if (hasNewLeader) refuseReads(node, out);
+}
+
+/** The reads that a node has begun are lost with its leader. Only the host knows who waits for them. */
+function refuseReads({ remote, mirror }: MirroredNode, out: Output): void {
+  for (const [name, { request, hasBegun }] of remote.reads) {
+    if (!hasBegun) continue;
+    remote.endRead(name);
+    mirror.notify({ kind: 'read-dropped', name, request });
+    out.reads.push({ request, ok: false, reason: 'not-leader' });
+  }
+}

@@ -1,0 +1,69 @@
+// The mirror of a foreign node: a `Node` into which its answers are written, so that checks,
+// conditions and diagrams work as usual. What the protocol does not report stays empty.
+
+import type { LogIndex, Message, Node } from '../../../core/index.ts';
+import type { Notice, Stored } from '../../index.ts';
+import type { Adapter } from '../adapter.ts';
+import type { AdapterEntry } from '../messages.ts';
+import type { RemoteNode } from '../remote-node.ts';
+
+export interface MirroredNode extends Node {
+  readonly remote: RemoteNode;
+  readonly mirror: Mirror;
+  waitingCommit?: LogIndex;
+}
+
+/** A commit that counts only once a write is durable. */
+interface WaitingCommit {
+  /** The number of that write, from 1. */
+  readonly write: number;
+  readonly commit: LogIndex | undefined;
+  readonly committed: readonly AdapterEntry[];
+}
+
+/** What a `Node` has no place for. Lists are replaced and never changed, so copies share them. */
+export class Mirror {
+  readonly adapter: Adapter;
+  /** How often the node was started, including this time. */
+  readonly incarnation: number;
+  stored: Stored;
+  /** How many writes it has asked for, and how many of them are durable. */
+  writesAsked = 0;
+  writesDurable = 0;
+  /** By write of the server that is not durable yet, oldest first: how many of the node's it is. */
+  writes: readonly number[] = [];
+  /** How often the end of a write has led to another, since any other call. */
+  writesInRow = 0;
+  waiting: readonly WaitingCommit[] = [];
+  /** The last requests that it has not responded to, oldest first. */
+  unanswered: readonly Message[] = [];
+  /** The id of the newest request that it has got. */
+  newestRequest = 0;
+  notices: readonly Notice[] = [];
+  unheardTicks = 0;
+  wantsSnapshot = false;
+  /** How far its durable state machine had come when it started. */
+  appliedAtStart: LogIndex = 0;
+  /** Whether it was told of a storage error, and whether it has given up because of one. */
+  mayStop = false;
+  hasStopped = false;
+  /** The node that it was last asked to hand over to. */
+  transferTarget = -1;
+  /** Where the last offers of a snapshot and of a compaction ended. Neither is repeated. */
+  offeredSnapshot: LogIndex = 0;
+  offeredCompaction: LogIndex = 0;
+
+  constructor(adapter: Adapter, incarnation: number, stored: Stored) {
+    this.adapter = adapter;
+    this.incarnation = incarnation;
+    this.stored = stored;
+  }
+
+  notify(notice: Notice): void {
+    this.notices = [...this.notices, notice];
+  }
+
+  copy(): Mirror {
+    return Object.assign(new Mirror(this.adapter, this.incarnation, this.stored), this);
+  }
+}

@@ -1,0 +1,107 @@
+// Which request a response belongs to, and what it refuses. Silence refuses nothing, because a node
+// with blocking storage responds only after its write.
+
+import {
+  type Message,
+  type Node,
+  NOBODY,
+  type Output,
+  type VoteRefusal,
+} from '../../../core/index.ts';
+import type { MirroredNode } from './mirror.ts';
+
+/** Some requests are never answered, so only the last ones are remembered. */
+const UNANSWERED_MAX = 16;
+
+const RESPONSE_TO = new Map<Message['kind'], Message['kind']>([
+  ['pre-vote-request', 'pre-vote-response'],
+  ['vote-request', 'vote-response'],
+  ['append-request', 'append-response'],
+  ['snapshot-request', 'snapshot-response'],
+  ['read-request', 'read-response'],
+]);
+const RESPONSES = new Set(RESPONSE_TO.values());
+
+/** Looks at the responses in `out`. `taken`: the message that this call gave the node, if any. */
+export function noteResponses(node: MirroredNode, out: Output, taken?: Message): void {
+  let open = taken !== undefined && RESPONSE_TO.has(taken.kind) ? taken : undefined;
+  open = noteResponsesIn(out.messagesAfterWrite, node, out, open);
+  open = noteResponsesIn(out.messages, node, out, open);
+  const { mirror } = node;
+  if (open !== undefined)
+    mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
+}
+
+/** Returns the request `taken` if it still has no response. */
+function noteResponsesIn(
+  { items, count }: Output['messages'],
+  node: MirroredNode,
+  out: Output,
+  taken: Message | undefined,
+): Message | undefined {
+  let open = taken;
+  for (let offset = 0; offset < count; offset++) {
+    const response = items[offset];
+    if (!RESPONSES.has(response.kind)) continue;
+    const isPrompt = open !== undefined && answers(response, open);
+    const request = isPrompt ? open : takeEarlier(node, response);
+    if (isPrompt) open = undefined;
+    if (request === undefined) continue;
+    response.id = request.id;
+    noteRefusal(node, request, response, out);
+  }
+  return open;
+}
+
+function answers(response: Message, { kind, from }: Message): boolean {
+  if (response.to !== from) return false;
+  const isOfLog = kind === 'snapshot-request' || kind === 'append-request';
+  return (
+    response.kind === RESPONSE_TO.get(kind) || (isOfLog && response.kind === 'append-response')
+  );
+}
+
+/** The oldest request that fits a late response, and if possible one of its term. */
+function takeEarlier({ mirror }: MirroredNode, response: Message): Message | undefined {
+  const fitting = mirror.unanswered.filter((request) => answers(response, request));
+  const request = fitting.find((one) => termOf(one) === termOf(response)) ?? fitting.at(-1);
+  mirror.unanswered = mirror.unanswered.filter((other) => other !== request);
+  return request;
+}
+
+function termOf(message: Message): number {
+  return 'term' in message ? message.term : 0;
+}
+
+function noteRefusal(node: Node, request: Message, response: Message, out: Output): void {
+  if (request.kind === 'append-request') {
+    if (response.kind !== 'append-response' || response.success) return;
+    const { from: leader, term } = request;
+    const reason = term < response.term ? 'stale-term' : 'log-mismatch';
+    out.events.push({ kind: 'append-refused', leader, reason, index: response.rejectedIndex });
+  } else if (request.kind === 'vote-request' || request.kind === 'pre-vote-request') {
+    if ('granted' in response && response.granted) return;
+    const { from: candidate, term, lastLogIndex, lastLogTerm } = request;
+    out.events.push({
+      kind: 'vote-refused',
+      candidate,
+      term,
+      reason: reasonOf(node, request),
+      pre: request.kind === 'pre-vote-request',
+      lastLogIndex,
+      lastLogTerm,
+    });
+  }
+}
+
+/** A reason for which Raft demands the refusal, if there is one. */
+function reasonOf(
+  { currentTerm, votedFor, log }: Node,
+  { from, term, lastLogIndex, lastLogTerm }: Extract<Message, { lastLogIndex: number }>,
+): VoteRefusal {
+  if (term < currentTerm) return 'stale-term';
+  const isBehind =
+    lastLogTerm < log.lastTerm || (lastLogTerm === log.lastTerm && lastLogIndex < log.lastIndex);
+  if (isBehind) return 'log-behind';
+  return term === currentTerm && votedFor !== NOBODY && votedFor !== from ? 'voted' : 'unknown';
+}

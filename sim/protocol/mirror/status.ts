@@ -1,0 +1,70 @@
+// The status of a node and the progress of its peers, written into its mirror.
+
+import {
+  type LogIndex,
+  newLeader,
+  type Node,
+  type Output,
+  type Role,
+} from '../../../core/index.ts';
+import type { AdapterOutput, Status } from '../messages.ts';
+import type { MirroredNode } from './mirror.ts';
+
+/** Takes all of a status but its commit index. */
+export function takeStatus(node: Node, status: Status, out: Output): void {
+  const { role, term, vote, leader } = status;
+  if (role !== node.role.kind || term !== node.currentTerm) noteRole(node, status, out);
+  if (role !== node.role.kind || (role === 'leader' && term !== node.currentTerm)) {
+    node.role = roleOf(role);
+  }
+  node.currentTerm = term;
+  node.votedFor = vote;
+  node.leaderId = leader;
+}
+
+export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
+  // A node may know that entries are committed before it hands them out to be written. And its
+  // snapshot and its durable state are committed, whether or not the library's variable says so.
+  const least = Math.max(node.snapshot?.index ?? 0, node.mirror.appliedAtStart);
+  node.commitIndex = Math.max(Math.min(commit, node.log.lastIndex), least);
+}
+
+export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['progress']): void {
+  if (progress === undefined || role.kind !== 'leader') return;
+  role.matchIndex.fill(undefined);
+  role.nextIndex.fill(undefined);
+  const targets: number[] = [];
+  let isSorted = true;
+  for (const { id, match, next } of progress) {
+    role.matchIndex[id] = match;
+    role.nextIndex[id] = next;
+    isSorted &&= id >= (targets.at(-1) ?? 0);
+    if (id !== own) targets.push(id);
+  }
+  role.targets = isSorted ? targets : targets.sort((a, b) => a - b);
+}
+
+/** Tells what a change of role or term means, as the core does itself. */
+function noteRole({ role, currentTerm }: Node, next: Status, out: Output): void {
+  const { term } = next;
+  if (next.role === 'pre-candidate') {
+    out.events.push({ kind: 'campaign-started', pre: true, term: term + 1 });
+  } else if (next.role === 'candidate') {
+    out.events.push({ kind: 'campaign-started', pre: false, term });
+  } else if (role.kind === 'leader' && next.role === 'follower' && term === currentTerm) {
+    out.events.push({ kind: 'stepped-down', reason: 'unknown', term });
+  }
+}
+
+function roleOf(kind: Status['role']): Role {
+  switch (kind) {
+    case 'follower':
+      return { kind };
+    case 'pre-candidate':
+      return { kind, ballots: [], round: 0 };
+    case 'candidate':
+      return { kind, ballots: [], force: false };
+    case 'leader':
+      return newLeader();
+  }
+}

@@ -1,0 +1,217 @@
+// What a node writes to its log and its snapshot, written into its mirror. The disk follows that.
+
+import {
+  continueAfterFailures,
+  type Entry,
+  type LogIndex,
+  type Output,
+  type Snapshot,
+} from '../../../core/index.ts';
+import { type Notice, positionName } from '../../index.ts';
+import { AdapterFailure } from '../connection.ts';
+import type { AdapterEntry, AdapterOutput } from '../messages.ts';
+import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
+import { adoptMembers, rollBackMembers } from './members.ts';
+import type { MirroredNode } from './mirror.ts';
+
+export function takeWrite(
+  node: MirroredNode,
+  write: NonNullable<AdapterOutput['write']>,
+  out: Output,
+): void {
+  const { snapshot, keepsLog = false, taken, truncate, entries, compact } = write;
+  node.mirror.writesAsked += 1;
+  out.hardStateChanged();
+  if (snapshot !== undefined) install(node, snapshotFrom(snapshot), keepsLog, out);
+  if (taken !== undefined) keepTaken(node, snapshotFrom(taken), out);
+  if (truncate !== undefined) truncateFrom(node, truncate, out);
+  if (entries !== undefined) takeEntries(node, entries, out);
+  if (compact !== undefined) compactTo(node, compact, out);
+}
+
+/** A received snapshot replaces the state machine and, unless the node keeps it, the log. */
+function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out: Output): void {
+  const { index, term } = snapshot;
+  const { log } = node;
+  // What was to be applied before is part of the snapshot.
+  out.committed.clear();
+  node.mirror.waiting = [];
+  node.handedOutIndex = index;
+  node.lastApplied = index;
+  out.events.push({ kind: 'snapshot-installed', index });
+  out.install = snapshot;
+  if (keepsLog && (index < log.baseIndex || log.holds(index, term))) {
+    node.commitIndex = Math.max(node.commitIndex, index);
+    if (index > coveredIndex(node)) store(node, snapshot, out);
+    if (node.configurationIndex <= index) {
+      adoptMembers(node, snapshot.configurationIndex, snapshot.configuration);
+    }
+    return;
+  }
+  const rest = keepsLog ? log.entriesFrom(index + 1) : [];
+  if (rest.length > 0) reportRest(node, snapshot, rest);
+  replaceLog(node, snapshot, out);
+  for (const entry of rest) append(node, entryTo(entry), out);
+}
+
+function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
+  const { index, configuration, configurationIndex } = snapshot;
+  const isNews = configurationIndex !== node.configurationIndex;
+  store(node, snapshot, out);
+  node.log.resetTo(snapshot);
+  out.baseMoved();
+  node.stableIndex = Math.min(node.stableIndex, index);
+  node.commitIndex = index;
+  if (countsOnAppend(node)) {
+    node.configurations = [];
+    if (isNews)
+      out.events.push({ kind: 'configuration-adopted', configuration, index: configurationIndex });
+  }
+  adoptMembers(node, configurationIndex, configuration);
+}
+
+/** Source: paper Figure 13, steps 6 and 7. */
+function reportRest(node: MirroredNode, { index, term }: Snapshot, [next]: readonly Entry[]): void {
+  const own = positionName(index, node.log.termAt(index) ?? 0);
+  report(node, {
+    property: 'log-matching',
+    rule: 'conflict-kept-after-snapshot',
+    message: `n${node.id} installs a snapshot up to ${positionName(index, term)} and keeps the rest of its log, although that follows ${own}`,
+    expected: 'a log that ends with the snapshot',
+    observed: `entries from ${positionName(next.index, next.term)} on`,
+  });
+}
+
+function keepTaken(node: MirroredNode, snapshot: Snapshot, out: Output): void {
+  node.mirror.notify({ kind: 'taken', snapshot });
+  // A newer one may have arrived while this one was written.
+  if (snapshot.index <= coveredIndex(node) || snapshot.index > node.log.lastIndex) return;
+  store(node, snapshot, out);
+  out.events.push({ kind: 'snapshot-taken', index: snapshot.index });
+}
+
+function store(node: MirroredNode, snapshot: Snapshot, out: Output): void {
+  node.snapshot = snapshot;
+  out.snapshotChanged(snapshot);
+}
+
+function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
+  const covered = coveredIndex(node);
+  // The log then continues after the snapshot, and what is left before that gap is of no use.
+  if (asked <= covered) compactTo(node, covered, out);
+  const index = Math.max(asked, covered + 1);
+  if (index > node.log.lastIndex) return;
+  node.log.truncateFrom(index);
+  node.stableIndex = Math.min(node.stableIndex, index - 1);
+  out.logChangedFrom(index);
+  if (countsOnAppend(node)) rollBackMembers(node, index, out);
+}
+
+/** Entries replace the end of the log from the first of them on. */
+function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: Output): void {
+  const { id, log } = node;
+  const covered = coveredIndex(node);
+  let previous: LogIndex | undefined;
+  for (const entry of entries) {
+    const { index, term } = entry;
+    if (
+      previous === undefined ? index === 0 || index > log.lastIndex + 1 : index !== previous + 1
+    ) {
+      const range =
+        previous === undefined ? `${log.baseIndex + 1} to ${log.lastIndex + 1}` : previous + 1;
+      const message = `n${id} writes entries from index ${index} on, but its log can continue only at ${range}`;
+      // A library can cause a gap too, so a list of known findings needs a fact for it.
+      const fact = index > log.lastIndex + 1 ? 'its log has a gap' : '';
+      throw new AdapterFailure('unclear', message, fact);
+    }
+    previous = index;
+    if (index <= covered) checkCovered(node, entry);
+    else {
+      truncateFrom(node, index, out);
+      if (term < log.lastTerm) reportFallingTerm(node, entry);
+      append(node, entry, out);
+    }
+  }
+}
+
+/** A library may store entries again that its snapshot covers, but no others in their place. */
+function checkCovered(node: MirroredNode, { index, term }: AdapterEntry): void {
+  const known = node.log.termAt(index) ?? term;
+  if (known === term) return;
+  report(node, {
+    property: 'committed-never-changes',
+    rule: 'covered-entry-replaced',
+    message: `n${node.id} writes ${positionName(index, term)}, although its snapshot covers ${positionName(index, known)}`,
+    expected: positionName(index, known),
+    observed: positionName(index, term),
+  });
+}
+
+function reportFallingTerm(node: MirroredNode, { index, term }: AdapterEntry): void {
+  const { lastIndex, lastTerm } = node.log;
+  report(node, {
+    property: 'log-matching',
+    rule: 'term-falls-along-log',
+    message: `n${node.id} appends ${positionName(index, term)} after ${positionName(lastIndex, lastTerm)}`,
+    expected: `an entry of term ${lastTerm} or later`,
+    observed: `one of term ${term}`,
+  });
+}
+
+function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
+  const { id, log, mirror } = node;
+  const entry = entryFrom(log.lastChecksum, written, countsOnAppend(node));
+  const { index, kind, configuration } = entry;
+  // A falling term was reported as the library's. The mirror follows it, so that the run can go on.
+  if (entry.term >= log.lastTerm) log.append(entry);
+  else
+    continueAfterFailures(
+      () => undefined,
+      () => log.append(entry),
+    );
+  out.logChangedFrom(index);
+  if (configuration !== null) {
+    adoptMembers(node, index, configuration);
+    out.events.push({ kind: 'configuration-adopted', configuration, index });
+  } else if (
+    kind === 'configuration' &&
+    countsOnAppend(node) &&
+    mirror.adapter.hello.protocol > 1
+  ) {
+    const message = `n${id} writes the configuration entry ${index} without \`members\`: add them, because \`contract.configuration\` is \`append\``;
+    throw new AdapterFailure('unclear', message);
+  }
+}
+
+export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void {
+  const covered = coveredIndex(node);
+  if (Math.min(upTo, node.log.lastIndex) > covered) {
+    report(node, {
+      property: 'snapshot-integrity',
+      rule: 'compacted-beyond-snapshot',
+      message: `n${node.id} removes the entries up to ${upTo}, but has stored no snapshot that covers them`,
+      expected: `a log that keeps the entries after ${covered}`,
+      observed: `one that keeps those after ${upTo}`,
+    });
+  }
+  const index = Math.min(upTo, covered);
+  if (index <= node.log.baseIndex) return;
+  node.log.compactTo(index);
+  out.baseMoved();
+  out.events.push({ kind: 'log-compacted', index });
+}
+
+function report(
+  { mirror }: MirroredNode,
+  violation: Extract<Notice, { kind: 'violation' }>['violation'],
+): void {
+  mirror.notify({ kind: 'violation', violation });
+}
+
+function coveredIndex({ snapshot }: MirroredNode): LogIndex {
+  return snapshot?.index ?? 0;
+}
+
+function countsOnAppend({ mirror }: MirroredNode): boolean {
+  return mirror.adapter.about.membersCountOn === 'append';
+}

@@ -1,0 +1,103 @@
+// The call `start`, and the node that mirrors what it starts.
+
+import {
+  type Configuration,
+  type DurableState,
+  type NodeId,
+  type Options,
+  restoreNode,
+} from '../../core/index.ts';
+import { type Boot, designOf, Unsupported, valueOfSetting } from '../index.ts';
+import type { Adapter } from './adapter.ts';
+import { type Call, type HelloAnswer, SENT_IF_LISTED } from './messages.ts';
+import { adoptMembers } from './mirror/members.ts';
+import { Mirror, type MirroredNode } from './mirror/mirror.ts';
+import type { Past } from './past.ts';
+import { RemoteNode } from './remote-node.ts';
+import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
+
+/** `initial` has no members if the node joins. Errors: throws `Unsupported` if the adapter refuses. */
+export function startNode(
+  adapter: Adapter,
+  root: Past,
+  id: NodeId,
+  options: Options,
+  initial: Configuration,
+  durable: DurableState,
+  boot: Boot,
+): MirroredNode {
+  const { members, commitIndex, seed, incarnation, state, isVerbose, appliedMembers } = boot;
+  const remote = new RemoteNode(adapter, `${id}.${incarnation}`, root);
+  const { snapshot, term, votedFor: vote, base, entries, applied = 0 } = durable;
+  const { snapshots, joiners } = designOf(adapter.about);
+  const isFirstVersion = adapter.hello.protocol === 1;
+  const covered = snapshot?.index ?? 0;
+  const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
+  const { refused, committed = [] } = remote.ask({
+    call: 'start',
+    id,
+    seed,
+    options: settingsOf(options, adapter),
+    members: membersOf(snapshot?.configuration ?? members),
+    term,
+    vote,
+    commit: Math.max(commitIndex, covered),
+    ...(snapshot === null ? {} : { snapshot: snapshotTo(snapshot) }),
+    entries: kept.map(entryTo),
+    ...(state === undefined ? {} : { state }),
+    ...(appliedMembers && {
+      applied: { index: applied, members: membersOf(appliedMembers.configuration) },
+    }),
+    ...ownSettingsOf(adapter.hello, boot.settings),
+    ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
+    ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
+  });
+  if (refused !== undefined) throw new Unsupported(refused);
+  // Where the term is a write of its own, an entry may be durable before its term.
+  const enough = { ...durable, term: Math.max(term, (entries.at(-1) ?? base).term) };
+  const node = Object.assign(
+    restoreNode(id, options, joiners === 'empty' ? initial : members, enough),
+    {
+      currentTerm: term,
+      stableTerm: term,
+      isMirror: true,
+      waitingCommit: 0,
+      remote,
+      mirror: new Mirror(adapter, incarnation, { currentTerm: term, votedFor: vote, state }),
+    },
+  );
+  node.mirror.appliedAtStart = applied;
+  if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
+    adoptMembers(node, appliedMembers.index, appliedMembers.configuration);
+  // Entries are handed out later, but their members count from the start.
+  for (const { index, members: changed } of committed) {
+    if (changed !== undefined && index > node.configurationIndex)
+      adoptMembers(node, index, configurationFrom(changed));
+  }
+  return node;
+}
+
+export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
+  const listed = SENT_IF_LISTED.filter((name) => hello.options.includes(name));
+  return {
+    electionTimeoutTicksMin: options.electionTimeoutTicksMin,
+    electionTimeoutTicksMax: options.electionTimeoutTicksMax,
+    heartbeatTicks: options.heartbeatTicks,
+    preVote: options.preVote,
+    checkQuorum: options.checkQuorum,
+    batchSizeMax: options.batchSizeMax,
+    inflightMax: options.inflightMax,
+    ...Object.fromEntries(listed.map((name) => [name, options[name]])),
+  };
+}
+
+/** The field `settings` of `start`, for an adapter that has declared some. */
+export function ownSettingsOf(
+  { settings = [] }: HelloAnswer,
+  chosen?: Boot['settings'],
+): Pick<Call<'start'>, 'settings'> {
+  if (settings.length === 0) return {};
+  return {
+    settings: settings.map((one) => ({ name: one.name, value: valueOfSetting(one, chosen) })),
+  };
+}

@@ -1,0 +1,145 @@
+// Turns an event into a fact: its text, how to draw it, and how it changes its lane.
+
+import type { Endpoint, TraceEvent } from '../../index.ts';
+
+/** Whether a node runs. */
+export type Mode = 'up' | 'paused' | 'down';
+
+/** A change of the lanes, which is drawn as bars, badges and bands. */
+export type LaneChange =
+  | { readonly kind: 'role'; readonly role: string; readonly term: number }
+  | { readonly kind: 'term'; readonly term: number }
+  | { readonly kind: 'mode'; readonly mode: Mode }
+  /** A partition into groups. Nodes in none of them form another group. */
+  | { readonly kind: 'divide'; readonly groups: readonly (readonly Endpoint[])[] }
+  | { readonly kind: 'isolate' }
+  /** All links work again, or those of some endpoints. */
+  | { readonly kind: 'heal'; readonly endpoints: readonly Endpoint[] | null };
+
+/** The kind of a fact, which decides how it is drawn. */
+export type FactSort =
+  | 'role'
+  | 'term'
+  | 'vote'
+  | 'append'
+  | 'truncate'
+  | 'commit'
+  | 'refuse'
+  | 'note'
+  | 'timer'
+  | 'down'
+  | 'up'
+  | 'paused'
+  | 'cut'
+  | 'heal'
+  | 'fault'
+  | 'client'
+  | 'phase'
+  | 'storage'
+  | 'violation';
+
+/** One thing that happened. */
+export interface Fact {
+  readonly sort: FactSort;
+  /** The text of the event, without its node. */
+  readonly text: string;
+  readonly change: LaneChange | null;
+  readonly event: TraceEvent;
+}
+
+/** The fact of an event. Null for messages, which are drawn as arrows, and for a library's own text. */
+export function factOf(event: TraceEvent): Fact | null {
+  const drawn = event.said === undefined ? drawingOf(event) : null;
+  return drawn && { ...drawn, event };
+}
+
+type Drawing = Omit<Fact, 'event'>;
+
+function drawingOf(event: TraceEvent): Drawing | null {
+  const { kind, text, change } = event;
+  switch (kind) {
+    case 'send':
+    case 'deliver':
+    case 'lose':
+    case 'duplicate':
+    case 'hold':
+      return null;
+    case 'write':
+    case 'sync':
+    case 'apply':
+      return { sort: 'storage', text, change: null };
+    case 'role':
+    case 'term': {
+      if (change?.kind === 'role') {
+        return { sort: kind, text, change: { kind: 'role', role: change.to, term: change.term } };
+      }
+      const isTerm = change?.kind === 'term';
+      return { sort: kind, text, change: isTerm ? { kind: 'term', term: change.to } : null };
+    }
+    case 'fault':
+      return faultOf(event);
+    case 'refuse': {
+      const isOut = change?.kind === 'stop';
+      return isOut ? { sort: 'down', text, change: DOWN } : { sort: kind, text, change: null };
+    }
+    default:
+      return { sort: kind, text, change: null };
+  }
+}
+
+const DOWN: LaneChange = { kind: 'mode', mode: 'down' };
+const UP: LaneChange = { kind: 'mode', mode: 'up' };
+
+/**
+ * What the scenario did. The first word of the event's code names it, and the rest is its object.
+ */
+function faultOf({ text, change }: TraceEvent): Drawing {
+  if (change?.kind === 'start') {
+    const role = { kind: 'role', role: change.role, term: change.term } as const;
+    return { sort: 'up', text, change: role };
+  }
+  const code = change?.kind === 'fault' ? change.code : '';
+  const [verb = '', ...rest] = code.split(' ');
+  const object = rest.join(' ');
+  switch (verb) {
+    case 'crash':
+      return { sort: 'down', text, change: DOWN };
+    case 'pause':
+      return { sort: 'paused', text, change: { kind: 'mode', mode: 'paused' } };
+    case 'resume':
+      return { sort: 'up', text, change: UP };
+    case 'restart':
+      // A restart may take some ticks, and the start is an event of its own.
+      return { sort: 'up', text, change: null };
+    case 'start':
+    case 'renew':
+      return { sort: 'up', text, change: UP };
+    case 'heal-to':
+    case 'partition': {
+      const groups = object.split(' | ').map(nodesIn);
+      return {
+        sort: verb === 'partition' ? 'cut' : 'heal',
+        text,
+        change: { kind: 'divide', groups },
+      };
+    }
+    case 'isolate':
+      return { sort: 'cut', text, change: { kind: 'isolate' } };
+    case 'cut':
+    case 'clog':
+      return { sort: 'cut', text, change: null };
+    case 'heal': {
+      const endpoints = object === '' ? null : nodesIn(object);
+      return { sort: 'heal', text, change: { kind: 'heal', endpoints } };
+    }
+    case 'calm':
+      return { sort: 'heal', text, change: { kind: 'heal', endpoints: null } };
+    default:
+      return { sort: 'fault', text, change: null };
+  }
+}
+
+/** The nodes in a code such as `n0 n1`. */
+function nodesIn(text: string): readonly Endpoint[] {
+  return [...text.matchAll(/\bn(\d+)\b/g)].map(([, digits]) => Number(digits));
+}

@@ -1,0 +1,100 @@
+// The state of the lanes of a diagram: roles, terms, whether nodes run, and partitions.
+
+import { type Endpoint, isClient } from '../../index.ts';
+import type { LaneChange, Mode } from './facts.ts';
+import type { DiagramItem } from './model.ts';
+
+/** The state of one lane. */
+export interface LaneState {
+  readonly role: string;
+  /** -1 while unknown. */
+  readonly term: number;
+  readonly mode: Mode;
+}
+
+const UNKNOWN: LaneState = { role: 'follower', term: -1, mode: 'up' };
+
+/**
+ * The groups of a partition. Nodes with the same number reach each other. Nodes that are not listed
+ * have number 0.
+ */
+export type Division = ReadonlyMap<Endpoint, number>;
+
+/** The state of all lanes, updated item by item. */
+export class LaneStates {
+  private states = new Map<Endpoint, LaneState>();
+  private groups = new Map<Endpoint, number>();
+
+  /** The state of a lane. */
+  of(endpoint: Endpoint): LaneState {
+    return this.states.get(endpoint) ?? UNKNOWN;
+  }
+
+  /** The groups of the current partition, including isolated nodes. Empty if there is none. */
+  get division(): Division {
+    return this.groups;
+  }
+
+  /** Applies the changes of an item. */
+  take(item: DiagramItem): void {
+    if (item.kind === 'message') this.learnTerm(item.packet);
+    if (item.kind !== 'note') return;
+    for (const { change } of item.facts) if (change !== null) this.change(item.node, change);
+  }
+
+  /** Learns the sender's term from a message, if it is still unknown. */
+  learnTerm(packet: {
+    readonly from: Endpoint;
+    readonly kind: string;
+    readonly term?: number;
+  }): void {
+    const { from, kind, term = -1 } = packet;
+    // The term of a pre-vote is one higher than the sender's.
+    if (isClient(from) || kind.startsWith('pre-vote') || this.of(from).term >= 0) return;
+    this.states.set(from, { ...this.of(from), term });
+  }
+
+  change(node: Endpoint, change: LaneChange): void {
+    const state = this.of(node);
+    switch (change.kind) {
+      case 'role':
+        this.states.set(node, { role: change.role, term: change.term, mode: 'up' });
+        return;
+      case 'term':
+        this.states.set(node, { ...state, term: change.term });
+        return;
+      case 'mode': {
+        // A node that was down returns as a follower.
+        const role = state.mode === 'down' || change.mode === 'down' ? 'follower' : state.role;
+        this.states.set(node, { ...state, role, mode: change.mode });
+        return;
+      }
+      case 'divide':
+        this.groups = new Map();
+        for (const [place, members] of change.groups.entries()) {
+          for (const id of members) this.groups.set(id, place + 1);
+        }
+        return;
+      case 'isolate':
+        this.groups = new Map(this.groups).set(node, ISOLATED + node);
+        return;
+      case 'heal':
+        this.groups = healed(this.groups, change.endpoints);
+    }
+  }
+
+  copy(): LaneStates {
+    const copy = new LaneStates();
+    copy.states = new Map(this.states);
+    copy.groups = new Map(this.groups);
+    return copy;
+  }
+}
+
+/** Isolated nodes form groups of their own, with numbers from here on. */
+const ISOLATED = 10_000;
+
+function healed(groups: Division, endpoints: readonly Endpoint[] | null): Map<Endpoint, number> {
+  if (endpoints === null) return new Map<Endpoint, number>();
+  return new Map([...groups].filter(([id]) => !endpoints.includes(id)));
+}

@@ -1,0 +1,89 @@
+// The content of a diagram, independent of its format: lanes for clients and nodes, and items in
+// the order of the trace. A text diagram draws each item as it comes, so it needs no more memory
+// for a long trace.
+
+import type { Endpoint, Packet } from '../../index.ts';
+import type { Fact } from './facts.ts';
+import type { LaneStates } from './lane-states.ts';
+
+/** The ticks to show, including both ends. */
+export interface DiagramWindow {
+  readonly from: number;
+  /** Infinity for the end of the trace. */
+  readonly to: number;
+}
+
+/** What happened to a message. `open`: it had not arrived when the window closed. */
+export type Fate = 'arrives' | 'lost' | 'held' | 'open';
+
+/** A message, at the moment when its fate is known. */
+export interface MessageItem {
+  readonly kind: 'message';
+  /** Increases from item to item, from 0. Some numbers may be missing. */
+  readonly id: number;
+  readonly tick: number;
+  readonly sentTick: number;
+  /** The line of the statement that ran when its fate became known. 0 for none. */
+  readonly line: number;
+  /**
+   * `id` of the last item before it was sent. -1 if that was before the window, or if there is
+   * none.
+   */
+  readonly sentAfter: number;
+  /** `id` of the item that shows that it was held back. -1 if it was not. */
+  readonly heldAt: number;
+  readonly fate: Fate;
+  /** Why it was lost or held. Otherwise empty. */
+  readonly why: string;
+  /** 1, or 2 for the second copy of a duplicated message. */
+  readonly copy: number;
+  readonly packet: Packet;
+}
+
+/** What happens at one endpoint at one moment. At `WORLD`, it concerns all nodes. */
+export interface NoteItem {
+  readonly kind: 'note';
+  readonly id: number;
+  readonly tick: number;
+  /** The line of the statement that ran. 0 for none. */
+  readonly line: number;
+  readonly node: Endpoint;
+  readonly facts: readonly Fact[];
+}
+
+/** Heartbeats, their responses, and repeated losses, folded into one item. */
+export interface FoldItem {
+  readonly kind: 'fold';
+  readonly id: number;
+  /** The tick of the last of them. */
+  readonly tick: number;
+  readonly firstTick: number;
+  /** Heartbeats that arrived or were lost. 0 if only responses are folded. */
+  readonly count: number;
+  /** Heartbeats and responses that were lost. */
+  readonly lost: number;
+  readonly responses: number;
+  /** Messages that were lost in the same way as the previous one between the same two endpoints. */
+  readonly again: number;
+}
+
+export type DiagramItem = MessageItem | NoteItem | FoldItem;
+
+/** How much is outside the window. */
+export interface LeftOut {
+  readonly before: number;
+  readonly after: number;
+  /** The last tick of the trace. */
+  readonly lastTick: number;
+}
+
+/** A whole diagram. */
+export interface Diagram {
+  readonly title: string;
+  readonly lanes: readonly Endpoint[];
+  readonly window: DiagramWindow;
+  /** The state of the lanes when the window opens. */
+  readonly start: LaneStates;
+  readonly items: readonly DiagramItem[];
+  readonly leftOut: LeftOut;
+}

@@ -1,0 +1,152 @@
+// The report of a failure: its cause in one sentence, the facts, the steps that led there, and the state of the nodes.
+
+import {
+  type Ending,
+  type Level,
+  type StateRow,
+  type Step,
+  stepsTo,
+  type ToldClause,
+  type Tolerated,
+} from '../../index.ts';
+import { type Fact, renderFacts } from './facts.ts';
+import { lastWords, logsBeside, logText } from './library-lines.ts';
+import { printable } from './printable.ts';
+import { renderState } from './state-table.ts';
+import { PLAIN, type Style } from './style.ts';
+import { hanging, indented } from './words.ts';
+
+/** How a failure is shown. */
+export interface FailureLook {
+  readonly style?: Style;
+  /** The width at which sentences are wrapped. */
+  readonly columns: number;
+  /**
+   * The largest width of a line, except for commands, which are copied. Without it, the first line and tables stay whole,
+   * because programs look for them.
+   */
+  readonly width?: number;
+}
+
+/** A failure of a test; see `Failure` in the language. Empty texts are left out. */
+export interface ShownFailure extends Ending {
+  readonly file: string;
+  readonly span: { readonly line: number };
+  readonly statement: string;
+  readonly property?: {
+    readonly name: string;
+    readonly statement: string;
+    readonly source: string;
+  };
+  readonly level?: Level;
+  readonly after?: readonly Tolerated[];
+  readonly symptom?: string;
+  readonly reasons?: readonly (readonly ToldClause[])[];
+  readonly difference?: readonly string[];
+  readonly refusal?: string;
+  readonly state: readonly StateRow[];
+  readonly cause?: {
+    readonly sentence: string;
+    readonly covered?: readonly string[];
+    readonly lines: readonly { readonly file: string; readonly line: number }[];
+    readonly facts: readonly Fact[];
+    readonly steps: readonly Step[];
+  };
+}
+
+/** The most reasons beside a known cause. `--json` has them all. */
+const REASONS_MAX = 2;
+
+/** The first line of a report: the place to look at, and the cause if it is known. */
+export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
+  const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
+  const sentence = printable(cause?.sentence ?? symptom ?? message);
+  return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
+}
+
+/** The way to a failure, in at most five steps. */
+export function stepsOf(failure: ShownFailure): readonly Step[] {
+  return failure.cause?.steps ?? stepsTo(failure);
+}
+
+/**
+ * The sections below the first line, none of them empty. Outdated golden lines are only compared, because the cluster does
+ * not explain them.
+ */
+export function failureSections(failure: ShownFailure, look: FailureLook): string[][] {
+  const { style = PLAIN, columns, width = Infinity } = look;
+  if (failure.difference !== undefined) {
+    const lines = failure.difference.flatMap((line) => {
+      const mark = line.startsWith('-') ? style.bad : line.startsWith('+') ? style.good : String;
+      return hanging(printable(line), width - 2).map((part) => mark(part));
+    });
+    const title = hanging('- golden lines, + what `show` prints now:', width);
+    const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
+    return [[...title, ...indented(lines), ...advice]];
+  }
+  const way = stepsOf(failure);
+  const logs = logsBeside(way, failure.events);
+  const steps = way.flatMap(({ tick, text }, at) =>
+    [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
+  );
+  const { state, request, property, statement } = failure;
+  const topic = property === undefined ? { statement } : { property: property.name };
+  // A wrong answer is found at the end, when the nodes have long moved on.
+  const isTelling = state.length > 0 && request === undefined;
+  const sections = [
+    renderFacts(factsOf(failure), columns, style, width),
+    renderFacts(steps, columns, style, width),
+    isTelling ? renderState(state, topic, style, width) : [],
+    isTelling ? renderFacts(lastWords(failure.events, logs.flat()), columns, style, width) : [],
+  ];
+  return sections.filter((section) => section.length > 0);
+}
+
+/** The facts that the first line does not have yet. */
+export function factsOf(failure: ShownFailure): readonly Fact[] {
+  const { statement, span, property, expected, observed, cause } = failure;
+  const headline = headlineOf(failure);
+  // After the last statement, failures are reported at `cluster of`.
+  const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
+  const isSaid = (text: string): boolean =>
+    headline.includes(text.includes(' ') ? text : `(got ${text})`);
+  const isPlain =
+    property === undefined
+      ? statement.includes(expected)
+      : expected === property.statement || failure.request !== undefined || isSaid(expected);
+  const facts: readonly Fact[] = [
+    property === undefined
+      ? [`line ${span.line}`, statement]
+      : ['violates', `${property.name} (${property.source.split(';', 1).join()})${place}`],
+    ['level', failure.level ?? ''],
+    ...(failure.after ?? []).map(({ tick, message }): Fact => [
+      'after',
+      `a known finding in tick ${tick}: ${message}`,
+    ]),
+    ['expected', isPlain ? '' : expected],
+    ['observed', isSaid(observed) ? '' : observed],
+    ...reasonsOf(failure).map((reason): Fact => ['why', reason.map(({ text }) => text).join('; ')]),
+    ...(cause?.facts ?? []),
+  ];
+  return facts.filter(([, text]) => text !== '');
+}
+
+/** The reasons of a report. Beside a cause, they are few, and repeat neither it nor each other. */
+export function reasonsOf({
+  why,
+  reasons,
+  cause,
+  refusal,
+}: ShownFailure): readonly (readonly ToldClause[])[] {
+  const all = why.map((text, at) => reasons?.[at] ?? [{ code: 'remark', nodes: [], text }]);
+  if (cause === undefined) return all;
+  const untold = all.map((reason) =>
+    reason.filter(({ text }) => cause.covered?.includes(text) !== true),
+  );
+  const shapes = untold.map((reason) =>
+    reason.map(({ code, text }) => (code === 'remark' ? text : code)).join(),
+  );
+  return untold
+    .filter((reason, at) => reason.length > 0 && shapes.indexOf(shapes[at]) === at)
+    .slice(0, refusal === undefined ? REASONS_MAX : Infinity);
+}

@@ -1,0 +1,40 @@
+// Recognizes messages that only show that a node is alive: heartbeats, and their successful
+// responses.
+
+import { isHeartbeat, type TraceEvent } from '../../index.ts';
+
+/** Heartbeats remembered until their response arrives. Lost ones never get a response. */
+const UNANSWERED_MAX = 50_000;
+
+/** Recognizes heartbeats and their responses while a trace is read. */
+export class HeartbeatFilter {
+  private readonly unanswered = new Set<string>();
+
+  /** Whether an event is about a heartbeat or a successful response to one. */
+  isFolded(event: TraceEvent): boolean {
+    const { message } = event;
+    if (message === null) return false;
+    if (isHeartbeat(message)) {
+      this.unanswered.add(exchangeOf(event));
+      if (this.unanswered.size > UNANSWERED_MAX) dropFirst(this.unanswered);
+      return true;
+    }
+    const isSuccess = message.kind === 'append-response' && message.success;
+    return isSuccess && this.unanswered.has(exchangeOf(event));
+  }
+}
+
+/** The same text for a request and its response: requester, responder, and the id they share. */
+function exchangeOf({ message }: TraceEvent): string {
+  if (message === null) return '';
+  const { from, to, id, kind } = message;
+  return kind.endsWith('-response') ? `${to} ${from} ${id}` : `${from} ${to} ${id}`;
+}
+
+/** Removes the entry that was added first. */
+export function dropFirst<Key>(known: Map<Key, unknown> | Set<Key>): void {
+  for (const key of known.keys()) {
+    known.delete(key);
+    return;
+  }
+}

@@ -1,0 +1,61 @@
+// Makes texts from scenarios safe to draw. Characters that are invisible or could control the
+// terminal are replaced by a visible sign.
+
+import { cellsOf } from '../../index.ts';
+
+export { cellsOf };
+
+/**
+ * Control characters, marks of writing direction, line separators, unpaired surrogates and
+ * non-characters.
+ */
+const UNSEEN =
+  // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
+  /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff\ufffe\uffff]|\p{Surrogate}/gu;
+
+/**
+ * The text with `␊` for a line feed, `␛` for an escape, and `‹202E›` for other invisible
+ * characters.
+ */
+export function printable(text: string): string {
+  return text.replace(UNSEEN, (character) => {
+    const code = character.charCodeAt(0);
+    if (code < 0x20) return String.fromCharCode(0x2400 + code);
+    return code === 0x7f ? '␡' : `‹${code.toString(16).toUpperCase().padStart(4, '0')}›`;
+  });
+}
+
+/**
+ * Breaks a text into lines of at most `cells` cells, and later ones of at most `later`. It breaks
+ * at spaces, and inside words that are longer than a line.
+ */
+export function brokenAt(text: string, cells: number, later = cells): string[] {
+  let most = Math.max(2, cells);
+  const lines: string[] = [];
+  let line = '';
+  let width = 0;
+  const flush = (): void => {
+    if (line === '') return;
+    lines.push(line);
+    most = Math.max(2, later);
+    line = '';
+    width = 0;
+  };
+  for (const word of text.split(' ')) {
+    const needed = cellsOf(word);
+    if (line !== '' && width + 1 + needed <= most) {
+      line += ` ${word}`;
+      width += 1 + needed;
+      continue;
+    }
+    flush();
+    for (const character of word) {
+      const own = cellsOf(character);
+      if (width + own > most) flush();
+      line += character;
+      width += own;
+    }
+  }
+  flush();
+  return lines.length === 0 ? [''] : lines;
+}

@@ -1,0 +1,181 @@
+// The commands that repeat a test.
+
+import { type EditionName, type Implementation, nameOf } from '../../index.ts';
+import { commandName } from './command-name.ts';
+import { PLAIN } from './style.ts';
+
+/** The name of standard input in messages. */
+export const STANDARD_INPUT = '<stdin>';
+
+/** What is tested, if not the implementation that ships. */
+export interface Tested {
+  /** The folder of a planted bug. */
+  readonly bug?: string | undefined;
+  /** The command that starts an adapter. */
+  readonly adapter?: string | undefined;
+  /** Seconds that the adapter may take for an answer. */
+  readonly adapterTimeout?: number | undefined;
+  /** The edition of tests without an `edition` line. */
+  readonly edition?: EditionName | undefined;
+  /** The file of known findings. */
+  readonly known?: string | undefined;
+}
+
+/** A test to repeat. */
+export interface Replay {
+  readonly file: string;
+  /** Null if the file sets a seed that cannot be typed. */
+  readonly seed: string | null;
+  /** The line that selects it in its file. Null if it is the only test. */
+  readonly line: number | null;
+  /** Its name, if the line does not identify it because `for` lines make several tests of it. */
+  readonly name: string | null;
+  readonly tested?: Tested | undefined;
+  /** Whether its result is that of a strict run. */
+  readonly isStrict?: boolean;
+  /** The ticket of a random run, which has no file. */
+  readonly ticket?: string;
+  /** The HTML file that shows it, if one was written. */
+  readonly page?: string;
+  /** What starts Whitewater, if this process is not the command. */
+  readonly program?: string | undefined;
+}
+
+/** How to select a test among all tests of its file. */
+export function replayOf(
+  { file, seed }: { readonly file: string; readonly seed: string },
+  test: TestPlace,
+  all: readonly TestPlace[],
+  tested?: Tested,
+): Replay {
+  const twins = all.filter(({ line }) => line === test.line);
+  return {
+    file,
+    // A seed in the file counts anyway, so only a number is repeated.
+    seed: test.seed === null || /^[0-9]+$/.test(seed) ? seed : null,
+    line: all.length === 1 ? null : test.line,
+    name: twins.length === 1 ? null : test.name,
+    tested,
+  };
+}
+
+interface TestPlace {
+  /** The seed in its file; null if there is none. */
+  readonly seed: object | null;
+  readonly line: number;
+  readonly name: string;
+}
+
+/** The command that repeats the test with its trace. */
+export function replayLine(replay: Replay): string {
+  return `${reproduceLine(replay)} --trace`;
+}
+
+/** The command that repeats the test or the ticket. `command` replaces `run` or `replay`. */
+export function reproduceLine(replay: Replay, command?: string): string {
+  const { tested, ticket, program = commandName() } = replay;
+  if (ticket === undefined) return runLine(replay, command);
+  return `${program} ${command ?? 'replay'} ${quoted(ticket)}${testedOptions(tested)}`;
+}
+
+/**
+ * The command that opens the prompt where the test fails. Null for standard input, which cannot be
+ * read again.
+ */
+export function stepLine(replay: Replay): string | null {
+  if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
+  return `${reproduceLine(replay)} --repl-on-failure`;
+}
+
+/** The command that repeats the test. */
+function runLine(replay: Replay, command = 'run'): string {
+  const { file, seed, line, name, tested, isStrict, program = commandName() } = replay;
+  const place = line === null || file === STANDARD_INPUT ? '' : `:${line}`;
+  const pick = name === null ? '' : ` --grep ${quoted(name)}`;
+  const pin = seed === null ? '' : ` --seed ${quoted(seed)}`;
+  const strict = isStrict === true ? ' --strict' : '';
+  return `${program} ${command} ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
+}
+
+/** What is tested, without other options. */
+export function testedIn({ bug, adapter, adapterTimeout, edition, known }: Tested): Tested {
+  return { bug, adapter, adapterTimeout, edition, known };
+}
+
+/** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
+export function testedName({ bug }: Tested = {}, about?: Implementation): string | null {
+  if (about !== undefined) return nameOf(about);
+  return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
+}
+
+/** The options that test the same again, with a space before each. Empty for what ships. */
+export function testedOptions({
+  bug,
+  adapter,
+  adapterTimeout,
+  edition,
+  known,
+}: Tested = {}): string {
+  return [
+    ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
+    ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
+    ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
+    ...(edition === undefined ? [] : [` --edition ${edition}`]),
+    ...(known === undefined ? [] : [` --known ${quoted(known)}`]),
+  ].join('');
+}
+
+/** The command that updates the golden lines of the test's file. */
+export function updateLine(replay: Pick<Replay, 'file' | 'tested' | 'program'>): string {
+  const { file, tested, program = commandName() } = replay;
+  return `${program} run ${quoted(pathOf(file))} --update${testedOptions({ ...tested, bug: undefined })}`;
+}
+
+/** The commands to type after a failure, each after its label. They are never wrapped, because they are copied. */
+export function nextCommands(
+  replay: Replay,
+  failure?: {
+    readonly difference?: unknown;
+    readonly cause?: { readonly plan: readonly string[] };
+  },
+  style = PLAIN,
+): string[] {
+  const isInFile =
+    replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
+  const isRandom = isInFile && (failure?.cause?.plan.length ?? 0) > 0;
+  const view = replay.file === STANDARD_INPUT ? null : reproduceLine(replay, 'view');
+  const commands = {
+    accept: failure?.difference === undefined ? null : updateLine(replay),
+    shrink: isRandom ? runLine(replay, 'shrink') : null,
+    view: replay.page === undefined ? view : quoted(replay.page),
+    reproduce: replayLine(replay),
+    debug: stepLine(replay),
+  };
+  return Object.entries(commands).flatMap(([label, command]) =>
+    command === null ? [] : `${style.faint(label.padEnd(10))}${style.strong(command)}`,
+  );
+}
+
+/** A file as an argument that cannot be mistaken for an option. */
+function pathOf(file: string): string {
+  if (file === STANDARD_INPUT) return '-';
+  return file.startsWith('-') ? `./${file}` : file;
+}
+
+/**
+ * Quotes a word for the shell if necessary. Double quotes are preferred, because they work in every
+ * shell. Only bash and zsh take a word with control characters, which would break the line.
+ */
+export function quoted(word: string): string {
+  if (/^[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
+  if (/\p{Cc}/u.test(word)) return `$'${word.replace(/[\\'\p{Cc}]/gu, escaped)}'`;
+  if (!/["$`\\!]/.test(word)) return `"${word}"`;
+  return `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+function escaped(character: string): string {
+  const code = character.charCodeAt(0);
+  return code === 0x27 || code === 0x5c
+    ? `\\${character}`
+    : `\\x${code.toString(16).padStart(2, '0')}`;
+}

@@ -1,0 +1,95 @@
+// Shows the state of all nodes as a table.
+
+import { type PropertyId, propertyOf, roleText, type StateRow } from '../../index.ts';
+import { cellsOf } from './printable.ts';
+import { PLAIN, type Style } from './style.ts';
+import { type Column, renderTable } from './table.ts';
+import { hanging } from './words.ts';
+
+/** The most rows. Of a larger cluster, the other nodes are counted. */
+const ROWS_MAX = 12;
+
+/** What a failure is about: the name of the property that broke, or else the line of the test. */
+type Topic = { readonly property: string } | { readonly statement: string };
+
+/** The failures that a column bears on: these properties, and lines of a test with these words. */
+interface Relevance {
+  readonly properties: readonly PropertyId[];
+  readonly words: RegExp;
+}
+
+const VOTE: Relevance = {
+  properties: [
+    'vote-uniqueness',
+    'term-and-vote-monotone',
+    'durable-promises',
+    'elected-by-quorum',
+  ],
+  words: /vot(e|ed|es|edFor)\b/i,
+};
+const LEADER: Relevance = { properties: ['known-leader'], words: /follows|\.leader/i };
+const APPLIED: Relevance = {
+  properties: [
+    'state-machine-safety',
+    'commit-and-applied-monotone',
+    'exactly-once',
+    'bounded-log',
+  ],
+  words: /appl|stateMachine/i,
+};
+const TIMER: Relevance = { properties: ['no-disruption'], words: /timer|timeout/i };
+const DISK: Relevance = {
+  properties: ['durable-promises', 'commit-durability', 'commit-progress'],
+  words: /disk|durable/i,
+};
+
+const COLUMNS: readonly (Column<StateRow> & { readonly only?: Relevance })[] = [
+  { title: 'node', cell: (row) => row.node },
+  { title: 'state', cell: roleText, mark: markState },
+  { title: 'term', cell: (row) => row.term, align: 'right' },
+  { title: 'vote', cell: (row) => row.vote, only: VOTE },
+  { title: 'leader', cell: (row) => row.leader, only: LEADER },
+  { title: 'log', cell: (row) => row.log },
+  { title: 'commit', cell: (row) => row.commit, align: 'right' },
+  { title: 'applied', cell: (row) => row.applied, only: APPLIED, align: 'right' },
+  { title: 'timer', cell: (row) => row.timer, only: TIMER },
+  { title: 'disk', cell: (row) => row.disk, only: DISK },
+];
+
+function bearsOn({ properties, words }: Relevance, topic: Topic): boolean {
+  if ('statement' in topic) return words.test(topic.statement);
+  return properties.some((id) => propertyOf(id).name === topic.property);
+}
+
+function markState(row: StateRow, style: Style): (text: string) => string {
+  if (row.state.startsWith('leader')) return style.strong;
+  return row.commit === '-' ? style.remark : (text) => text;
+}
+
+/**
+ * The table, with the columns that bear on a topic. If it is wider than `width`, each node gets a
+ * sentence instead.
+ */
+export function renderState(
+  rows: readonly StateRow[],
+  topic: Topic,
+  style: Style = PLAIN,
+  width = Infinity,
+): string[] {
+  const shown = rows.slice(0, ROWS_MAX);
+  const columns = COLUMNS.filter(({ only }) => only === undefined || bearsOn(only, topic));
+  const fits = renderTable(columns, shown).every((line) => cellsOf(line) <= width);
+  const lines = fits
+    ? renderTable(columns, shown, style)
+    : shown.flatMap((row) => hanging(sentenceOf(row, columns), width).map(markState(row, style)));
+  if (rows.length > shown.length) {
+    lines.push(...hanging(`… ${rows.length - shown.length} more nodes …`, width));
+  }
+  return lines;
+}
+
+/** `n1 leader: term 1, vote n1, leader n1, log 3@1, …`. */
+function sentenceOf(row: StateRow, columns: typeof COLUMNS): string {
+  const facts = columns.slice(2).map(({ title, cell }) => `${title} ${cell(row)}`);
+  return `${row.node} ${roleText(row)}: ${facts.join(', ')}`;
+}

@@ -1,0 +1,89 @@
+// Writes a trace as JSON lines: a header, one line per event, and an end. docs/trace.schema.json
+// describes the fields.
+
+import {
+  decodeCommand,
+  endpointName,
+  type Packet,
+  requestName,
+  type TraceEvent,
+} from '../../index.ts';
+
+/** Rises when a field changes its meaning or is removed. New fields can be added at any time. */
+export const TRACE_FORMAT = 1;
+
+/** What is known about a run before it starts. */
+export interface TraceStart {
+  readonly version: string;
+  readonly file: string;
+  readonly test: string;
+  readonly seed: string;
+  readonly nodes: number;
+}
+
+/** The first line of a trace. */
+export function traceHeader({ version, file, test, seed, nodes }: TraceStart): object {
+  return { type: 'trace', format: TRACE_FORMAT, version, file, test, seed, nodes };
+}
+
+/**
+ * An event as an object. Fields that can name a client contain names, `n0` or `c1`. Lists of
+ * members contain numbers.
+ */
+export function eventObject(event: TraceEvent): object {
+  const { i, tick, node, kind, cause, line, request, requests, message, change, text } = event;
+  return {
+    type: 'event',
+    i,
+    tick,
+    node: endpointName(node),
+    kind,
+    cause: cause < 0 ? null : cause,
+    line: line === 0 ? null : line,
+    request: request === null ? null : requestName(request),
+    ...(requests === undefined ? {} : { requests: requests.map(requestName) }),
+    message: message === null ? null : messageObject(message),
+    change: change ?? null,
+    ...(event.fate && { fate: event.fate }),
+    ...(event.said && { said: event.said }),
+    text,
+  };
+}
+
+function messageObject(message: Packet): object {
+  const { from, to } = message;
+  // What the checks note on a library's answer is no part of it.
+  const { newestRequest: _noted, ...own } = message as Packet & { newestRequest?: number };
+  const named = { ...own, from: endpointName(from), to: endpointName(to) };
+  switch (message.kind) {
+    case 'append-request':
+    case 'fetch-response':
+      return { ...named, entries: message.entries.map(entryObject) };
+    case 'client-request': {
+      const { ask, request } = message;
+      const asked = ask.kind === 'command' ? { ...ask, command: decodeCommand(ask.command) } : ask;
+      return { ...named, request: requestName(request), ask: asked };
+    }
+    case 'client-response':
+    case 'read-request':
+    case 'read-response':
+      return { ...named, request: requestName(message.request) };
+    default:
+      return named;
+  }
+}
+
+function entryObject(
+  entry: Extract<Packet, { kind: 'append-request' }>['entries'][number],
+): object {
+  const { index, term, kind, command, configuration, request, checksum } = entry;
+  return {
+    index,
+    term,
+    kind,
+    command: kind === 'command' ? decodeCommand(command) : null,
+    configuration,
+    request: request.sequence > 0 ? requestName(request) : null,
+    checksum,
+  };
+}
