@@ -56,7 +56,7 @@ export { complete, type Completion, type Surroundings } from './syntax/completio
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { clusterSetup } from './run/setup.ts';
 export { runTest, TestRun } from './run/test-run.ts';
-export { strictResult } from './doubts/strict.ts';
+export { strictResult } from './warnings/strict.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './run/frames.ts';
 export * from './editing/index.ts';

@@ -19,5 +19,5 @@ export {
   readTicket,
   ticketOf,
   wordOf,
-} from './run/ticket.ts';
+} from './run/replay-id.ts';
 export { canDoFault, isDrawnIn } from './generate/fault-kinds.ts';

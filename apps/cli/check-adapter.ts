@@ -2,8 +2,8 @@
 
 import {
   type Connection,
-  type ConversationResult,
-  rehearse,
+  type ConformanceResult,
+  checkConformance,
   transcript,
 } from '../../sim/protocol/index.ts';
 import { HINTS, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
@@ -54,7 +54,7 @@ export async function checkAdapterCommand(
 
   const counts = { passed: 0, failed: 0, skipped: 0 };
   const lacks = new Set<string>();
-  let firstFailure: ConversationResult | undefined;
+  let firstFailure: ConformanceResult | undefined;
   for (const result of allResults(open, grep)) {
     counts[result.outcome] += 1;
     if (result.lacks !== undefined) lacks.add(`\`${result.lacks}\``);
@@ -84,10 +84,10 @@ export async function checkAdapterCommand(
 }
 
 /** The conversations and, if none of them failed, the planted fault. */
-function* allResults(open: () => Connection, grep: string): Generator<ConversationResult> {
+function* allResults(open: () => Connection, grep: string): Generator<ConformanceResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
-  for (const result of rehearse(connection, grep, pause)) {
+  for (const result of checkConformance(connection, grep, pause)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
     if (failure !== undefined) failure.lastOutput = connection.end();
@@ -102,18 +102,18 @@ function pause(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
-function pageOf({ section }: ConversationResult): string {
+function pageOf({ section }: ConformanceResult): string {
   return `docs/protocol.md#${section}`;
 }
 
-function objectOf(result: ConversationResult): object {
+function objectOf(result: ConformanceResult): object {
   const { failure, exchanges, section: _, ...rest } = result;
   const conversation = { type: 'conversation', ...rest, page: pageOf(result) };
   if (result.outcome !== 'failed') return conversation;
   return { ...conversation, lastOutput: failure?.lastOutput ?? '', exchanges };
 }
 
-function linesOf(result: ConversationResult, style: Style, width: number): string[] {
+function linesOf(result: ConformanceResult, style: Style, width: number): string[] {
   const { name, outcome, required, answered = '', advice = '', failure } = result;
   if (outcome === 'passed') return [`${style.good('✓')} ${name}`];
   const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
@@ -145,7 +145,7 @@ function cut(line: string, width: number): string {
 }
 
 function summaryOf(
-  { passed, failed, skipped }: Record<ConversationResult['outcome'], number>,
+  { passed, failed, skipped }: Record<ConformanceResult['outcome'], number>,
   lacks: readonly string[],
   style: Style,
 ): string {
@@ -159,7 +159,7 @@ function summaryOf(
 /** The command to type next, below a sentence that says why. */
 function nextStep(
   command: string,
-  failed: ConversationResult | undefined,
+  failed: ConformanceResult | undefined,
   isComplete: boolean,
   style: Style,
 ): string {

@@ -8,7 +8,7 @@ import {
   type AnswerTo,
   type Call,
   type Connection,
-  type ConversationResult,
+  type ConformanceResult,
   type Exchange,
 } from '../../sim/protocol/index.ts';
 
@@ -31,7 +31,7 @@ export const PLANTED_FAULT = {
 } as const;
 
 /** Whether the checks notice the fault. `open` starts the adapter. */
-export function checkPlantedFault(open: () => Connection): ConversationResult {
+export function checkPlantedFault(open: () => Connection): ConformanceResult {
   const exchanges: Exchange[] = [];
   const sound = runScenario(open);
   let answered =

@@ -7,7 +7,7 @@ import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { checkEdition, nameAsStarted, newProgram, runProgram } from './commander.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
-import { addFuzz, addMerge, addWorker } from './commands/campaign.ts';
+import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
 import { addHistory } from './commands/history.ts';
 import { addLsp } from './commands/lsp.ts';
 import { addRun, addSuite } from './commands/run.ts';

@@ -1,4 +1,4 @@
-// Which versions' tickets and campaigns this version can run.
+// Which versions' tickets and fuzz sessions this version can run.
 
 import { isNewer } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';

@@ -11,9 +11,9 @@ import { resolved, valueText } from '../syntax/operands.ts';
 import { either, flag, oneOf, optional, shared } from '../syntax/parts.ts';
 import { count, valueCalled } from '../syntax/values.ts';
 import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const client = term({
+export const client = predicate({
   syntax: [
     'client',
     { number: optional(count('the number of a client', 0, CLIENTS_MAX - 1)) },

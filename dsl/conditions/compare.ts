@@ -10,7 +10,7 @@ import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import type { Phrases } from '../syntax/wordings/wording.ts';
 import { NODE_PROPERTIES, type ReadKind } from './properties.ts';
 import { compares, kindOf, readPath, type Reading, rightValues } from './readings.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 /** What is more likely misspelt than a key. */
@@ -22,7 +22,7 @@ function alike({ SUBJECT, PROPERTY, STORED }: Phrases): string | undefined {
   return PROPERTY === 'log' ? undefined : `${path} is ${path}`;
 }
 
-export const compare = term({
+export const compare = predicate({
   syntax: [{ selector }, { names: properties }, { comparison }, { right: compared }],
   also: {
     '(PROPERTY | STORED) ALIKE on/across/for SUBJECT | [SUBJECT [OF]] STORED ALIKE': alike,

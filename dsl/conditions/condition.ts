@@ -1,7 +1,7 @@
-// Conditions: terms with `and`, `or`, `not` and parentheses. The same parts read them and write them, with parentheses where
+// Conditions: predicates with `and`, `or`, `not` and parentheses. The same parts read them and write them, with parentheses where
 // these are needed. Parentheses are the only recursion of the language, and their depth is checked before parsing.
 
-import type { Condition, Term } from '../syntax/ast.ts';
+import type { Condition, Predicate } from '../syntax/ast.ts';
 import {
   checked,
   choice,
@@ -20,7 +20,7 @@ import { follows } from './follows.ts';
 import { has, quorum } from './has.ts';
 import { match } from './match.ts';
 import { message } from './message.ts';
-import type { TermKind } from './term-kind.ts';
+import type { PredicateKind } from './predicate-kind.ts';
 import { client } from './client.ts';
 import { hears } from './hears.ts';
 import { link, namedLink } from './link.ts';
@@ -45,28 +45,28 @@ const kinds = {
   link,
 };
 
-/** Every kind of term. */
-export const termKinds: readonly TermKind<unknown>[] = Object.values(kinds);
+/** Every kind of predicate. */
+export const predicateKinds: readonly PredicateKind<unknown>[] = Object.values(kinds);
 
-/** What there is to say about a term. */
-export function termKind(term: Term): TermKind<unknown> {
-  return kinds[term.kind];
+/** What there is to say about a predicate. */
+export function predicateKind(predicate: Predicate): PredicateKind<unknown> {
+  return kinds[predicate.kind];
 }
 
-/** What a term can be. A node can be named by any word, so the terms that begin with one come last. */
-export const terms = either(
+/** What a predicate can be. A node can be named by any word, so the predicates that begin with one come last. */
+export const predicates = either(
   Object.fromEntries(Object.entries(kinds).map(([kind, { syntax }]) => [kind, syntax])) as {
     readonly [K in keyof typeof kinds]: (typeof kinds)[K]['syntax'];
   },
 );
 
-const term = checked<Term>(
+const predicate = checked<Predicate>(
   made(
-    shared(terms),
-    (term, span): Term => ({ ...term, span: span() }),
-    (term) => term,
+    shared(predicates),
+    (predicate, span): Predicate => ({ ...predicate, span: span() }),
+    (predicate) => predicate,
   ),
-  (term, by) => termKind(term).check?.(term, by),
+  (predicate, by) => predicateKind(predicate).check?.(predicate, by),
 );
 
 /** The condition in parentheses; the parts of a condition contain it. */
@@ -88,7 +88,7 @@ const single: Part<Condition> = {
   compile(by) {
     const [many, not] = [by.place(), phrase('not').compile(by)];
     const article = phrase('the?').compile(by);
-    const read = choice<Condition>(by, [parentheses, term]);
+    const read = choice<Condition>(by, [parentheses, predicate]);
     return () => {
       const first = by.next();
       let isDenied = false;
@@ -106,7 +106,7 @@ const single: Part<Condition> = {
     if (isDenied) found.push({ words: 'not' });
     const inner = isDenied ? value.term : value;
     if ('term' in inner || 'terms' in inner) parentheses.leaves(inner, found);
-    else term.leaves(inner, found);
+    else predicate.leaves(inner, found);
   },
 };
 
@@ -114,9 +114,11 @@ const single: Part<Condition> = {
 function joinedBy(kind: 'and' | 'or', part: Part<Condition>): Part<Condition> {
   return made(
     list(part, kind),
-    (terms, span) => {
-      const [only] = terms;
-      return only !== undefined && terms.length === 1 ? only : { kind, terms, span: span() };
+    (predicates, span) => {
+      const [only] = predicates;
+      return only !== undefined && predicates.length === 1
+        ? only
+        : { kind, terms: predicates, span: span() };
     },
     (value) => (value.kind === kind ? value.terms : [value]),
   );
@@ -127,8 +129,8 @@ export const condition: Part<Condition> = {
   form: 'CONDITION',
 };
 
-/** The terms of a condition in the order of the text. */
-export function termsOf(condition: Condition): readonly Term[] {
-  if ('terms' in condition) return condition.terms.flatMap(termsOf);
-  return 'term' in condition ? termsOf(condition.term) : [condition];
+/** The predicates of a condition in the order of the text. */
+export function predicatesOf(condition: Condition): readonly Predicate[] {
+  if ('terms' in condition) return condition.terms.flatMap(predicatesOf);
+  return 'term' in condition ? predicatesOf(condition.term) : [condition];
 }

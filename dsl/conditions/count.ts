@@ -24,7 +24,7 @@ import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts'
 import { possessed, possesses } from './has.ts';
 import { namesOf, NODES_EXPLAINED } from './paths.ts';
 import { compares } from './readings.ts';
-import { term, type TermKind } from './term-kind.ts';
+import { predicate, type PredicateKind } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 const NOUNS = [...new Set([...COUNTED_ROLES, ...COUNTED_PLURALS])];
@@ -43,20 +43,20 @@ const which = shared(
 const plural = [{ role: name('ROLES', 'role', NOUNS) }, { which }] as const;
 type Counted = FieldsOf<typeof plural>;
 
-const reported: Pick<TermKind<Counted>, 'observe' | 'explain'> = {
-  observe: (term, scope) => [countSentence(term, scope)],
-  explain(term, scope) {
+const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
+  observe: (predicate, scope) => [countSentence(predicate, scope)],
+  explain(predicate, scope) {
     const { world } = scope;
-    if (term.which?.kind === 'have')
+    if (predicate.which?.kind === 'have')
       return {
-        facts: whereIsCommand(world, textOf(term.which.command, scope)),
+        facts: whereIsCommand(world, textOf(predicate.which.command, scope)),
         cause: 'replication',
       };
     const leader = world.leader();
     const servers =
-      singular(term.role.text) === 'node'
+      singular(predicate.role.text) === 'node'
         ? world.nodes.filter(({ isLive }) => !isLive)
-        : counted(term, scope);
+        : counted(predicate, scope);
     const facts = servers.slice(0, NODES_EXPLAINED).flatMap(({ id }) => whyNode(world, id, 'role'));
     return {
       facts: leader === undefined ? facts : [...facts, whyLeading(world, leader)],
@@ -65,7 +65,7 @@ const reported: Pick<TermKind<Counted>, 'observe' | 'explain'> = {
   },
 };
 
-export const count = term({
+export const count = predicate({
   ...reported,
   syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', NOUNS) }, { which }],
   also: {
@@ -101,10 +101,10 @@ export const count = term({
     'one leader in term NUMBER': 'one leader and leader.term is NUMBER',
     'COUNT MACHINES in cluster/config/configuration': 'COUNT voters',
   },
-  holds(term, { scope }) {
-    const servers = counted(term, scope);
-    if (term.count === 'no') return servers.length === 0;
-    if (singular(term.role.text) !== 'leader') return servers.length === 1;
+  holds(predicate, { scope }) {
+    const servers = counted(predicate, scope);
+    if (predicate.count === 'no') return servers.length === 0;
+    if (singular(predicate.role.text) !== 'leader') return servers.length === 1;
     // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
     const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
     return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;
@@ -118,15 +118,16 @@ const leading: Part<Operand> = {
     image.length > 3 && !/^follows?$/i.test(image) && nearest(image, NOUNS) !== undefined,
 };
 
-export const numbered = term({
+export const numbered = predicate({
   ...reported,
   syntax: [{ amount: leading }, ...plural],
-  holds: (term, { scope }) => counted(term, scope).length === numberOf(term.amount, scope),
+  holds: (predicate, { scope }) =>
+    counted(predicate, scope).length === numberOf(predicate.amount, scope),
 });
 
 const SIGNS = { least: '>=', most: '<=', more: '>', fewer: '<', exactly: 'is' } as const;
 
-export const bounded = term({
+export const bounded = predicate({
   ...reported,
   syntax: [
     {
@@ -142,8 +143,8 @@ export const bounded = term({
     { limit: shared(either({ one: ['one'], number: [{ amount }] })) },
     ...plural,
   ],
-  holds(term, { scope }) {
-    return isWithin(counted(term, scope).length, term, scope);
+  holds(predicate, { scope }) {
+    return isWithin(counted(predicate, scope).length, predicate, scope);
   },
 });
 
@@ -166,9 +167,9 @@ function singular(noun: string): string {
 }
 
 /** The nodes that count. */
-function counted(term: Counted, scope: Scope): readonly Server[] {
-  const servers = named(term, scope);
-  const { which } = term;
+function counted(predicate: Counted, scope: Scope): readonly Server[] {
+  const servers = named(predicate, scope);
+  const { which } = predicate;
   if (which === null) return servers;
   switch (which.kind) {
     case 'in': {
@@ -205,12 +206,12 @@ function isIn(state: string, server: Server): boolean {
   return compares('role', server.state, 'is', state);
 }
 
-function countSentence(term: Counted, scope: Scope): string {
-  const servers = counted(term, scope);
-  const noun = singular(term.role.text);
-  if (term.which !== null) {
+function countSentence(predicate: Counted, scope: Scope): string {
+  const servers = counted(predicate, scope);
+  const noun = singular(predicate.role.text);
+  if (predicate.which !== null) {
     const names = servers.length === 0 ? '' : `: ${namesOf(servers.map(({ id }) => id))}`;
-    const all = named(term, scope).length;
+    const all = named(predicate, scope).length;
     return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}`;
   }
   const role = noun === 'node' ? 'running node' : noun;

@@ -3,15 +3,15 @@
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
-import type { Condition, Operand, Term } from '../syntax/ast.ts';
+import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { resolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
-import { termKind, termsOf } from './condition.ts';
+import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
 import { compares, readerOf, rightValues } from './readings.ts';
-import type { EventMarks, Question } from './term-kind.ts';
+import type { EventMarks, Question } from './predicate-kind.ts';
 
 /**
  * The statement that asks. A condition on a set must hold for every member; for `never`, one is enough. If no node matches, a
@@ -48,7 +48,7 @@ export function question(
 
 /** A faster question for a property of one node and a fixed value: `n1.state is leader`. */
 function fixedQuestion(
-  left: Extract<Term, { kind: 'compare' }>,
+  left: Extract<Predicate, { kind: 'compare' }>,
   scope: Scope,
 ): (() => boolean) | undefined {
   const { comparison, right } = left;
@@ -77,9 +77,9 @@ function idOf(selector: Operand, variables: Variables): number | undefined {
 function ask(condition: Condition, question: Question): boolean {
   switch (condition.kind) {
     case 'and':
-      return condition.terms.every((term) => ask(term, question));
+      return condition.terms.every((predicate) => ask(predicate, question));
     case 'or':
-      return condition.terms.some((term) => ask(term, question));
+      return condition.terms.some((predicate) => ask(predicate, question));
     case 'not': {
       // If no node matches, the result must be the same with and without `not`.
       const { every, flips, withoutNodes } = question;
@@ -87,16 +87,16 @@ function ask(condition: Condition, question: Question): boolean {
       return !ask(condition.term, inner);
     }
     default:
-      return termKind(condition).holds(condition, question);
+      return predicateKind(condition).holds(condition, question);
   }
 }
 
 /** Counts the earlier events that a condition asks for, so that only later ones match. */
 export function markEvents(condition: Condition, world: World): EventMarks {
   const marks = new Map<string, readonly number[]>();
-  for (const term of termsOf(condition)) {
-    if (term.kind !== 'event') continue;
-    const name = term.name.text.toLowerCase();
+  for (const predicate of predicatesOf(condition)) {
+    if (predicate.kind !== 'event') continue;
+    const name = predicate.name.text.toLowerCase();
     marks.set(name, eventCounts(name, world));
   }
   return marks;
@@ -108,8 +108,8 @@ export function observe(
   scope: Scope,
   marks: EventMarks = new Map(),
 ): string[] {
-  const sentences = termsOf(condition).flatMap((term) =>
-    termKind(term).observe(term, scope, marks),
+  const sentences = predicatesOf(condition).flatMap((predicate) =>
+    predicateKind(predicate).observe(predicate, scope, marks),
   );
   return [...new Set(sentences)];
 }

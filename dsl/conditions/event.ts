@@ -7,9 +7,9 @@ import { operandText, resolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
 import { name, selector } from '../syntax/values.ts';
 import { EVENTS } from '../syntax/vocabulary.ts';
-import { type EventMarks, term } from './term-kind.ts';
+import { type EventMarks, predicate } from './predicate-kind.ts';
 
-export const event = term({
+export const event = predicate({
   syntax: [
     'event',
     { name: name('EVENT', 'event', EVENTS) },
@@ -22,13 +22,15 @@ export const event = term({
       'event snapshot-installed on SUBJECT',
   },
   check: ({ on }, by) => (on === null ? undefined : by.nodesIn(on)),
-  holds: (term, { scope, marks }) => happenedAt(term, scope, marks).length > 0,
-  observe(term, scope, marks) {
-    const name = term.name.text.toLowerCase();
-    const at = happenedAt(term, scope, marks);
+  holds: (predicate, { scope, marks }) => happenedAt(predicate, scope, marks).length > 0,
+  observe(predicate, scope, marks) {
+    const name = predicate.name.text.toLowerCase();
+    const at = happenedAt(predicate, scope, marks);
     if (at.length > 0) return [`${name} happened at ${endpointNames(at)}`];
     const where =
-      term.on === null ? 'anywhere' : `at ${operandText(resolved(term.on, scope.variables))}`;
+      predicate.on === null
+        ? 'anywhere'
+        : `at ${operandText(resolved(predicate.on, scope.variables))}`;
     return [`no ${name} ${where}`];
   },
   explain: () => ({ facts: [], cause: 'elections' }),

@@ -4,9 +4,9 @@ import type { Server, World } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
 import { one, selector } from '../syntax/values.ts';
 import { NODES_EXPLAINED, namesOf, noMatchSentence } from './paths.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const follows = term({
+export const follows = predicate({
   syntax: [{ selector }, 'follow/follows', { leader: one }],
   also: {
     'SUBJECT follow~ NODE | SUBJECT (catch~ | [has/have/is/are] caught) up with/to NODE':

@@ -7,7 +7,7 @@ import { beforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
 import { namesOf, NODES_EXPLAINED, noMatchSentence } from './paths.ts';
 import { entriesOf } from './properties.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 /** What follows `has`. */
@@ -19,7 +19,7 @@ export const possessed = [
 const possession = [{ selector }, 'has/have', ...possessed] as const;
 type Possession = FieldsOf<typeof possession>;
 
-export const has = term({
+export const has = predicate({
   syntax: possession,
   also: {
     'SUBJECT HAVE STAGE COMMAND | SUBJECT [OF] log HAVE COMMAND | SUBJECT HAVE COMMAND in [its/their] log~':
@@ -33,13 +33,13 @@ export const has = term({
     'COMMAND is replicated to/on SUBJECT': 'SUBJECT has COMMAND',
   },
   check: ({ selector }, by) => by.nodesIn(selector),
-  holds(term, { scope, every, withoutNodes }) {
-    const { ids, owners } = ownersOf(term, scope);
+  holds(predicate, { scope, every, withoutNodes }) {
+    const { ids, owners } = ownersOf(predicate, scope);
     if (ids.length === 0) return withoutNodes;
-    const count = term.not === null ? owners.length : ids.length - owners.length;
+    const count = predicate.not === null ? owners.length : ids.length - owners.length;
     return every ? count === ids.length : count > 0;
   },
-  observe: (term, scope) => [hasSentence(term, scope)],
+  observe: (predicate, scope) => [hasSentence(predicate, scope)],
   explain({ command, selector }, scope) {
     const { world } = scope;
     const down = nodesOf(selector, scope)
@@ -51,7 +51,7 @@ export const has = term({
   },
 });
 
-export const quorum = term({
+export const quorum = predicate({
   ...has,
   syntax: ['quorum of', ...possession],
   also: {
@@ -62,10 +62,10 @@ export const quorum = term({
 
     '[a] quorum/majority [of MACHINES] HAVE [STAGE] COMMAND': 'quorum of voters HAVE STAGE COMMAND',
   },
-  holds(term, { scope, withoutNodes }) {
-    const { ids, owners } = ownersOf(term, scope);
+  holds(predicate, { scope, withoutNodes }) {
+    const { ids, owners } = ownersOf(predicate, scope);
     if (ids.length === 0) return withoutNodes;
-    return owners.length >= majorityOf(ids) === (term.not === null);
+    return owners.length >= majorityOf(ids) === (predicate.not === null);
   },
 });
 
@@ -110,11 +110,11 @@ function lastIndexAt(
   return leader === undefined ? 0 : world.evidence.acknowledged(leader.core, id);
 }
 
-function hasSentence(term: Possession, scope: Scope): string {
-  const { ids, owners } = ownersOf(term, scope);
-  if (ids.length === 0) return noMatchSentence(term.selector, scope);
+function hasSentence(predicate: Possession, scope: Scope): string {
+  const { ids, owners } = ownersOf(predicate, scope);
+  if (ids.length === 0) return noMatchSentence(predicate.selector, scope);
   const others = ids.filter((id) => !owners.includes(id));
-  const what = `${term.stage === null ? '' : `${term.stage} `}${textOf(term.command, scope)}`;
+  const what = `${predicate.stage === null ? '' : `${predicate.stage} `}${textOf(predicate.command, scope)}`;
   const parts: string[] = [];
   if (owners.length > 0) parts.push(`${namesOf(owners)} ${haveWord(owners)} ${what}`);
   if (others.length > 0) parts.push(`${namesOf(others)} ${haveWord(others)} not ${what}`);

@@ -6,9 +6,9 @@ import { nodesOf } from '../run/scope.ts';
 import { oneOf } from '../syntax/parts.ts';
 import { selector } from '../syntax/values.ts';
 import { namesOf, noMatchSentence } from './paths.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const hears = term({
+export const hears = predicate({
   syntax: [{ selector }, 'hears from?', { article: oneOf('a', 'no') }, 'quorum/majority'],
   also: {
     'SUBJECT hear~/has/see~/reach~ [from] [a/its] quorum/majority': 'SUBJECT hears a quorum',

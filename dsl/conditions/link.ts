@@ -4,9 +4,9 @@ import { endpointName, type Link, type World } from '../../sim/index.ts';
 import { linksOf } from '../run/changes.ts';
 import { flag, oneOf } from '../syntax/parts.ts';
 import { end, selector } from '../syntax/values.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const link = term({
+export const link = predicate({
   syntax: [
     { selector },
     { way: oneOf('->', '<->') },
@@ -19,24 +19,24 @@ export const link = term({
     'LINK is cut/down/blocked': 'LINK is cut',
   },
   check: ({ selector }, by) => by.endpointsIn(selector),
-  holds(term, { scope, every, withoutNodes }) {
+  holds(predicate, { scope, every, withoutNodes }) {
     const { network } = scope.world;
-    const links = linksOf({ ...term, from: term.selector }, scope);
+    const links = linksOf({ ...predicate, from: predicate.selector }, scope);
     if (links.length === 0) return withoutNodes;
     const fits = ({ from, to }: Link): boolean => {
-      const wasCut = term.tense === 'was' && network.pastCutsOf(from, to).count > 0;
-      return (wasCut || network.isCut(from, to)) !== term.not;
+      const wasCut = predicate.tense === 'was' && network.pastCutsOf(from, to).count > 0;
+      return (wasCut || network.isCut(from, to)) !== predicate.not;
     };
     return every ? links.every(fits) : links.some(fits);
   },
-  observe(term, scope) {
-    const links = linksOf({ ...term, from: term.selector }, scope);
+  observe(predicate, scope) {
+    const links = linksOf({ ...predicate, from: predicate.selector }, scope);
     return links.length === 0 ? ['this names no link'] : cutLines(links, scope.world);
   },
   explain: () => ({ facts: [], cause: null }),
 });
 
-export const namedLink = term({ ...link, syntax: ['link', ...link.syntax] });
+export const namedLink = predicate({ ...link, syntax: ['link', ...link.syntax] });
 
 /** When some links were cut, a line each. Two directions with the same history share a line. */
 export function cutLines(links: readonly Link[], world: World): readonly string[] {

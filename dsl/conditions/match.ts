@@ -6,9 +6,9 @@ import { pathText, properties, selector } from '../syntax/values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import { entriesOf } from './properties.ts';
 import { readPath } from './readings.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const match = term({
+export const match = predicate({
   syntax: [{ selector }, { names: properties }, 'match'],
   also: {
     '[all] log~ ALIKE | equal/same/identical/matching logs': 'all.log match',

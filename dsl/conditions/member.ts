@@ -17,11 +17,11 @@ import {
   noMatchSentence,
 } from './paths.ts';
 import { compares, itemsOf, kindOf, type Reading, readPath, rightValues } from './readings.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
 const not = (verb: string): string => (verb.endsWith('not') ? 'not' : '');
 
-export const member = term({
+export const member = predicate({
   syntax: [
     { selector },
     'is? are?',
@@ -86,7 +86,7 @@ export const member = term({
   },
 });
 
-export const among = term({
+export const among = predicate({
   syntax: [
     { selector },
     { names: properties },

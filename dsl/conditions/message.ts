@@ -3,9 +3,9 @@
 import { faults } from '../../sim/index.ts';
 import { packetFilter } from '../run/links.ts';
 import { filter } from '../syntax/filter.ts';
-import { term } from './term-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
-export const message = term({
+export const message = predicate({
   syntax: ['message', { filter }, 'is on its way'],
   holds: ({ filter }, { scope }) => faults.isOnItsWay(scope.world, packetFilter(filter, scope)),
   observe({ filter }, scope) {

@@ -25,7 +25,7 @@ import {
   type Reading,
   valueWords,
 } from './readings.ts';
-import type { Explanation } from './term-kind.ts';
+import type { Explanation } from './predicate-kind.ts';
 
 /** The most nodes that are explained for one condition. */
 export const NODES_EXPLAINED = 3;

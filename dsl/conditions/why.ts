@@ -12,9 +12,9 @@ import {
 } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Condition } from '../syntax/ast.ts';
-import { termKind } from './condition.ts';
+import { predicateKind } from './condition.ts';
 import { holds } from './evaluate.ts';
-import type { EventMarks, Explanation } from './term-kind.ts';
+import type { EventMarks, Explanation } from './predicate-kind.ts';
 
 /** Reasons why a condition has a value: why it is true, or why it is false. */
 export function why(
@@ -31,12 +31,12 @@ export function why(
     switch (each.kind) {
       case 'and':
       case 'or':
-        return each.terms.forEach((term) => visit(term, its));
+        return each.terms.forEach((predicate) => visit(predicate, its));
       case 'not':
         return visit(each.term, !its);
       default:
         if (holds(each, scope, its ? 'never' : 'check', marks) === its) {
-          explanations.push(termKind(each).explain(each, scope, its));
+          explanations.push(predicateKind(each).explain(each, scope, its));
         }
     }
   };

@@ -4,9 +4,9 @@
 import type { Capability } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
-import type { Action, Statement, Term } from '../syntax/ast.ts';
+import type { Action, Statement, Predicate } from '../syntax/ast.ts';
 
-type Comparison = Extract<Term, { kind: 'compare' }>;
+type Comparison = Extract<Predicate, { kind: 'compare' }>;
 
 /** No leader has a lower term if terms are mapped: see docs/designs.md. */
 const MAPPED_TERM_MIN = 100;
@@ -30,8 +30,8 @@ export function assumptionsOf(statements: readonly Statement[]): readonly Capabi
 
 function comparisonsIn(action: Action): Comparison[] {
   return leavesOf(action).flatMap((leaf) => {
-    const term = 'value' in leaf ? (leaf.value as Term) : undefined;
-    return term?.kind === 'compare' ? [term] : [];
+    const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;
+    return predicate?.kind === 'compare' ? [predicate] : [];
   });
 }
 

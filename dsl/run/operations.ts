@@ -3,8 +3,8 @@
 import type { Ended } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, refusedText } from '../../sim/index.ts';
-import type { Doubts } from '../doubts/doubts.ts';
-import type { Condition, Statement, Term } from '../syntax/ast.ts';
+import type { Warnings } from '../warnings/warnings.ts';
+import type { Condition, Statement, Predicate } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -19,17 +19,17 @@ export class Operations {
   /** The last statement that did more than wait, check or show. */
   lastAction: Statement | null = null;
   private readonly state: RunState;
-  private readonly doubts: Doubts;
+  private readonly doubts: Warnings;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
   private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
 
-  constructor(state: RunState, doubts: Doubts) {
+  constructor(state: RunState, doubts: Warnings) {
     this.state = state;
     this.doubts = doubts;
   }
 
-  copyFor(state: RunState, doubts: Doubts): Operations {
+  copyFor(state: RunState, doubts: Warnings): Operations {
     const copy = new Operations(state, doubts);
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
@@ -70,12 +70,12 @@ export class Operations {
       if (!this.allows(place, client, 'timed-out'))
         this.doubt(place, 'timed-out', 'it had no answer when the test ended');
     }
-    const isAbort = (term: Term): boolean =>
-      term.kind === 'event' && term.name.text.toLowerCase() === 'transfer-aborted';
+    const isAbort = (predicate: Predicate): boolean =>
+      predicate.kind === 'event' && predicate.name.text.toLowerCase() === 'transfer-aborted';
     for (const { target, place } of this.transfers) {
       if (
         place.allowed?.includes('timed-out') === true ||
-        requiredTerms(this.state.test).some(isAbort)
+        requiredPredicates(this.state.test).some(isAbort)
       )
         continue;
       this.doubt(
@@ -111,34 +111,34 @@ export class Operations {
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
   private allows(place: Place, client: number, error: string): boolean {
     if (place.allowed?.includes(error) === true) return true;
-    return requiredTerms(this.state.test).some((term) => {
+    return requiredPredicates(this.state.test).some((predicate) => {
       if (
-        term.kind !== 'client' ||
-        (term.number === null ? 0 : numberOf(term.number, place)) !== client
+        predicate.kind !== 'client' ||
+        (predicate.number === null ? 0 : numberOf(predicate.number, place)) !== client
       )
         return false;
-      const { asked } = term;
+      const { asked } = predicate;
       if (asked.kind === 'got') return textOf(asked.answer, place).toLowerCase() === error;
       return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
     });
   }
 }
 
-const required = new WeakMap<TestCase, readonly Term[]>();
+const required = new WeakMap<TestCase, readonly Predicate[]>();
 
-/** The terms about clients and events that the checks and waits of a test want to be true. */
-function requiredTerms(test: TestCase): readonly Term[] {
-  const affirmed = (condition: Condition): readonly Term[] => {
+/** The predicates about clients and events that the checks and waits of a test want to be true. */
+function requiredPredicates(test: TestCase): readonly Predicate[] {
+  const affirmed = (condition: Condition): readonly Predicate[] => {
     if ('terms' in condition) return condition.terms.flatMap(affirmed);
     return condition.kind === 'client' || condition.kind === 'event' ? [condition] : [];
   };
-  const terms =
+  const predicates =
     required.get(test) ??
     reachable(test.statements, test.define).flatMap(({ action }) =>
       action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
     );
-  required.set(test, terms);
-  return terms;
+  required.set(test, predicates);
+  return predicates;
 }
 
 function whyUnknown({ endedAt, refusal }: Ended, error: string): string {

@@ -24,8 +24,8 @@ import {
   type Violation,
   type World,
 } from '../../sim/index.ts';
-import { noteOf } from '../doubts/doubt.ts';
-import { Doubts } from '../doubts/doubts.ts';
+import { noteOf } from '../warnings/warning.ts';
+import { Warnings } from '../warnings/warnings.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import { classify } from './classify.ts';
@@ -54,7 +54,7 @@ export class Outcome {
   hasEnded = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
-  doubts: Doubts;
+  doubts: Warnings;
   operations: Operations;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
@@ -67,7 +67,7 @@ export class Outcome {
 
   constructor(state: RunState) {
     this.state = state;
-    this.doubts = new Doubts(state);
+    this.doubts = new Warnings(state);
     this.operations = new Operations(state, this.doubts);
   }
 

@@ -15,7 +15,7 @@ import {
 } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
-import type { Action, Term } from '../syntax/ast.ts';
+import type { Action, Predicate } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -155,14 +155,14 @@ function lackOfOption(
 /** What an implementation does not report of the events and properties in conditions. */
 function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
   for (const leaf of leavesOf(action)) {
-    const term = 'value' in leaf ? (leaf.value as Term) : undefined;
-    if (term?.kind === 'event') {
-      const event = term.name.text.toLowerCase();
+    const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;
+    if (predicate?.kind === 'event') {
+      const event = predicate.name.text.toLowerCase();
       if (about.unreported.has(event)) {
         return { code: `event-${event}`, reason: `it does not report the event \`${event}\`` };
       }
-    } else if (term?.kind === 'compare' || term?.kind === 'among') {
-      const needs = nodeProperty(term.names[0]?.text ?? '')?.needs;
+    } else if (predicate?.kind === 'compare' || predicate?.kind === 'among') {
+      const needs = nodeProperty(predicate.names[0]?.text ?? '')?.needs;
       if (needs !== undefined && !about.can.has(needs)) return lackOf([needs], about);
     }
   }

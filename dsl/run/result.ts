@@ -15,7 +15,7 @@ import type {
   Tolerated,
   TraceEvent,
 } from '../../sim/index.ts';
-import type { Doubt } from '../doubts/doubt.ts';
+import type { Warning } from '../warnings/warning.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 
 /**
@@ -94,7 +94,7 @@ export interface Failure {
   /** The error of a refused operation, as `expect error` names it; absent for other failures. */
   readonly refusal?: string;
   /** The kind of doubt that failed a strict run; absent for other failures. */
-  readonly doubt?: Doubt['kind'];
+  readonly doubt?: Warning['kind'];
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
   /** All events up to the failure; empty if the run kept no trace. */
@@ -180,7 +180,7 @@ export interface TestResult {
   /** Lines of `show`s with golden lines that a failing test did not reach, so they cannot be updated. */
   readonly unshown: readonly number[];
   /** Lines that tested less than they appear to, which `notes` has as text. Absent if there are none, or something else failed. */
-  readonly doubts?: readonly Doubt[];
+  readonly doubts?: readonly Warning[];
   /** Notes for every report, such as properties that cannot be checked because of a fault. */
   readonly notes: readonly string[];
 }

@@ -1,7 +1,7 @@
 // What is checked during a test: `always`, `never`, `when`, `whenever` and custom invariants after every event, `at event` before it.
 
 import { type Asker, markEvents, question, observe } from '../conditions/evaluate.ts';
-import type { EventMarks } from '../conditions/term-kind.ts';
+import type { EventMarks } from '../conditions/predicate-kind.ts';
 import { why } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';

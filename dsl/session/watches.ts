@@ -2,7 +2,7 @@
 
 import type { Condition } from '../syntax/ast.ts';
 import { holds, markEvents, observe } from '../conditions/evaluate.ts';
-import type { EventMarks } from '../conditions/term-kind.ts';
+import type { EventMarks } from '../conditions/predicate-kind.ts';
 import type { Scope } from '../run/scope.ts';
 
 /** The value of a watched condition, or a change of it. */

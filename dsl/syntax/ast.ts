@@ -1,7 +1,7 @@
 // The tree of a scenario. Every value is an `Operand`, so that it can also be a variable. Which kinds of operand a
 // place takes is checked later.
 
-import type { terms } from '../conditions/condition.ts';
+import type { predicates } from '../conditions/condition.ts';
 import type { Action } from '../statements/kinds.ts';
 import type { Span } from './diagnostics.ts';
 import type { Part } from './parts.ts';
@@ -76,10 +76,10 @@ export type Comparison = 'is' | 'is not' | '>' | '>=' | '<' | '<=';
 export type Condition =
   | { readonly kind: 'and' | 'or'; readonly terms: readonly Condition[]; readonly span: Span }
   | { readonly kind: 'not'; readonly term: Condition; readonly span: Span }
-  | Term;
+  | Predicate;
 
 /** A condition without `and`, `or` and `not`. */
-export type Term = ValueOf<typeof terms> & { readonly span: Span };
+export type Predicate = ValueOf<typeof predicates> & { readonly span: Span };
 
 export type { Action };
 

@@ -2,7 +2,7 @@
 // the tables of commands, properties and words, so that nothing is listed twice.
 
 import { CAPABILITIES, PROPERTIES } from '../../sim/index.ts';
-import { terms } from '../conditions/condition.ts';
+import { predicates } from '../conditions/condition.ts';
 import { commandsAt, firstWords } from '../statements/kinds.ts';
 import { allForms } from './forms.ts';
 import {
@@ -99,7 +99,7 @@ function isLiteral(part: string | undefined): boolean {
   return part !== undefined && /^[a-z]+$/.test(part);
 }
 
-const TERMS = allForms(terms.form).map((form) => form.split(' '));
+const TERMS = allForms(predicates.form).map((form) => form.split(' '));
 
 /** The parts that may follow some words of a condition. `after` is what can follow the whole condition. */
 function nextInCondition(words: readonly string[], after = ''): readonly string[] {

@@ -9,9 +9,9 @@ import {
   PROPERTIES,
   grouped,
 } from '../../sim/index.ts';
-import { termsOf } from '../conditions/condition.ts';
+import { predicatesOf } from '../conditions/condition.ts';
 import { isMarked } from '../conditions/readings.ts';
-import type { Action, Definition, Operand, Statement, Term } from './ast.ts';
+import type { Action, Definition, Operand, Statement, Predicate } from './ast.ts';
 import { isReserved, kinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { type Candidates, OperandChecker, SINGULAR } from './operand-checker.ts';
@@ -263,7 +263,7 @@ export class TestValidator {
         this.definitions.find(name, number),
       )) {
         if (action.kind === 'mark') return;
-        if (!('condition' in action) || !termsOf(action.condition).some(usesMark)) continue;
+        if (!('condition' in action) || !predicatesOf(action.condition).some(usesMark)) continue;
         const message = '`marked` needs a `mark` line above it';
         return accept('unknown-selector', statement.span, message, 'for example `mark 0`');
       }
@@ -281,9 +281,10 @@ export class TestValidator {
   }
 }
 
-function usesMark(term: Term): boolean {
-  if (term.kind === 'compare' && term.right.kind === 'path' && isMarked(term.right)) return true;
-  return 'names' in term && isMarked(term);
+function usesMark(predicate: Predicate): boolean {
+  if (predicate.kind === 'compare' && predicate.right.kind === 'path' && isMarked(predicate.right))
+    return true;
+  return 'names' in predicate && isMarked(predicate);
 }
 
 /** The values that each parameter may have. */

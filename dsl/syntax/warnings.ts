@@ -1,8 +1,8 @@
 // Conditions that are legal and probably not what their author meant.
 
-import { termsOf } from '../conditions/condition.ts';
+import { predicatesOf } from '../conditions/condition.ts';
 import { leavesOf } from '../statements/kinds.ts';
-import type { Action, Operand, Statement, Term } from './ast.ts';
+import type { Action, Operand, Statement, Predicate } from './ast.ts';
 import { type Accept, nearest } from './diagnostics.ts';
 import { operandText, quoted } from './operands.ts';
 
@@ -15,13 +15,17 @@ export function warnOf(
   warn: Accept,
 ): void {
   if ('condition' in action)
-    for (const term of termsOf(action.condition)) warnOfCommand(term, spoken, warn);
+    for (const predicate of predicatesOf(action.condition)) warnOfCommand(predicate, spoken, warn);
   if ('statement' in action) warnOf(action.statement, spoken, warn);
 }
 
 /** `0 has commited`, `2 has [1 2]`: a command of that name, which no client sends. */
-function warnOfCommand(term: Term, spoken: () => ReadonlySet<string>, warn: Accept): void {
-  const asked = 'which' in term ? term.which : term;
+function warnOfCommand(
+  predicate: Predicate,
+  spoken: () => ReadonlySet<string>,
+  warn: Accept,
+): void {
+  const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return;
   const text = operandText(asked.command);
   const meant = meantBy(asked.command);

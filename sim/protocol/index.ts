@@ -14,4 +14,9 @@ export {
   type TickAnswer,
 } from './messages.ts';
 export { NOTHING } from './past.ts';
-export { type ConversationResult, type Exchange, rehearse, transcript } from './rehearsal/index.ts';
+export {
+  type ConformanceResult,
+  type Exchange,
+  checkConformance,
+  transcript,
+} from './conformance/index.ts';

@@ -1,7 +1,7 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { CAMPAIGN_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
+import { FUZZ_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
@@ -34,7 +34,7 @@ test('--no-cause leaves out the search', async () => {
   );
 });
 
-test.each(CAMPAIGN_REPORTERS)(
+test.each(FUZZ_REPORTERS)(
   'a campaign as %s that tested nothing does not pass',
   async (reporter) => {
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));

@@ -1,7 +1,12 @@
 // `check-adapter` fails an adapter that declares what it does not do, and says what to declare.
 
 import { describe, expect, test } from 'vitest';
-import { type Call, connectionTo, type HelloAnswer, rehearse } from '../../sim/protocol/index.ts';
+import {
+  type Call,
+  connectionTo,
+  type HelloAnswer,
+  checkConformance,
+} from '../../sim/protocol/index.ts';
 import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answering } from '../protocol/mistakes.ts';
@@ -81,7 +86,7 @@ test.each(Object.entries(TRUTHS).filter(([name]) => name.startsWith('fixed.')))(
     const option = name.slice('fixed.'.length);
     for (const [design, truth] of Object.entries(truths)) {
       const create = greeting(design, (hello) => ({ ...hello, fixed: {}, options: [option] }));
-      const [{ advice }] = rehearse(connectionTo(create), `options.${option}`);
+      const [{ advice }] = checkConformance(connectionTo(create), `options.${option}`);
       expect(advice).toContain(`declare \`${name}: ${String(truth)}\``);
     }
   },
@@ -99,7 +104,7 @@ test.each([
     answering((output) => delete output.progress),
   ],
 ])('%s notices what is not reported', (name, answered, mistake) => {
-  const [result] = rehearse(
+  const [result] = checkConformance(
     connectionTo(() => mistake(createDesign('paper'))),
     name,
   );
@@ -114,13 +119,13 @@ test('the order of keys means nothing', () => {
     if (output.status && ++answers % 7 === 0) output.status = reversed(output.status);
     if (output.write?.snapshot) output.write.snapshot = reversed(output.write.snapshot);
   });
-  const results = [...rehearse(connectionTo(() => reordering(createDesign('paper'))))];
+  const results = [...checkConformance(connectionTo(() => reordering(createDesign('paper'))))];
   expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
 });
 
 test('an adapter for version 1 gets only the calls and fields of that version', () => {
   const create = greeting('paper', (hello) => ({ ...hello, protocol: 1 }));
-  const results = [...rehearse(connectionTo(create))];
+  const results = [...checkConformance(connectionTo(create))];
   const calls = results.flatMap(({ exchanges }) => exchanges.map(({ call }) => call));
   const fieldsOf = (name: Call['call']): string =>
     [...new Set(calls.flatMap((one) => (one.call === name ? Object.keys(one) : [])))]
@@ -143,7 +148,7 @@ function declaring(design: string, name: string, value: Value) {
     ...hello,
     [group]: { ...hello[group], [field]: value },
   }));
-  const [{ outcome, advice }] = rehearse(connectionTo(create), name);
+  const [{ outcome, advice }] = checkConformance(connectionTo(create), name);
   return { outcome, advice };
 }
 

@@ -2,7 +2,7 @@
 // that begins with a command.
 
 import { expect, test } from 'vitest';
-import { connectionTo, type HelloAnswer, rehearse } from '../../sim/protocol/index.ts';
+import { connectionTo, type HelloAnswer, checkConformance } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { runText } from './run-text.ts';
@@ -42,7 +42,7 @@ test('all other libraries get a command in each entry', () => {
 test('`check-adapter` says what to declare', () => {
   const held = (fixed: Fixed) =>
     [
-      ...rehearse(
+      ...checkConformance(
         connectionTo(() => storingTermsOnce(fixed)),
         'a log on the disk',
       ),

@@ -2,7 +2,7 @@
 // `bug=ID`) and `<!-- end -->`. They are commands while `homepage` in package.json is empty.
 
 import { parseFile } from '../../dsl/index.ts';
-import { MUSEUM, STORIES } from '../../apps/web/content/index.ts';
+import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
 import { shareText } from '../../apps/web/data/index.ts';
 import { read } from './pages.ts';
 
@@ -27,7 +27,7 @@ function titleOf(fragment: string): string {
   const found =
     kind === 'story'
       ? STORIES.find(({ id }) => id === name)
-      : MUSEUM.find(({ bug }) => bug === name);
+      : GALLERY.find(({ bug }) => bug === name);
   if (found === undefined) throw new Error(`the playground has no ${kind} ${name}`);
   return found.title;
 }

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { CONVERSATIONS } from '../../sim/protocol/rehearsal/index.ts';
+import { CONFORMANCE_CHECKS } from '../../sim/protocol/conformance/index.ts';
 import * as glossary from './glossary.ts';
 import { codeIn, PAGES, read } from './pages.ts';
 import { protocolSchema } from './protocol.ts';
@@ -23,7 +23,7 @@ test('protocol.schema.json is up to date; otherwise run `npm run docs`', async (
 
 test('docs/protocol.md has the sections that check-adapter refers to', () => {
   const anchors = anchorsOf('docs/protocol.md');
-  for (const { name, section } of CONVERSATIONS) expect(anchors, name).toContain(section);
+  for (const { name, section } of CONFORMANCE_CHECKS) expect(anchors, name).toContain(section);
 });
 
 test('the table in the README has every page', () => {

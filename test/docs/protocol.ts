@@ -4,8 +4,8 @@ import type { TObject, TSchema } from '@sinclair/typebox';
 import { format, resolveConfig } from 'prettier';
 import { createAdapter } from '../protocol/javascript-adapter.ts';
 import { connectionTo } from '../../sim/protocol/index.ts';
-import { RehearsalHost } from '../../sim/protocol/rehearsal/host.ts';
-import { type Exchange, transcript } from '../../sim/protocol/rehearsal/transcript.ts';
+import { ConformanceHost } from '../../sim/protocol/conformance/host.ts';
+import { type Exchange, transcript } from '../../sim/protocol/conformance/transcript.ts';
 import {
   type AnswerTo,
   type Call,
@@ -139,7 +139,7 @@ function conversation(): string {
     },
   };
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
-  const host = new RehearsalHost(recorded, hello, { voters: [0, 1] }, (id) => id + 1);
+  const host = new ConformanceHost(recorded, hello, { voters: [0, 1] }, (id) => id + 1);
   const deliverNext = (): void => {
     const message = host.messages.shift();
     if (message !== undefined) host.deliver(message);

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseFile, type TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
-import { rehearse } from '../../sim/protocol/rehearsal/index.ts';
+import { checkConformance } from '../../sim/protocol/conformance/index.ts';
 import { canLeave } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
@@ -338,8 +338,12 @@ test.each<[string, string, Twist]>([
   ],
 ])('`check-adapter` holds the conversation "%s"', (name, answered, twist) => {
   const hello = { settings: [{ name: 'trailing', min: 0, max: 9, usual: 2 }] };
-  expect([...rehearse(twisted(hello).connect(), name)]).toMatchObject([{ outcome: 'passed' }]);
-  expect([...rehearse(twisted(hello, twist).connect(), name)][0].answered).toContain(answered);
+  expect([...checkConformance(twisted(hello).connect(), name)]).toMatchObject([
+    { outcome: 'passed' },
+  ]);
+  expect([...checkConformance(twisted(hello, twist).connect(), name)][0].answered).toContain(
+    answered,
+  );
 });
 
 test('a vote that waits behind many others for a full disk was still asked for', () => {

@@ -1,12 +1,17 @@
 // Adapters that make a mistake, from correct ones whose calls or answers are changed on the way.
 
-import { type AdapterOutput, type Call, connectionTo, rehearse } from '../../sim/protocol/index.ts';
+import {
+  type AdapterOutput,
+  type Call,
+  connectionTo,
+  checkConformance,
+} from '../../sim/protocol/index.ts';
 
 export type Answer = (call: Call) => unknown;
 
 /** The names of the conversations that fail. */
 export function failuresOf(create: () => Answer): readonly string[] {
-  const results = [...rehearse(connectionTo(create))];
+  const results = [...checkConformance(connectionTo(create))];
   return results.flatMap(({ outcome, name }) => (outcome === 'failed' ? [name] : []));
 }
 

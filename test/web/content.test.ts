@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
-import { MUSEUM, STORIES } from '../../apps/web/content/index.ts';
+import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
 import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';
 import { fork, offersAt } from '../../apps/web/fork/index.ts';
@@ -95,7 +95,7 @@ describe.each(STORIES)('$title', ({ id, path }) => {
   });
 });
 
-it.each(MUSEUM)('$title has captions, and fails with its bug', async ({ path, issue }) => {
+it.each(GALLERY)('$title has captions, and fails with its bug', async ({ path, issue }) => {
   const text = readFileSync(path, 'utf8');
   expect(issue).toMatch(/^[\w-]+\/\w+#\d+$/);
   expect(narrate(scenarioOf(text)).captions.length).toBeGreaterThanOrEqual(3);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { check } from 'prettier';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Pulse } from '../../apps/system/workers/index.ts';
+import { Heartbeat } from '../../apps/system/workers/index.ts';
 import type { Bug, BugEdit } from '../../tools/planting/index.ts';
 import type { Workers } from '../../tools/zoo/workers.ts';
 import answer from '../../tools/zoo/zoo-worker.ts';
@@ -65,7 +65,7 @@ beforeAll(async () => {
 function openWorkers(): Workers {
   return {
     run: async (order) => {
-      return { kind: 'answer', answer: await answer({ order, cells: new Pulse().cells }) };
+      return { kind: 'answer', answer: await answer({ order, cells: new Heartbeat().cells }) };
     },
     stop: () => undefined,
     close: () => Promise.resolve(),

@@ -16,7 +16,7 @@ import type { Summary } from '../../apps/cli/fuzz/summary.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { Address } from '../../apps/system/queue/address.ts';
 import { consume, type Done } from '../../apps/system/queue/consumer.ts';
-import { Pulse } from '../../apps/system/workers/index.ts';
+import { Heartbeat } from '../../apps/system/workers/index.ts';
 import { grouped } from '../../sim/view/index.ts';
 import { progress, root, wholeNumber } from './processes.ts';
 import { RedisServer } from './redis.ts';
@@ -106,7 +106,7 @@ async function simulateWorkers(signal: AbortSignal): Promise<void> {
   let sample: Summary['totals'] | undefined;
   const work = (data: unknown): Promise<Done> => {
     const job = data as Extract<Job, { range: unknown }>;
-    sample ??= TASKS.batch(modules, { ...job, from: 0, to: JOB_RUNS_MAX }, new Pulse())?.totals;
+    sample ??= TASKS.batch(modules, { ...job, from: 0, to: JOB_RUNS_MAX }, new Heartbeat())?.totals;
     const totals = { ...sample, runs: job.range.to - job.range.from };
     return Promise.resolve({ answer: { version: VERSION, summary: { totals, different: [] } } });
   };

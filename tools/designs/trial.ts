@@ -3,14 +3,14 @@
 import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
-import { Adapter, connectionTo, rehearse } from '../../sim/protocol/index.ts';
+import { Adapter, connectionTo, checkConformance } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
 /** The conversations that fail, each with what was answered. */
 export function failedConversations(create: () => Answerer): string[] {
   const open = () => connectionTo(create);
-  return [...rehearse(open()), checkPlantedFault(open)].flatMap(({ outcome, name, answered }) =>
-    outcome === 'failed' ? [`${name}: ${answered ?? ''}`] : [],
+  return [...checkConformance(open()), checkPlantedFault(open)].flatMap(
+    ({ outcome, name, answered }) => (outcome === 'failed' ? [`${name}: ${answered ?? ''}`] : []),
   );
 }
 

@@ -36,7 +36,7 @@ export function pageText(programs: readonly Program[]): string {
     ),
     '### Random runs',
     'A run counts for a defect if [its rule and facts match](known-findings.md#what-matches). We did not trace each run, so some may have another cause. The lower rows say in how many runs a check was [excused or left out](gaps.md).',
-    campaignTable(programs),
+    sessionTable(programs),
     'The lists also cover what `fuzz --runs 10000 --seed wide` found in the newest version of each library. Of each group of failures, we traced the smallest run. A longer campaign may well find a known defect in new circumstances, or a new one.',
   ].join('\n\n');
 }
@@ -64,7 +64,7 @@ function suiteRow(program: Program): string[][] {
   return [[program.id, String(suite.known), String(suite.skipped), lacks.join('<br>')]];
 }
 
-function campaignTable(programs: readonly Program[]): string {
+function sessionTable(programs: readonly Program[]): string {
   const all = programs.flatMap((program) => {
     const { fuzz } = measuredOf(program);
     return fuzz === undefined ? [] : { id: program.id, ...fuzz };

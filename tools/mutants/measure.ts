@@ -8,7 +8,7 @@ import type { LibraryCopy } from './copy.ts';
 import { type Baseline, hunt, inLanes, type JudgeName, surveyOf, type Verdict } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
 import { ownTestsJudge } from './own-tests.ts';
-import { type Campaign, simulatedJudge } from './simulated.ts';
+import { type FuzzSession, simulatedJudge } from './simulated.ts';
 
 /** What decides a simulated run, besides the adapter and its list. */
 const SOURCES = [
@@ -23,7 +23,7 @@ const TITLES = { suite: 'the suite', runs: 'the random runs', tests: 'its own te
 
 export interface Measurement {
   readonly copy: LibraryCopy;
-  readonly campaign: Campaign;
+  readonly campaign: FuzzSession;
   readonly root: string;
   readonly host: Host;
 }

@@ -1,4 +1,4 @@
-// Whitewater as a judge: the suite, or the runs of a campaign, with the library's known findings.
+// Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known findings.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,15 +25,15 @@ const COMPARED_EVERY = 25;
 /** How each trial starts, by its name. `path` is the file of a scenario. */
 type Trials = Map<string, { start: (modules: Modules) => RunningTest; path?: string }>;
 
-export interface Campaign {
+export interface FuzzSession {
   readonly seed: string;
   readonly runs: number;
 }
 
-/** Without a campaign, it is the suite. Errors: a `UsageError` if the adapter cannot be built. */
+/** Without a fuzz session, it is the suite. Errors: a `UsageError` if the adapter cannot be built. */
 export async function simulatedJudge(
   copy: LibraryCopy,
-  campaign: Campaign | undefined,
+  campaign: FuzzSession | undefined,
   root: string,
   signal: AbortSignal,
 ): Promise<Judge> {
@@ -103,7 +103,7 @@ function suiteTrials({ parseFile }: Modules, root: string): Trials {
 }
 
 /** The runs of `fuzz`, which counts them from 0. */
-function randomTrials({ seed, runs }: Campaign): Trials {
+function randomTrials({ seed, runs }: FuzzSession): Trials {
   const spec = { profile: 'everything', overrides: {}, edition: NEWEST_EDITION } as const;
   return new Map(
     Array.from({ length: runs }, (_, index) => [

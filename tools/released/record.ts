@@ -44,7 +44,7 @@ export async function record(project: string, corpora: string): Promise<string> 
   remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
   copyShipped(user);
   await writeStored(user);
-  await interruptCampaign(user);
+  await interruptSession(user);
   remove('node_modules', 'types');
 
   const later = new Workspace(user.folder, project);
@@ -138,7 +138,7 @@ async function writeStored(user: Workspace): Promise<void> {
   }
 }
 
-async function interruptCampaign(user: Workspace): Promise<void> {
+async function interruptSession(user: Workspace): Promise<void> {
   // A stop can come before the first run, so each attempt waits longer.
   for (let waitMs = 1000; waitMs < 60_000; waitMs *= 1.3) {
     const limit = { timeout: Math.round(waitMs), killSignal: 'SIGINT' } as const;

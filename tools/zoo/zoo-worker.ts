@@ -2,7 +2,7 @@
 
 import { Hunt, Shrinker } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import { type Pulse, serve } from '../../apps/system/workers/index.ts';
+import { type Heartbeat, serve } from '../../apps/system/workers/index.ts';
 import {
   type Bug,
   BugError,
@@ -25,7 +25,7 @@ let planted: { readonly words: string; readonly engine: Promise<PlantedEngine> }
 
 export default serve(carryOut);
 
-async function carryOut(order: Order, pulse: Pulse): Promise<Answer> {
+async function carryOut(order: Order, pulse: Heartbeat): Promise<Answer> {
   cleanEngine ??= loadCleanEngine();
   const clean = await cleanEngine;
   pulse.beat();
@@ -50,7 +50,12 @@ function engineWith(bug: Bug | null): Promise<PlantedEngine> {
 }
 
 /** A violated property says more than an assertion of the core, so assertions get their turn last. */
-function hunt(engine: PlantedEngine, clean: PlantedEngine, order: HuntOrder, pulse: Pulse): Answer {
+function hunt(
+  engine: PlantedEngine,
+  clean: PlantedEngine,
+  order: HuntOrder,
+  pulse: Heartbeat,
+): Answer {
   const { bug, seed, first, seconds } = order;
   const runs = { seed, first, edition: NEWEST_EDITION };
   if (bug === null) return pursue(new Hunt(engine, runs), order, pulse);
@@ -68,7 +73,7 @@ function hunt(engine: PlantedEngine, clean: PlantedEngine, order: HuntOrder, pul
   };
 }
 
-function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, pulse: Pulse): Hunted {
+function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, pulse: Heartbeat): Hunted {
   const started = performance.now();
   const passed = (): number => (performance.now() - started) / 1000;
   while (!hunting.advance(SLICE_TICKS)) {
@@ -84,7 +89,7 @@ function shrink(
   engine: PlantedEngine,
   clean: PlantedEngine,
   order: ShrinkOrder,
-  pulse: Pulse,
+  pulse: Heartbeat,
 ): Answer {
   const { plan, property, seconds } = order;
   const started = performance.now();

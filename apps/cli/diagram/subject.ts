@@ -7,7 +7,7 @@ import { executeTest } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { chosenTests, listOf } from '../run/load.ts';
-import { looksLikeTicket, openTicket } from '../ticket.ts';
+import { looksLikeTicket, openTicket } from '../replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** A run that can be repeated. */

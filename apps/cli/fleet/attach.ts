@@ -1,11 +1,11 @@
-// Connects a campaign with its queue, and says which workers come and go.
+// Connects a fuzz session with its queue, and says which workers come and go.
 
 import { UsageError } from '../../system/exit.ts';
 import type { Address } from '../../system/queue/address.ts';
 import { Dispatcher } from '../../system/queue/dispatcher.ts';
 import { commandName, counted, printable } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
-import type { Tools } from '../fuzz/conduct.ts';
+import type { Tools } from '../fuzz/run-session.ts';
 import { identityOf, identityText, portable, type Subject } from '../fuzz/subject.ts';
 import { FleetRunner } from './fleet-runner.ts';
 import { portablePatterns, queueOf, VERSION } from './jobs.ts';

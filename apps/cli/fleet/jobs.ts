@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox';
 import { isSpecific, type KnownPattern } from '../../system/known/match.ts';
 import {
-  CampaignSchema,
+  FuzzSessionSchema,
   checker,
   closed,
   contradictionIn,
@@ -26,7 +26,7 @@ export const JOB_RUNS_MAX = 64;
 /** A known finding without the file that shows it. */
 type Pattern = Omit<KnownPattern, 'path' | 'test'>;
 
-/** What all jobs of a campaign have in common. */
+/** What all jobs of a fuzz session have in common. */
 export interface JobHead extends Search {
   readonly version: typeof VERSION;
   readonly identity: Identity;
@@ -42,7 +42,7 @@ export type Result = { readonly version: typeof VERSION } & (
 
 const version = Type.Literal(VERSION);
 const HEAD = {
-  ...{ version, identity: IdentitySchema, campaign: CampaignSchema, bail: Type.Boolean() },
+  ...{ version, identity: IdentitySchema, campaign: FuzzSessionSchema, bail: Type.Boolean() },
   patterns: Type.Array(
     closed({ ...FINDING_FIELDS, ignoring: Type.Optional(Type.Array(Text)), entry: Count }),
   ),

@@ -16,7 +16,7 @@ export function patienceOf({ queueTimeout = 60 }: Pick<TypedQueueOptions, 'queue
   return queueTimeout * 1_000;
 }
 
-/** The queue of a campaign, if it has one. Errors: a `UsageError`. */
+/** The queue of a fuzz session, if it has one. Errors: a `UsageError`. */
 export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Address | undefined {
   if (queue === undefined) {
     if (queueTimeout === undefined) return undefined;

@@ -1,16 +1,16 @@
-// Whether a campaign came across everything it should have.
+// Whether a fuzz session came across everything it should have.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
 import { canDoFault, isDrawnIn } from '../../../fuzz/index.ts';
 import { CORE, Coverage, EDITIONS, situationsOn, type SituationId } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { Campaign } from './campaign.ts';
+import type { FuzzSession } from './session.ts';
 import type { Totals } from './totals.ts';
 
-/** Runs from which on a campaign must have seen everything. */
+/** Runs from which on a fuzz session must have seen everything. */
 const COVERAGE_RUNS_MIN = 1_000;
 
-/** What a campaign did not come across. */
+/** What a fuzz session did not come across. */
 export interface MissingCoverage {
   readonly missing: readonly SituationId[];
   /** Faults and operations that were never carried out. */
@@ -33,11 +33,15 @@ export function reachOf(about = CORE.about): Reach {
 }
 
 /**
- * A campaign must see all situations, faults and operations that its implementation can show, if it uses the profile
+ * A fuzz session must see all situations, faults and operations that its implementation can show, if it uses the profile
  * `everything`, no option restricts its runs, and there are enough of them.
  * A planted bug may make some of it impossible.
  */
-export function missingIn(campaign: Campaign, totals: Totals, reach = reachOf()): MissingCoverage {
+export function missingIn(
+  campaign: FuzzSession,
+  totals: Totals,
+  reach = reachOf(),
+): MissingCoverage {
   const { coverage, faults, runs } = totals;
   return {
     missing:
@@ -58,7 +62,7 @@ export function isMissing({ missing, missingFaults }: MissingCoverage): boolean 
   return missing.length + missingFaults.length > 0;
 }
 
-function reasonOf({ profile, overrides, bug }: Campaign, runs: number): string | null {
+function reasonOf({ profile, overrides, bug }: FuzzSession, runs: number): string | null {
   const [option] = Object.keys(overrides);
   if (profile !== 'everything') return `with the profile ${profile}`;
   if (option !== undefined) return `with --${option}, which keeps runs from some of it`;

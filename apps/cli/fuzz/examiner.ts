@@ -1,11 +1,11 @@
-// What a campaign asks the implementation besides its runs: what saved scenarios come to, and what is known.
+// What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
 
 import { engineOf } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
-import type { Campaign } from './campaign.ts';
+import type { FuzzSession } from './session.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
 import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
@@ -30,7 +30,7 @@ export interface Examiner {
 /** Runs scenarios on this machine. Errors: a `UsageError` if pages cannot be written. */
 export async function localExaminer(
   { modules }: Subject,
-  tools: { campaign: Campaign; options: FuzzOptions; workers: Workers; host: Host },
+  tools: { campaign: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
 ): Promise<Examiner> {
   const { campaign, options, workers, host } = tools;
   const { known, raft } = modules;
@@ -56,6 +56,6 @@ export async function localExaminer(
 }
 
 /** The ways in which the tests of a file fail. */
-export function signaturesOf(run: SavedRun, campaign: Campaign): string[] {
+export function signaturesOf(run: SavedRun, campaign: FuzzSession): string[] {
   return failingIn(run).map(({ result }) => signatureIn(campaign, result));
 }

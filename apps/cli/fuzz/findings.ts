@@ -1,9 +1,9 @@
-// The scenarios in the folder of a campaign: runs those that were there, and saves, shrinks and shows new ones.
+// The scenarios in the folder of a fuzz session: runs those that were there, and saves, shrinks and shows new ones.
 
 import { basename } from 'node:path';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { filesOf } from './campaign.ts';
-import type { Tools } from './conduct.ts';
+import { filesOf } from './session.ts';
+import type { Tools } from './run-session.ts';
 import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
 import { failingIn, type SavedOutcome } from './saved.ts';

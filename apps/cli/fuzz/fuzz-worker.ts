@@ -1,8 +1,8 @@
-// A thread of a campaign: does its tasks on an engine that it loads once.
+// A thread of a fuzz session: does its tasks on an engine that it loads once.
 
 import { loadModules, type Modules } from '../../system/engine-loader.ts';
 import type { KnownPattern } from '../../system/known/match.ts';
-import { type Pulse, serve } from '../../system/workers/index.ts';
+import { type Heartbeat, serve } from '../../system/workers/index.ts';
 import { type Asked, doTask } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
@@ -10,7 +10,7 @@ let modules: Promise<Modules> | undefined;
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
-export default serve(async (asked: Asked, pulse: Pulse) => {
+export default serve(async (asked: Asked, pulse: Heartbeat) => {
   isStopped = () => pulse.isStopped;
   patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
   const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };

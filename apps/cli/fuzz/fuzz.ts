@@ -8,18 +8,18 @@ import { packageVersion } from '../../system/version.ts';
 import { commandName, counted, grouped, printable } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { Fleet } from '../fleet/attach.ts';
-import { type Campaign, CampaignFolder } from './campaign.ts';
-import { conduct } from './conduct.ts';
+import { type FuzzSession, FuzzSessionFolder } from './session.ts';
+import { runSession } from './run-session.ts';
 import { localExaminer } from './examiner.ts';
 import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './options.ts';
 import type { Progress } from './progress-file.ts';
-import { campaignReporter } from './reporters.ts';
+import { fuzzReporter } from './reporters.ts';
 import { loadSubject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import { isBrief } from './useful-jobs.ts';
 import { type Setup, spareWorker, THREADS } from './workers.ts';
 
-/** Runs a campaign, or goes on with one that was interrupted. */
+/** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
   typed: TypedFuzzOptions,
   host: Host,
@@ -33,11 +33,11 @@ export async function fuzzCommand(
   const { modules, tested } = subject;
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names };
   const share = shard && { ...shard, runs: options.runs };
-  const folder = new CampaignFolder(options.out, host.folder, settings, share);
+  const folder = new FuzzSessionFolder(options.out, host.folder, settings, share);
   const loaded = folder.load({ edition, fresh: options.fresh });
   const { instance = randomUUID() } = loaded;
   const before = queue === undefined ? loaded : { ...loaded, instance };
-  const campaign: Campaign = { version: packageVersion(), edition: before.edition, ...settings };
+  const campaign: FuzzSession = { version: packageVersion(), edition: before.edition, ...settings };
   const warnings = options.fresh ? [] : folder.warnings();
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   refuseFewer(before, options);
@@ -49,7 +49,7 @@ export async function fuzzCommand(
     cause: typed.cause === false ? false : undefined,
     shrink: typed.shrink === false ? false : undefined,
   });
-  const reporter = campaignReporter(options, engineOf(modules), host);
+  const reporter = fuzzReporter(options, engineOf(modules), host);
   const signal = host.interrupted;
   const workers = queue
     ? spareWorker(setup, tested, signal)
@@ -68,7 +68,7 @@ export async function fuzzCommand(
     const runner = fleet?.runner ?? new ThreadRunner({ campaign, bail }, threads);
     reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
     fleet?.greet();
-    return await conduct({ ...tools, runner, journal: folder, saveShard }, before);
+    return await runSession({ ...tools, runner, journal: folder, saveShard }, before);
   } finally {
     modules.raft?.end();
     await fleet?.close();

@@ -1,14 +1,14 @@
-// A campaign for the summary of a job: at most 15 lines of Markdown about its first bug, and a folded account.
+// A fuzz session for the summary of a job: at most 15 lines of Markdown about its first bug, and a folded account.
 
 import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { counted, grouped } from '../../../sim/view/index.ts';
 import { accountSection, alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
-import type { BugReport, CampaignReporter } from './report.ts';
+import type { BugReport, FuzzReporter } from './report.ts';
 import { failingIn } from './saved.ts';
 
 /** Markdown on the output, written at the end. */
-export function markdownReporter(_engine: unknown, { out }: Host): CampaignReporter {
+export function markdownReporter(_engine: unknown, { out }: Host): FuzzReporter {
   const bugs: BugReport[] = [];
   const failing: string[] = [];
   const nothing = (): void => undefined;

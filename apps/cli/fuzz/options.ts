@@ -18,7 +18,7 @@ import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Address } from '../../system/queue/address.ts';
 import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
-import type { CampaignReporterName } from '../run/options.ts';
+import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from '../shards/share.ts';
 import type { Range } from './summary.ts';
@@ -35,7 +35,7 @@ export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, Eng
   readonly html?: string | undefined;
   readonly coverage?: boolean | undefined;
   readonly json?: boolean | undefined;
-  readonly reporter?: CampaignReporterName | undefined;
+  readonly reporter?: FuzzReporterName | undefined;
   /** False for `--no-shrink`. */
   readonly shrink?: boolean | undefined;
   readonly shrinkRuns?: number | undefined;
@@ -52,17 +52,17 @@ type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined }
 
 /** The options, with values for those that were left out. */
 export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
-  /** Whether `seed` was drawn for this campaign. */
+  /** Whether `seed` was drawn for this fuzz session. */
   readonly isDrawn: boolean;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
-  /** Infinity if only time ends the campaign. */
+  /** Infinity if only time ends the fuzz session. */
   readonly runs: number;
   readonly shard: Shard | undefined;
   readonly queue: Address | undefined;
   /** The runs that this command counts: all, or those of its shard. */
   readonly range: Range;
-  /** Milliseconds for the runs. Infinity if only their number ends the campaign. */
+  /** Milliseconds for the runs. Infinity if only their number ends the fuzz session. */
   readonly timeMs: number;
   readonly jobs: number;
 }

@@ -1,4 +1,4 @@
-// The file in which a campaign keeps its progress. Format 1, of version 0.5.0, is a bare `Progress`. Format 2 adds the
+// The file in which a fuzz session keeps its progress. Format 1, of version 0.5.0, is a bare `Progress`. Format 2 adds the
 // format, the version, the edition and a checksum.
 
 import { createHash } from 'node:crypto';
@@ -14,7 +14,7 @@ export interface DifferentRun {
   readonly difference: Difference;
 }
 
-/** How far a campaign is. */
+/** How far a fuzz session is. */
 export interface Progress {
   /** The edition in which it began. */
   readonly edition: EditionName;
@@ -23,7 +23,7 @@ export interface Progress {
   readonly different: readonly DifferentRun[];
   /** Milliseconds that were spent on them. */
   readonly elapsedMs: number;
-  /** Scenarios that were in the folder before the campaign began. */
+  /** Scenarios that were in the folder before the fuzz session began. */
   readonly earlier: readonly string[];
   /** Drawn when it first uses a queue, so that it finds its own jobs again, and never those of another start. */
   readonly instance?: string;

@@ -32,7 +32,7 @@ import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
-import { openTicket } from '../ticket.ts';
+import { openTicket } from '../replay-id.ts';
 import { savedRun } from './saved-run.ts';
 import { statementsIn } from './tasks.ts';
 

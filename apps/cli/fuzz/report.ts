@@ -1,4 +1,4 @@
-// What a campaign reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
+// What a fuzz session reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
 // bugs, the coverage, and the end. As text for people, or as JSON lines for programs.
 
 import { basename, dirname } from 'node:path';
@@ -27,7 +27,7 @@ import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
 import { shardText } from '../shards/share.ts';
-import type { Campaign } from './campaign.ts';
+import type { FuzzSession } from './session.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from './options.ts';
@@ -35,14 +35,14 @@ import type { DifferentRun } from './progress-file.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import { type FailedRun, hashText, heldIn, type Totals } from './totals.ts';
 
-/** How a campaign begins. */
-export interface CampaignHead extends FuzzOptions {
-  readonly campaign: Campaign;
+/** How a fuzz session begins. */
+export interface FuzzSessionHead extends FuzzOptions {
+  readonly campaign: FuzzSession;
   /** Runs that were made before an interruption. */
   readonly resumed: number;
   /** Why it does not continue a similar campaign. */
   readonly warnings: readonly string[];
-  /** For `merge`: how many shards the campaign has. */
+  /** For `merge`: how many shards the fuzz session has. */
   readonly merged?: number;
 }
 
@@ -62,9 +62,9 @@ export interface BugReport {
   readonly outcome: SavedOutcome | null;
 }
 
-/** How a campaign ended. */
-export interface CampaignSummary extends Account {
-  readonly campaign: Campaign;
+/** How a fuzz session ended. */
+export interface FuzzSessionSummary extends Account {
+  readonly campaign: FuzzSession;
   /** The command that goes on with it. */
   readonly command: string;
   readonly totals: Totals;
@@ -81,9 +81,9 @@ export interface CampaignSummary extends Account {
   readonly shardFile?: string | undefined;
 }
 
-/** Writes a campaign down. */
-export interface CampaignReporter {
-  begin(head: CampaignHead): void;
+/** Writes a fuzz session down. */
+export interface FuzzReporter {
+  begin(head: FuzzSessionHead): void;
   saved(file: string, run: SavedRun): void;
   /** The first run that fails in some way. */
   failed(run: FailedRun): void;
@@ -93,11 +93,11 @@ export interface CampaignReporter {
   shrinking(count: number): void;
   bug(report: BugReport): void;
   coverage(totals: Totals, uncovered: MissingCoverage): void;
-  end(summary: CampaignSummary): void;
+  end(summary: FuzzSessionSummary): void;
 }
 
 /** JSON lines for programs. */
-export function jsonReporter(engine: Engine, { out }: Host): CampaignReporter {
+export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = reporterOn(out, 'json', engine);
   return {
@@ -172,7 +172,7 @@ function withoutPlan({ plan: _plan, ...rest }: FailedRun): object {
 }
 
 /** Text for people. */
-export function textReporter(engine: Engine, { out }: Host): CampaignReporter {
+export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
   const style = paintFor(out);
   const tests = reporterOn(out, 'text', engine);
   const width = lineWidth(out);
@@ -283,7 +283,7 @@ function stateOf(outcomes: readonly SavedOutcome[]): string | null {
   return null;
 }
 
-function summaryLine(summary: CampaignSummary, style: Style): string {
+function summaryLine(summary: FuzzSessionSummary, style: Style): string {
   const { totals, bugs, savedFailing, different, interrupted, campaign, milliseconds } = summary;
   const { runs, failed, skipped, accepted, continued, ticks } = totals;
   const held = `${grouped(heldIn(totals))} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
@@ -305,18 +305,18 @@ function summaryLine(summary: CampaignSummary, style: Style): string {
 }
 
 /** Says what is tested, if it is not what ships. */
-function whatIsTested({ bug, implementation }: Campaign): string {
+function whatIsTested({ bug, implementation }: FuzzSession): string {
   if (implementation !== undefined) return ` of ${printable(implementation)}`;
   return bug === null ? '' : ` with the bug ${printable(basename(bug))}`;
 }
 
 /** Where the runs are made. */
-function placeText({ jobs, merged, queue }: CampaignHead): string {
+function placeText({ jobs, merged, queue }: FuzzSessionHead): string {
   if (queue !== undefined) return `on the workers of ${queue.shown}`;
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
 }
 
-function budgetText({ runs, timeMs, shard, range }: CampaignHead): string {
+function budgetText({ runs, timeMs, shard, range }: FuzzSessionHead): string {
   if (shard !== undefined)
     return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, 'random run')}`;
   const time = timeMs === Infinity ? null : counted(timeMs / 1_000, 'second');

@@ -1,24 +1,24 @@
-// The reporter of a campaign that the options ask for.
+// The reporter of a fuzz session that the options ask for.
 
 import type { Engine } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { annotate, annotator } from '../report/annotations.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from './options.ts';
-import { type CampaignReporter, jsonReporter, textReporter } from './report.ts';
+import { type FuzzReporter, jsonReporter, textReporter } from './report.ts';
 
 const REPORTERS = { text: textReporter, json: jsonReporter, markdown: markdownReporter };
 
-export function campaignReporter(
+export function fuzzReporter(
   { json, reporter = json ? 'json' : 'text' }: FuzzOptions,
   engine: Engine,
   host: Host,
-): CampaignReporter {
+): FuzzReporter {
   return annotated(REPORTERS[reporter](engine, host), host);
 }
 
 /** Also writes the annotations of a job on GitHub. */
-function annotated(reporter: CampaignReporter, host: Host): CampaignReporter {
+function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
   const tests = annotator(host);
   return {
     ...reporter,

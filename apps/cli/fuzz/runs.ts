@@ -1,4 +1,4 @@
-// Hands out the runs of a campaign in ranges. They come back in any order, but are counted in the order of their
+// Hands out the runs of a fuzz session in ranges. They come back in any order, but are counted in the order of their
 // numbers. So the progress is always that of runs 0 to N, and an interruption loses only what was under way.
 
 import { isLast, type Range, type Summary } from './summary.ts';
@@ -8,7 +8,7 @@ import type { Totals } from './totals.ts';
 /** Milliseconds between two looks at the time limit, for a runner that may not answer for long. */
 const LOOK_MS = 100;
 
-/** Where the runs of a campaign are made: on threads, in shards, or by the workers of a queue. */
+/** Where the runs of a fuzz session are made: on threads, in shards, or by the workers of a queue. */
 export interface Runner {
   /** How many ranges may be under way now. */
   readonly width: number;
@@ -18,7 +18,7 @@ export interface Runner {
   make(range: Range): Promise<Summary | null>;
   /** The smallest scenario for the plan of run `index`; null if there is none. */
   shrink(order: ShrinkOrder, index: number): Promise<string | null>;
-  /** Ends all that is under way, because the campaign cannot go on. */
+  /** Ends all that is under way, because the fuzz session cannot go on. */
   stop(): void;
   /** Takes back the ranges that are under way. Without it, they are waited for. */
   withdraw?(): void;

@@ -72,7 +72,7 @@ function unreadable(
   return { kind: 'unreadable', problem: `${problem}; ${hint}` };
 }
 
-/** A thread runs the test, so that one that hangs inside a tick does not stop the campaign. Null: interrupted. */
+/** A thread runs the test, so that one that hangs inside a tick does not stop the fuzz session. Null: interrupted. */
 async function resultOf(
   test: TestCase,
   index: number,

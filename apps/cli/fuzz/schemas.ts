@@ -6,7 +6,7 @@ import { TypeCompiler } from '@sinclair/typebox/compiler';
 import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../../dsl/index.ts';
 import { NUMBER_OVERRIDES } from '../../../fuzz/index.ts';
 import { Coverage, EDITION_NAMES } from '../../../sim/index.ts';
-import { ticketIn } from './campaign.ts';
+import { ticketIn } from './session.ts';
 import { isLast, type Range, type Search, type Summary } from './summary.ts';
 import { heldIn } from './totals.ts';
 
@@ -30,7 +30,7 @@ const Version = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
 
 export const IdentitySchema = closed({ version: Version, name: Text, checksum: Checksum });
 
-export const CampaignSchema = closed({
+export const FuzzSessionSchema = closed({
   version: Version,
   edition: oneOf(EDITION_NAMES),
   seed: Type.String({ pattern: '^[\\w.-]{1,50}$' }),

@@ -3,7 +3,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';
 import { isSpecific } from '../../system/known/match.ts';
-import type { Campaign } from './campaign.ts';
+import type { FuzzSession } from './session.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {
@@ -12,7 +12,7 @@ export function brokenBy({ failure, verdict }: TestResult): string {
 }
 
 /** With a list of known findings, failures are told apart as the list does it, so that each group is one case. */
-export function signatureIn({ known }: Campaign, result: TestResult): string {
+export function signatureIn({ known }: FuzzSession, result: TestResult): string {
   const { finding, message = result.verdict } = result.failure ?? {};
   if (known !== undefined && finding !== undefined && isSpecific(finding))
     return findingName(finding);

@@ -1,4 +1,4 @@
-// What a campaign tests: the implementation that ships, a planted bug or an adapter, with a list of known findings.
+// What a fuzz session tests: the implementation that ships, a planted bug or an adapter, with a list of known findings.
 
 import { basename, resolve } from 'node:path';
 import { nameOf } from '../../../sim/index.ts';
@@ -8,7 +8,7 @@ import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, testedIn } from '../../../sim/view/index.ts';
-import type { Campaign } from './campaign.ts';
+import type { FuzzSession } from './session.ts';
 import { checksumOf } from './progress-file.ts';
 import type { Setup } from './workers.ts';
 
@@ -16,8 +16,8 @@ export interface Subject {
   readonly modules: Modules;
   /** For threads. */
   readonly tested: EngineOptions;
-  /** Its part of a campaign. */
-  readonly names: Pick<Campaign, 'bug' | 'implementation' | 'known'>;
+  /** Its part of a fuzz session. */
+  readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
 }
 
 /** Errors: a `UsageError` if the adapter, the bug or the list does not work. */
@@ -70,7 +70,7 @@ export function identityText({ version, name, checksum }: Identity): string {
   return `${name} (${checksum}) with Whitewater ${version}`;
 }
 
-/** A campaign for other machines, on which the folder of a bug has another path. */
-export function portable(campaign: Campaign): Campaign {
+/** A fuzz session for other machines, on which the folder of a bug has another path. */
+export function portable(campaign: FuzzSession): FuzzSession {
   return { ...campaign, bug: campaign.bug === null ? null : basename(campaign.bug) };
 }

@@ -1,8 +1,8 @@
 // What a range of runs came to. Threads, shards and workers on a queue all make summaries with `summaryOf`, and all
-// are added up with `joined`, so a campaign has the same result wherever its runs are made.
+// are added up with `joined`, so a fuzz session has the same result wherever its runs are made.
 
 import type { Answered } from '../../system/workers/index.ts';
-import { type Campaign, specOf, ticketIn } from './campaign.ts';
+import { type FuzzSession, specOf, ticketIn } from './session.ts';
 import type { DifferentRun } from './progress-file.ts';
 import { bugOf } from './tasks.ts';
 import { digestOf, NOTHING, sumOf, type Totals } from './totals.ts';
@@ -13,9 +13,9 @@ export interface Range {
   readonly to: number;
 }
 
-/** The runs of a campaign, and whether the first that fails ends it. */
+/** The runs of a fuzz session, and whether the first that fails ends it. */
 export interface Search {
-  readonly campaign: Campaign;
+  readonly campaign: FuzzSession;
   readonly bail: boolean;
 }
 
@@ -72,7 +72,7 @@ export function reasonOf(answered: Lost): string {
   return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;
 }
 
-function lostRun(campaign: Campaign, index: number, answered: Lost): Totals {
+function lostRun(campaign: FuzzSession, index: number, answered: Lost): Totals {
   const reason = reasonOf(answered);
   const hash = '-'.repeat(16);
   const bug = bugOf({

@@ -1,13 +1,13 @@
-// What the threads of a campaign do: make runs, run tests of saved scenarios, and shrink plans.
+// What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { type KnownPattern, matchOf } from '../../system/known/match.ts';
-import type { Pulse } from '../../system/workers/index.ts';
+import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps } from '../report/account.ts';
-import { type Campaign, specOf, ticketIn } from './campaign.ts';
+import { type FuzzSession, specOf, ticketIn } from './session.ts';
 import { brokenBy, signatureIn } from './signature.ts';
 import type { Range, Search } from './summary.ts';
 import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
@@ -50,7 +50,7 @@ export const TASKS = { batch, repeat, trace, test, shrink };
 const SLICE_TICKS = 2_000;
 const SLICE_CANDIDATES = 20;
 
-function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null {
+function batch(modules: Modules, order: BatchOrder, pulse: Heartbeat): Batch | null {
   const { campaign, from, to, bail } = order;
   // A worker on a queue lives long, and its adapter may be built anew.
   const name = modules.raft && nameOf(modules.raft.about);
@@ -74,7 +74,7 @@ function batch(modules: Modules, order: BatchOrder, pulse: Pulse): Batch | null 
 }
 
 /** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
-function repeat(modules: Modules, order: BatchOrder, pulse: Pulse): readonly string[] | null {
+function repeat(modules: Modules, order: BatchOrder, pulse: Heartbeat): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
     const run = trace(modules, { campaign: order.campaign, index }, pulse);
@@ -86,8 +86,8 @@ function repeat(modules: Modules, order: BatchOrder, pulse: Pulse): readonly str
 
 function trace(
   modules: Modules,
-  { campaign, index }: { readonly campaign: Campaign; readonly index: number },
-  pulse: Pulse,
+  { campaign, index }: { readonly campaign: FuzzSession; readonly index: number },
+  pulse: Heartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
   const options = { coverage: campaign.coverage, trace: true, raft: modules.raft };
   const run = new modules.RandomRun(specOf(campaign, index), options);
@@ -97,7 +97,11 @@ function trace(
 }
 
 /** Runs a test as the command `run` does. */
-async function test(modules: Modules, order: TestOrder, pulse: Pulse): Promise<TestResult | null> {
+async function test(
+  modules: Modules,
+  order: TestOrder,
+  pulse: Heartbeat,
+): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
   const engine = engineOf(modules);
   const files = { read: (name: string) => sources.get(name) };
@@ -118,7 +122,7 @@ async function test(modules: Modules, order: TestOrder, pulse: Pulse): Promise<T
 }
 
 /** The smallest scenario that fails in the same way. */
-function shrink(modules: Modules, { text, runs }: ShrinkOrder, pulse: Pulse): string | null {
+function shrink(modules: Modules, { text, runs }: ShrinkOrder, pulse: Heartbeat): string | null {
   const shrinker = new modules.Shrinker(modules, text, { budgetRuns: runs, raft: modules.raft });
   do {
     pulse.beat();
@@ -128,7 +132,7 @@ function shrink(modules: Modules, { text, runs }: ShrinkOrder, pulse: Pulse): st
 }
 
 /** Runs to the end. False when it was stopped before. */
-function finish(run: RunningTest, pulse: Pulse): boolean {
+function finish(run: RunningTest, pulse: Heartbeat): boolean {
   do {
     pulse.beat();
     if (pulse.isStopped) return false;
@@ -140,7 +144,7 @@ function finish(run: RunningTest, pulse: Pulse): boolean {
 type RandomRun = InstanceType<Modules['RandomRun']>;
 
 function totalsOf(
-  campaign: Campaign,
+  campaign: FuzzSession,
   index: number,
   run: RandomRun,
   patterns: readonly KnownPattern[] = [],
@@ -171,7 +175,7 @@ export function bugOf(run: FailedRun): Totals['bugs'][number] {
   return { signature: run.signature, runs: 1, first, smallest: run };
 }
 
-function failedRun(campaign: Campaign, index: number, run: RandomRun): FailedRun {
+function failedRun(campaign: FuzzSession, index: number, run: RandomRun): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = brokenBy(result);

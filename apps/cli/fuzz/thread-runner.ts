@@ -1,9 +1,9 @@
-// Makes runs and shrinks plans on the threads of this machine: for a whole campaign, for a shard, or for a queue.
+// Makes runs and shrinks plans on the threads of this machine: for a whole fuzz session, for a shard, or for a queue.
 
 import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
 import { describeDifference } from '../run/determinism.ts';
-import { specOf } from './campaign.ts';
+import { specOf } from './session.ts';
 import type { Runner } from './runs.ts';
 import { type Range, reasonOf, type Search, type Summary, summaryOf } from './summary.ts';
 import type { Batch, ShrinkOrder } from './tasks.ts';

@@ -1,4 +1,4 @@
-// What runs come to, and how that adds up. Adding does not depend on how the runs were grouped, so a campaign has the
+// What runs come to, and how that adds up. Adding does not depend on how the runs were grouped, so a fuzz session has the
 // same result on one thread and on many.
 
 import { RANDOM_FAULTS, type RandomFault, type Verdict } from '../../../dsl/index.ts';

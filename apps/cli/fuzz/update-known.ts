@@ -14,7 +14,7 @@ export function updateKnown(
   let areAllKnown = !failures.includes(null);
   let goesFurther = false;
   for (const { test, result, sources } of failures.filter((one) => one !== null)) {
-    // The folder of a campaign is seldom kept, so the list gets a copy of what a campaign can have saved.
+    // The folder of a fuzz session is seldom kept, so the list gets a copy of what a fuzz session can have saved.
     const text = sources.size === 1 && test.index === 0 ? sources.get(test.file) : undefined;
     const { level, after } = result.failure ?? {};
     if (known.add(test, result, text)) goesFurther ||= level !== 'harm' || after !== undefined;

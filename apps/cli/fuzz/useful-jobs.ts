@@ -1,4 +1,4 @@
-// How many threads make a campaign faster. V8 compiles the simulator for each thread anew, in the
+// How many threads make a fuzz session faster. V8 compiles the simulator for each thread anew, in the
 // background, and that takes as long as some 1,500 runs. If all cores make runs, it delays them.
 
 import { availableParallelism } from 'node:os';
@@ -18,7 +18,7 @@ export function usefulJobs(work: Work, cores = availableParallelism()): number {
   return Math.min(jobs, Math.max(1, cores >> 1, payingThreads(work)));
 }
 
-/** Whether a campaign is so short that V8 should spend less on compiling. */
+/** Whether a fuzz session is so short that V8 should spend less on compiling. */
 export function isBrief(work: Work): boolean {
   return payingThreads(work) <= 1;
 }

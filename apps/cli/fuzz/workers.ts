@@ -1,10 +1,10 @@
-// The threads of a campaign. Tests bring their own workers, which need no threads.
+// The threads of a fuzz session. Tests bring their own workers, which need no threads.
 
 import { type EngineOptions, loadModules, type Modules } from '../../system/engine-loader.ts';
 import {
   type Answered,
   PATIENCE_MS,
-  type Pulse,
+  type Heartbeat,
   WorkerPool,
   workerFile,
 } from '../../system/workers/index.ts';
@@ -32,7 +32,7 @@ export interface Workers {
   close(): Promise<void>;
 }
 
-/** How a campaign gets the engine under test, and workers that use it. */
+/** How a fuzz session gets the engine under test, and workers that use it. */
 export interface Setup {
   loadModules(tested: EngineOptions, folder: string): Promise<Modules>;
   /** The workers stop when the signal comes. `isBrief`: they have little to do. */
@@ -81,8 +81,8 @@ export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSi
 }
 
 /** Does a task on the thread that calls. */
-export function doTask(modules: Modules, { task, order }: Asked, pulse: Pulse): unknown {
+export function doTask(modules: Modules, { task, order }: Asked, pulse: Heartbeat): unknown {
   // `Workers.ask` makes sure that task and order belong together.
-  const work = TASKS[task] as (modules: Modules, order: unknown, pulse: Pulse) => unknown;
+  const work = TASKS[task] as (modules: Modules, order: unknown, pulse: Heartbeat) => unknown;
   return work(modules, order, pulse);
 }

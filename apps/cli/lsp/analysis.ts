@@ -15,7 +15,7 @@ import { createRandomPort } from '../../../fuzz/index.ts';
 import { portFor } from '../../system/files/port.ts';
 import { brokenSeal } from '../run/seal.ts';
 import type { Job, Reading } from './messages.ts';
-import type { Sheet } from './sheet.ts';
+import type { FileDiagnostics } from './diagnostics.ts';
 
 /** Steps for one test, and for all tests of a file. See `runLive`. */
 const TEST_STEPS = 100_000;
@@ -27,7 +27,7 @@ const CAUSES_MAX = 5;
 type Step = Reading | 'show' | undefined;
 
 /** Fills the sheet. Runs use the core and nothing else, so no text can start a program. */
-export function* analyse(job: Job, sheet: Sheet): Generator<Step, void, void> {
+export function* analyse(job: Job, sheet: FileDiagnostics): Generator<Step, void, void> {
   const { text } = job;
   const { path } = sheet;
   const files = filesFor(job);

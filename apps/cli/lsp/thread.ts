@@ -3,7 +3,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import { analyse } from './analysis.ts';
 import type { Job, Report } from './messages.ts';
-import { Sheet } from './sheet.ts';
+import { FileDiagnostics } from './diagnostics.ts';
 
 /** A long job shows what it has after so many milliseconds, and then again and again. */
 const FIRST_REPORT_MS = 80;
@@ -12,7 +12,7 @@ const NEXT_REPORT_MS = 1_000;
 export function takeJobs(port: MessagePort, cancelled: Int32Array): void {
   const send = (report: Report): void => port.postMessage(report);
   port.on('message', (job: Job) => {
-    const sheet = new Sheet(job);
+    const sheet = new FileDiagnostics(job);
     let due = performance.now() + FIRST_REPORT_MS;
     for (const step of analyse(job, sheet)) {
       if (Atomics.load(cancelled, 0) !== 0) return send({ isDone: true });

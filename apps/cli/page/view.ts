@@ -29,7 +29,7 @@ import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { finishReruns } from '../run/strict.ts';
-import { looksLikeTicket, openTicket } from '../ticket.ts';
+import { looksLikeTicket, openTicket } from '../replay-id.ts';
 
 /** Options as they come from the command line. */
 export interface ViewOptions extends Tested {

@@ -7,8 +7,8 @@ export const REPORTERS = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
 export type ReporterName = (typeof REPORTERS)[number];
 
 /** Formats in which `fuzz` reports. */
-export const CAMPAIGN_REPORTERS = ['text', 'json', 'markdown'] as const;
-export type CampaignReporterName = (typeof CAMPAIGN_REPORTERS)[number];
+export const FUZZ_REPORTERS = ['text', 'json', 'markdown'] as const;
+export type FuzzReporterName = (typeof FUZZ_REPORTERS)[number];
 
 /** Forms in which people see a trace. */
 export const TRACE_FORMS = ['columns', 'lines'] as const;

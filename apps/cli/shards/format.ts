@@ -6,11 +6,11 @@ import { SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { packageVersion } from '../../system/version.ts';
-import type { Ending } from '../fuzz/conduct.ts';
+import type { Ending } from '../fuzz/run-session.ts';
 import type { Reach } from '../fuzz/coverage.ts';
 import { checksumOf, sorted } from '../fuzz/progress-file.ts';
 import {
-  CampaignSchema,
+  FuzzSessionSchema,
   checker,
   closed,
   contradictionIn,
@@ -27,7 +27,7 @@ import { rangeOf, SHARDS_MAX } from './share.ts';
 
 const FORMAT = { format: 'whitewater shard', version: 1 } as const;
 
-/** What all shards of a campaign have in common. */
+/** What all shards of a fuzz session have in common. */
 export interface Whole extends Search {
   readonly identity: Identity;
   readonly runs: number;
@@ -48,7 +48,7 @@ const ShardNumber = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
 const problemIn = checker(
   closed({
     whole: closed({
-      ...{ campaign: CampaignSchema, bail: Type.Boolean(), identity: IdentitySchema },
+      ...{ campaign: FuzzSessionSchema, bail: Type.Boolean(), identity: IdentitySchema },
       ...{ runs: Count, shards: ShardNumber, shrinkRuns: Count },
     }),
     index: ShardNumber,

@@ -1,4 +1,4 @@
-// Reads the shards for `merge`, and makes sure that they are all of one campaign, each once.
+// Reads the shards for `merge`, and makes sure that they are all of one fuzz session, each once.
 
 import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
@@ -25,7 +25,7 @@ export interface Gathered {
   readonly warnings: readonly string[];
 }
 
-/** Errors: a `UsageError` if a shard is missing, damaged, or of another campaign. */
+/** Errors: a `UsageError` if a shard is missing, damaged, or of another fuzz session. */
 export async function gatherShards(paths: readonly string[], host: Host): Promise<Gathered> {
   const found = await findShards(paths, host.folder);
   const all = found.finished.map(({ path, shown }): Read => {
@@ -39,7 +39,7 @@ export async function gatherShards(paths: readonly string[], host: Host): Promis
   const byIndex = new Map<number, Read>();
   const warnings = [...found.problems];
   for (const shard of all) {
-    refuseOtherCampaign(first, shard);
+    refuseOtherSession(first, shard);
     const same = byIndex.get(shard.index);
     if (same === undefined) byIndex.set(shard.index, shard);
     else warnings.push(repetition(same, shard));
@@ -56,7 +56,7 @@ export async function gatherShards(paths: readonly string[], host: Host): Promis
   return { whole, shards, all, warnings };
 }
 
-/** The options of `fuzz` that made a campaign, except those that name programs and files. */
+/** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
 export function optionsOf({ campaign, runs, bail, shrinkRuns }: Whole) {
   const { profile, seed, overrides, edition, coverage, audit } = campaign;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
@@ -79,7 +79,7 @@ export function placeholdersOf({ campaign: { implementation, bug, known } }: Who
   };
 }
 
-function refuseOtherCampaign(first: Read, other: Read): void {
+function refuseOtherSession(first: Read, other: Read): void {
   const [ours, theirs] = [first, other].map(({ whole }) => factsOf(whole));
   const name = [...ours.keys(), ...theirs.keys()].find((key) => ours.get(key) !== theirs.get(key));
   if (name === undefined) return;

@@ -1,16 +1,16 @@
-// `whitewater merge`: conducts a campaign whose runs and shrinking the shards have done already.
+// `whitewater merge`: conducts a fuzz session whose runs and shrinking the shards have done already.
 
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
-import { CampaignFolder, filesOf } from '../fuzz/campaign.ts';
-import { conduct } from '../fuzz/conduct.ts';
+import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
+import { runSession } from '../fuzz/run-session.ts';
 import { type Examiner, localExaminer } from '../fuzz/examiner.ts';
 import type { Small } from '../fuzz/findings.ts';
 import { readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
-import { campaignReporter } from '../fuzz/reporters.ts';
+import { fuzzReporter } from '../fuzz/reporters.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
 import { type Setup, spareWorker, THREADS } from '../fuzz/workers.ts';
@@ -39,14 +39,14 @@ export async function mergeCommand(
     ...(lacking !== null && placeholdersOf(whole)),
   });
   const campaign = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
-  const folder = new CampaignFolder(options.out, host.folder, campaign);
+  const folder = new FuzzSessionFolder(options.out, host.folder, campaign);
   const start = folder.load({ edition, fresh: true });
   // Shards, or an earlier merge of them, may have written to the same folder.
   const own = all
     .flatMap(({ summary }) => summary.totals.bugs)
     .flatMap(({ smallest }) => Object.values(filesOf(smallest, campaign)));
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
-  const reporter = campaignReporter(options, engineOf(subject.modules), host);
+  const reporter = fuzzReporter(options, engineOf(subject.modules), host);
   const workers = spareWorker(setup, subject.tested, host.interrupted);
   try {
     const examiner =
@@ -59,7 +59,7 @@ export async function mergeCommand(
     });
     const tools = { campaign, options, host, folder, reporter, examiner, command };
     reporter.begin({ campaign, ...options, resumed: 0, warnings, merged: whole.shards });
-    return await conduct(
+    return await runSession(
       { ...tools, runner: shardRunner(gathered), journal: NOTHING_KEPT },
       before,
     );
@@ -70,7 +70,7 @@ export async function mergeCommand(
 }
 
 /**
- * The options that it would take to run the scenarios of the campaign; null if they were given. Errors: a `UsageError`
+ * The options that it would take to run the scenarios of the fuzz session; null if they were given. Errors: a `UsageError`
  * if others were given, or if another option needs them.
  */
 async function lackingFor(

@@ -2,7 +2,7 @@
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { SHARD_ENDING } from '../../system/shards/find.ts';
-import type { Ending, Tools } from '../fuzz/conduct.ts';
+import type { Ending, Tools } from '../fuzz/run-session.ts';
 import { identityOf, portable, type Subject } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
 import type { Shard } from './share.ts';

@@ -1,4 +1,4 @@
-// `--shard 2/8`: which runs of a campaign are a shard's.
+// `--shard 2/8`: which runs of a fuzz session are a shard's.
 
 import { UsageError } from '../../system/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';

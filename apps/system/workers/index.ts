@@ -3,4 +3,4 @@
 
 export { type Answered, PATIENCE_MS, WorkerPool, workerFile } from './pool.ts';
 export { ProcessPool } from './processes.ts';
-export { Pulse, serve } from './pulse.ts';
+export { Heartbeat, serve } from './heartbeat.ts';

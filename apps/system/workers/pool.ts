@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
-import { type Envelope, Pulse } from './pulse.ts';
+import { type Envelope, Heartbeat } from './heartbeat.ts';
 import { BRIEF_V8_FLAGS, V8_FLAGS } from './v8-flags.ts';
 
 /** What a pool is made of. */
@@ -43,7 +43,7 @@ export class WorkerPool<Order, Answer> {
   private readonly threads: Piscina<Envelope<Order>, Answer>;
   private readonly patienceMs: number;
   private readonly growthMax: number;
-  private readonly working = new Set<Pulse>();
+  private readonly working = new Set<Heartbeat>();
 
   constructor(options: PoolOptions) {
     const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX, isBrief } = options;
@@ -62,11 +62,11 @@ export class WorkerPool<Order, Answer> {
 
   /** Has an order carried out by the next thread that is free. Never rejects. */
   async run(order: Order, patienceMs = this.patienceMs): Promise<Answered<Answer>> {
-    const pulse = new Pulse();
+    const pulse = new Heartbeat();
     const first = await this.attempt(order, patienceMs, pulse);
     if (first !== 'grown') return first;
     // Memory is the process's: it may have been another thread that took it.
-    const again = new Pulse();
+    const again = new Heartbeat();
     if (pulse.isStopped) again.stop();
     const second = await this.attempt(order, patienceMs, again);
     if (second !== 'grown') return second;
@@ -76,7 +76,7 @@ export class WorkerPool<Order, Answer> {
   private async attempt(
     order: Order,
     patienceMs: number,
-    pulse: Pulse,
+    pulse: Heartbeat,
   ): Promise<Answered<Answer> | 'grown'> {
     const ending = new AbortController();
     let why: 'stuck' | 'grown' | null = null;
@@ -112,7 +112,7 @@ export class WorkerPool<Order, Answer> {
 
 /** Gives up on a thread that gives no beat for so long, or while the process grows by more than so many bytes. */
 function watch(
-  pulse: Pulse,
+  pulse: Heartbeat,
   patienceMs: number,
   growthMax: number,
   giveUp: (reason: 'stuck' | 'grown') => void,

@@ -9,7 +9,7 @@ import { globSync } from 'tinyglobby';
 import { archiveOf } from '../../system/page/archive.ts';
 import { stampOf } from '../../system/page/stamp.ts';
 import { licencesOf } from '../../../tools/build/index.ts';
-import { MUSEUM } from '../content/index.ts';
+import { GALLERY } from '../content/index.ts';
 import { bundleExhibit, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
 import { installLibraries } from './libraries.ts';
 import { playgroundHtml, viewerHtml } from './shell.ts';
@@ -36,10 +36,10 @@ async function main(goal = 'playground'): Promise<void> {
   if (goal === 'libraries') return;
 
   const { version, homepage = '' } = JSON.parse(read('package.json')) as Record<string, string>;
-  const bugs = MUSEUM.map(({ bug }) => bug);
+  const bugs = GALLERY.map(({ bug }) => bug);
   const scenarios = find(
     '{scenarios,apps/web/content}/**/*.raft',
-    ...MUSEUM.map(({ path }) => path),
+    ...GALLERY.map(({ path }) => path),
   );
   const script = await bundlePage({ version, homepage, scenarios, bugs });
   const style = await bundleStyle();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { globSync } from 'tinyglobby';
-import { MUSEUM, STORIES } from '../content/index.ts';
+import { GALLERY, STORIES } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { ROOT, settled } from './browser.ts';
 import {
@@ -68,7 +68,7 @@ check(
 );
 
 check('every exhibit fails with its bug, and passes without', async (page) => {
-  for (const { bug, title, url } of MUSEUM) {
+  for (const { bug, title, url } of GALLERY) {
     await visit(page, `#bug=${bug}`);
     await sees(page, '.exhibit', title);
     await sees(page, '.versions', /✓ without the bug.*✕ with the bug/);

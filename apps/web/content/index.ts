@@ -1,4 +1,4 @@
 // What the playground offers to open. Only data, so importing it does not load the simulator.
 
-export { MUSEUM } from './museum.ts';
+export { GALLERY } from './gallery.ts';
 export { STORIES } from './stories.ts';

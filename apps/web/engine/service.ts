@@ -16,7 +16,7 @@ import type { Exploration } from '../../../sim/explore/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
 import { printable, replayLine, replayOf } from '../../../sim/view/index.ts';
-import { MUSEUM } from '../content/index.ts';
+import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
 import { readTrace, type Scenario, unpackRun } from '../data/index.ts';
@@ -148,7 +148,7 @@ function firstMembersOf(scenario: Scenario, nodes: number): Configuration | null
 function optionsFor({ file }: TestCase): RunOptions {
   return {
     random: createRandomPort(),
-    ignoreExpectedViolation: MUSEUM.some(({ path }) => path === file),
+    ignoreExpectedViolation: GALLERY.some(({ path }) => path === file),
   };
 }
 

@@ -1,7 +1,7 @@
 // Links and files: what the page opens, and how its state becomes a link again.
 
 import { effect, signal } from '@preact/signals';
-import { MUSEUM, STORIES } from '../content/index.ts';
+import { GALLERY, STORIES } from '../content/index.ts';
 import { decodeLink, decoderFor, encodeLink, type Link, type Scenario } from '../data/index.ts';
 import { carriedText, loadScenario, VERSION } from '../host.ts';
 import { momentOf } from '../model/queries.ts';
@@ -70,7 +70,7 @@ async function openFragment(fragment: string): Promise<void> {
 
 async function openLink(link: Link): Promise<void> {
   const mine = (visits += 1);
-  const exhibit = MUSEUM.find(({ bug }) => bug === link.bug);
+  const exhibit = GALLERY.find(({ bug }) => bug === link.bug);
   const story = STORIES.find(({ id }) => id === link.story);
   if (link.bug !== exhibit?.bug)
     notify('The museum does not have the bug in this link, so the correct engine runs.');

@@ -15,7 +15,7 @@ import { Dialogs } from './dialogs.tsx';
 import { Events } from './events.tsx';
 import { Header } from './header.tsx';
 import { Menu } from './menu.tsx';
-import { River } from './river/river.tsx';
+import { TimelineView } from './timeline/timeline.tsx';
 import { ScenarioPanel } from './scenario.tsx';
 import { Stage } from './stage.tsx';
 import { StatePanel } from './state-panel.tsx';
@@ -55,7 +55,7 @@ export function App() {
         <Stage />
         <section class="time" aria-label="Time">
           <Controls />
-          <River />
+          <TimelineView />
         </section>
         <div class="inspector">
           <Why />

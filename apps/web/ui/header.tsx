@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted, printable } from '../../../sim/view/index.ts';
-import { MUSEUM, STORIES } from '../content/index.ts';
+import { GALLERY, STORIES } from '../content/index.ts';
 import { shareText } from '../data/index.ts';
 import { HOMEPAGE, SHIPPED, VERSION } from '../host.ts';
 import { fragmentOfMoment, isViewer, openFile, visit, visitBlank } from '../state/address.ts';
@@ -78,7 +78,7 @@ const SHELVES = [
   },
   {
     name: 'Museum of real bugs',
-    items: MUSEUM.map(({ bug, title, path }) => ({ path, title, link: `bug=${bug}` })),
+    items: GALLERY.map(({ bug, title, path }) => ({ path, title, link: `bug=${bug}` })),
   },
   {
     name: 'All scenarios',
@@ -172,7 +172,7 @@ function Settings() {
           >
             <option value="">correct</option>
             <optgroup label="With a real bug">
-              {MUSEUM.map((each) => (
+              {GALLERY.map((each) => (
                 <option value={each.bug}>bug: {each.title}</option>
               ))}
             </optgroup>

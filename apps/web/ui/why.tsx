@@ -2,7 +2,7 @@
 
 import { computed } from '@preact/signals';
 import { grouped } from '../../../sim/index.ts';
-import { MUSEUM } from '../content/index.ts';
+import { GALLERY } from '../content/index.ts';
 import type { Clause, Explanation } from '../model/explanation.ts';
 import { happensIn, sentenceOf } from '../model/queries.ts';
 import { visit } from '../state/address.ts';
@@ -22,8 +22,8 @@ import { versionName } from './controls.tsx';
 
 const exhibit = computed(
   () =>
-    MUSEUM.find(({ bug }) => bug === shown.value?.bug) ??
-    MUSEUM.find(({ path }) => path === shown.value?.scenario.file && !isRecorded.value),
+    GALLERY.find(({ bug }) => bug === shown.value?.bug) ??
+    GALLERY.find(({ path }) => path === shown.value?.scenario.file && !isRecorded.value),
 );
 
 /** Whether the panel has anything to say. */

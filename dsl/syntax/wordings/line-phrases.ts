@@ -1,6 +1,6 @@
 // Whole terms, statements and lines: the wordings of their declarations, and what people put around them.
 
-import { termKinds } from '../../conditions/condition.ts';
+import { predicateKinds } from '../../conditions/condition.ts';
 import { kinds } from '../../statements/kinds.ts';
 import { type Line, type PhraseBook, type Reading, rulesOf } from './matcher.ts';
 import { patternOfForm } from './pattern.ts';
@@ -61,7 +61,7 @@ export const LINE_PHRASES: PhraseBook = {
     find: asWritten((text, line) =>
       / (?:and|or) /i.test(text) ? undefined : usualTerm(text, line),
     ),
-    groups: termKinds.map(({ also }) => rulesOf(also)),
+    groups: predicateKinds.map(({ also }) => rulesOf(also)),
     check: usualTerm,
   }),
   STATEMENT: () => ({

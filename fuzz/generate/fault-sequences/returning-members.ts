@@ -32,7 +32,7 @@ export function returningMembers(context: Context): Step {
     dice.chance(40) && requests(context),
     dice.chance(shrinks ? 80 : 50) && [wipe(member), wait(context)],
     shrinks && dice.chance(70) ? `add ${member}` : rejoining(member),
-    dice.chance(shrinks ? 70 : 30) && earlyCampaign(member),
+    dice.chance(shrinks ? 70 : 30) && earlySession(member),
     wait(context, [0, 1, 2, 3, 4, 5, 6, 8, 12]),
     dice.chance(25) && `isolate ${member}`,
     dice.chance(50) && election([member]),
@@ -60,7 +60,7 @@ function wipe(member: NodeId): Step {
 }
 
 /** The member campaigns as soon as it has received some of the log, before it has caught up. */
-function earlyCampaign(member: NodeId): Step {
+function earlySession(member: NodeId): Step {
   return (context) => {
     const { dice } = context;
     const longest = Math.max(1, ...running(context).map(({ core }) => core?.log.lastIndex ?? 0));

@@ -31,7 +31,7 @@ const resultFor = ({ from, to }: Range) => ({
 });
 
 /** A fleet that takes all jobs at once, and dies with all of them if one has a poisoned run. */
-async function campaignWith(runs: number, poisoned: readonly number[]) {
+async function sessionWith(runs: number, poisoned: readonly number[]) {
   let taken: { range: Range; resolve: (outcome: JobOutcome) => void }[] = [];
   let widest = 0;
   const work = (): void => {
@@ -56,12 +56,12 @@ async function campaignWith(runs: number, poisoned: readonly number[]) {
 }
 
 test('only a bounded window of jobs is handed out, however many runs there are', async () => {
-  expect(await campaignWith(50_000, [])).toMatchObject({ runs: 50_000, failed: 0, widest: 16 });
+  expect(await sessionWith(50_000, [])).toMatchObject({ runs: 50_000, failed: 0, widest: 16 });
 });
 
 test('runs that die together with a poisoned one are not blamed', async () => {
-  expect(await campaignWith(600, [0, 300, 301, 599])).toMatchObject({ runs: 600, failed: 4 });
-  const { bugs } = await campaignWith(600, [300]);
+  expect(await sessionWith(600, [0, 300, 301, 599])).toMatchObject({ runs: 600, failed: 4 });
+  const { bugs } = await sessionWith(600, [300]);
   expect(bugs).toMatchObject([{ runs: 1, first: { index: 300 } }]);
 });
 

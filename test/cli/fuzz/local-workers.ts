@@ -12,7 +12,7 @@ import {
   type Workers,
 } from '../../../apps/cli/fuzz/workers.ts';
 import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
-import { type Answered, Pulse } from '../../../apps/system/workers/index.ts';
+import { type Answered, Heartbeat } from '../../../apps/system/workers/index.ts';
 import type { Tested } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
@@ -48,7 +48,7 @@ export function localSetup(before: Before = () => undefined, isFresh = false): S
 class LocalWorkers implements Workers {
   private readonly modules: Promise<Modules>;
   private readonly before: Before;
-  private readonly pulse = new Pulse();
+  private readonly pulse = new Heartbeat();
   private turn = 0;
 
   constructor(modules: Promise<Modules>, before: Before) {

@@ -1,0 +1,163 @@
+// The commands that make random runs.
+
+import { Option } from '@commander-js/extra-typings';
+import { bugOption } from '../../system/clone.ts';
+import {
+  adapterOption,
+  adapterTimeoutOption,
+  editionOption,
+  nonEmpty,
+  type Setting,
+  wholeNumber,
+} from '../commander.ts';
+import { FUZZ_REPORTERS } from '../run/options.ts';
+import {
+  causeOption,
+  htmlOption,
+  knownOption,
+  queueOption,
+  queueTimeoutOption,
+  RUNS_MAX,
+  stderrOption,
+  updateKnownOption,
+} from '../shared-options.ts';
+
+const FUZZ_HELP = `
+Run number N has the seed SEED.N. Each bug is saved as a complete run and as the
+smallest scenario that shows it. If a campaign was interrupted, the same command
+continues it.
+
+Profiles: clients, network, crash, disk, reconfiguration, clock, everything.
+
+Examples:
+  whitewater fuzz
+  whitewater fuzz --minutes 10 --seed random
+  whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
+  whitewater fuzz --coverage --runs 10000
+  whitewater fuzz --runs 80000 --shard 2/8 --out shard-2
+  whitewater fuzz --runs 1000000 --queue redis://queue.example`;
+
+export function addFuzz({ program, host, onStatus }: Setting): void {
+  program
+    .command('fuzz')
+    .description('search for bugs with random runs')
+    .option('-p, --profile <name>', 'which faults and operations can occur', 'everything')
+    .option('-s, --seed <seed>', 'a number, a word, or `random` to draw one', '1')
+    .option(
+      '-n, --runs <count>',
+      'how many runs (default: 1000, or as many as the time allows)',
+      wholeNumber(1, RUNS_MAX),
+    )
+    .option('--minutes <count>', 'time for the runs', wholeNumber(1, 1e6))
+    .addOption(
+      new Option('--seconds <count>', 'time for the runs')
+        .argParser(wholeNumber(1, 6e7))
+        .conflicts('minutes'),
+    )
+    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
+    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .addOption(htmlOption())
+    .option('--shard <part>', 'make only a part of the runs, such as 2/8, for `merge`')
+    .addOption(queueOption('let the workers of this Redis make the runs').conflicts('shard'))
+    .addOption(queueTimeoutOption('how long Redis, or all workers, may be away'))
+    .option('--fresh', 'start again instead of continuing')
+    .option('--bail', 'stop at the first run that fails')
+    .option('--no-shrink', 'save complete runs only')
+    .option('--shrink-runs <count>', 'candidates to try for each bug', wholeNumber(1, RUNS_MAX))
+    .option(
+      '--coverage',
+      'show which situations occurred; with 1,000 runs or more, fail if one did not',
+    )
+    .option('--check-determinism', 'run everything twice and compare')
+    .option('--ticks <count>', 'ticks of the random part of each run')
+    .option('--nodes <count>', 'voters at the start of each run')
+    .option('--learners <count>', 'learners at the start of each run')
+    .option('--clients <count>', 'clients')
+    .option('--keys <count>', 'keys that clients use')
+    .option('--gap <ticks>', 'mean time between two faults or operations')
+    .addOption(
+      new Option('--pace <name>', 'how faults follow each other').choices([
+        'steady',
+        'stepwise',
+      ] as const),
+    )
+    .option('--unrestricted', 'also lose more data than a cluster can recover from')
+    .addOption(
+      editionOption(
+        'the edition of the runs (default: the newest, or that of the interrupted campaign)',
+      ),
+    )
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
+    .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption())
+    .addOption(stderrOption())
+    .addHelpText('after', FUZZ_HELP)
+    .action(async (typed) => {
+      const { fuzzCommand } = await import('../fuzz/fuzz.ts');
+      onStatus(await fuzzCommand(typed, host));
+    });
+}
+
+const MERGE_HELP = `
+The totals, hash, findings and exit status are those of the same campaign on one
+machine. If the shards had --adapter, --bug or --known, give the same here to
+see the steps and the cause of each bug.
+
+Examples:
+  whitewater merge shard-1 shard-2 --out merged
+  whitewater merge downloads --adapter ./my-adapter --reporter markdown`;
+
+export function addMerge({ program, host, onStatus }: Setting): void {
+  program
+    .command('merge')
+    .description('add up the shards of a campaign')
+    .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
+    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .addOption(htmlOption())
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
+    .addOption(causeOption())
+    .addOption(knownOption())
+    .addOption(updateKnownOption())
+    .addHelpText('after', MERGE_HELP)
+    .action(async (folders, typed) => {
+      const { mergeCommand } = await import('../shards/merge.ts');
+      onStatus(await mergeCommand(folders, typed, host));
+    });
+}
+
+const WORKER_HELP = `
+A worker serves all campaigns of \`fuzz --queue\` that have its version and its
+implementation. Start and stop it at any time. It needs the packages bullmq and
+ioredis.
+
+Examples:
+  whitewater worker --queue redis://queue.example
+  whitewater worker --queue redis://queue.example --adapter ./my-adapter`;
+
+export function addWorker({ program, host, onStatus }: Setting): void {
+  program
+    .command('worker')
+    .description('make the runs of campaigns from a queue')
+    .addOption(queueOption('the Redis server'))
+    .addOption(queueTimeoutOption('that of the campaigns; a lock lasts a sixth of it'))
+    .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
+    .addOption(adapterOption())
+    .addOption(adapterTimeoutOption())
+    .addOption(bugOption())
+    .option('--json', 'print one JSON object per line')
+    .addOption(stderrOption())
+    .addHelpText('after', WORKER_HELP)
+    .action(async (typed) => {
+      const { workerCommand } = await import('../fleet/worker.ts');
+      onStatus(await workerCommand(typed, host));
+    });
+}

@@ -1,0 +1,158 @@
+// The course of a fuzz session, wherever its runs are made: saved scenarios first, then the runs, then their bugs.
+
+import { SILENCE } from '../../system/execute.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { createProgress, speedText } from '../../system/progress.ts';
+import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
+import { type FuzzSession, type FuzzSessionFolder, ticketIn } from './session.ts';
+import { isMissing, missingIn } from './coverage.ts';
+import type { Examiner } from './examiner.ts';
+import { Findings, type Small } from './findings.ts';
+import type { FuzzOptions } from './options.ts';
+import type { Progress } from './progress-file.ts';
+import type { FuzzReporter } from './report.ts';
+import { makeRuns, type Runner } from './runs.ts';
+import { isLast, joined, type Summary } from './summary.ts';
+import type { Totals } from './totals.ts';
+
+/** What a fuzz session works with. */
+export interface Tools {
+  readonly campaign: FuzzSession;
+  readonly options: FuzzOptions;
+  readonly host: Host;
+  readonly folder: FuzzSessionFolder;
+  readonly reporter: FuzzReporter;
+  readonly runner: Runner;
+  readonly examiner: Examiner;
+  /** Where the progress is kept. */
+  readonly journal: Pick<FuzzSessionFolder, 'save' | 'forget'>;
+  /** The command that goes on with it. */
+  readonly command: string;
+  /** For a shard: saves what it came to, and returns the name of the file. */
+  readonly saveShard?: ((ending: Ending) => string) | undefined;
+}
+
+/** What is known at the end of a fuzz session. */
+export interface Ending {
+  readonly summary: Summary;
+  readonly smalls: readonly Small[];
+  readonly elapsedMs: number;
+}
+
+/** Every step can be repeated: what was finished before an interruption is found done. */
+export async function runSession(tools: Tools, before: Progress): Promise<ExitStatus> {
+  const { campaign, command, examiner, host, journal, options, reporter, runner } = tools;
+  const findings = new Findings(tools);
+  const isShard = options.shard !== undefined;
+  journal.save(before);
+  // What concerns the whole fuzz session is left to `merge`.
+  if (!isShard) await findings.runEarlier(before.earlier);
+  const started = host.now();
+  const { summary, elapsedMs } = await search(tools, before);
+  const milliseconds = Math.round(runner.milliseconds ?? host.now() - started);
+  const { totals, different } = summary;
+  const bugs = await findings.show(totals.bugs, before.earlier);
+  const { savedFailing, savedUnreadable, failures, smalls } = findings;
+  const missing = missingIn(campaign, totals, examiner.reach);
+  const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
+  const isUncovered = campaign.coverage && uncovered.reason === null && isMissing(uncovered);
+  if (campaign.coverage) reporter.coverage(totals, uncovered);
+  const interrupted = host.interrupted.aborted;
+  const isListed = !interrupted && examiner.list(failures);
+  const status = statusOf({
+    interrupted,
+    internal: different.length > 0,
+    failed: isUncovered || (totals.failed + savedFailing > 0 && !isListed),
+    usage: savedUnreadable > 0 || isEmpty(totals),
+  });
+  reporter.end({
+    campaign,
+    command,
+    totals,
+    interrupted,
+    status,
+    bugs,
+    savedFailing,
+    milliseconds,
+    different: different.length,
+    runsHere: totals.runs - before.totals.runs,
+    gaps: totals.gaps,
+    knownFindings: examiner.knownSummary(totals),
+    shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
+  });
+  if (!interrupted) journal.forget();
+  if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(totals, options);
+  return status;
+}
+
+/** Makes the runs that are left, and reports each new way to fail. */
+async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'smalls'>> {
+  const { campaign, options, host, journal, reporter, runner } = tools;
+  const { bail = false, range, timeMs } = options;
+  const wanted = range.to - range.from;
+  const bar = await createProgress(host);
+  const started = host.now();
+  const elapsed = (): number => before.elapsedMs + host.now() - started;
+  let summary: Summary = { totals: before.totals, different: before.different };
+  const from = range.from + before.totals.runs;
+  const order = {
+    runner,
+    bail,
+    range: { from, to: isLast(summary, bail) ? from : range.to },
+    totals: () => summary.totals,
+    isOver: () => elapsed() >= timeMs,
+    signal: host.interrupted,
+  };
+  const count = (made: Summary): void => {
+    const old = summary.totals;
+    summary = joined(summary, made);
+    const { totals, different } = summary;
+    const found = totals.bugs.filter(({ signature }) => !has(old, signature));
+    if (found.length + made.different.length > 0) bar.hide();
+    for (const { first } of found) reporter.failed(first);
+    for (const run of made.different) reporter.differed(ticketIn(campaign, run.index), run);
+    journal.save({ ...before, totals, different, elapsedMs: elapsed() });
+    bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
+      [
+        wanted === Infinity
+          ? counted(totals.runs, 'run')
+          : `${grouped(totals.runs)} of ${counted(wanted, 'run')}`,
+        speedText(totals.runs - before.totals.runs, host.now() - started),
+        ...(runner.state === undefined ? [] : [runner.state]),
+        ...(totals.bugs.length === 0 ? [] : [counted(totals.bugs.length, 'bug')]),
+      ].join(', '),
+    );
+  };
+  await makeRuns(order, count).finally(() => bar.hide());
+  if (summary.isSilent) host.err.write(`${SILENCE}\n`);
+  return { summary, elapsedMs: elapsed() };
+}
+
+/** The first status that applies. */
+function statusOf(facts: Record<Exclude<keyof typeof EXIT, 'ok'>, boolean>): ExitStatus {
+  const order = ['interrupted', 'internal', 'failed', 'usage'] as const;
+  return EXIT[order.find((name) => facts[name]) ?? 'ok'];
+}
+
+/** A known panic at every start tests as little as a refusal. */
+function isEmpty({ runs, skipped, accepted, ticks }: Totals): boolean {
+  return skipped === runs || (skipped + accepted === runs && ticks === 0);
+}
+
+function nothingTested({ runs }: Totals, { adapter = '' }: FuzzOptions): UsageError {
+  if (runs === 0) {
+    return new UsageError(
+      'the time was over before a run had ended, so nothing was tested',
+      'allow more time with --minutes; with --queue, start the workers first',
+    );
+  }
+  return new UsageError(
+    'every run was skipped or ended at its start, so nothing was tested',
+    `the report says why; to check the adapter, type ${commandName()} check-adapter ${quoted(adapter)}`,
+  );
+}
+
+function has({ bugs }: Totals, signature: string): boolean {
+  return bugs.some((bug) => bug.signature === signature);
+}

@@ -1,0 +1,240 @@
+// Mistakes and results of one text, as the marks and hints that an editor shows.
+
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as Lsp from 'vscode-languageserver';
+import {
+  type Diagnostic,
+  type Failure,
+  fixesOf,
+  type GoldenUpdate,
+  type LiveRun,
+  type Reference,
+  type Span,
+  type TestCase,
+  type TestResult,
+} from '../../../dsl/index.ts';
+import { shownPath } from '../../system/files/port.ts';
+import { commandName, quoted } from '../../../sim/view/index.ts';
+import {
+  endingOf,
+  type Findings,
+  type Job,
+  linesIn,
+  type Mark,
+  type QuickFix,
+  rangeOf,
+} from './messages.ts';
+import { failureText, stateText, type Tally, verdictText, withHint } from './words.ts';
+
+/** The numbers of the protocol. Its library is not loaded in this thread. */
+const SEVERITY = { error: 1, warning: 2, note: 3 } as const;
+
+/** A test with all combinations of its `for` values. */
+interface Entry extends Tally {
+  /** The run that is shown: the first that failed, or else the first that was stopped, or else the first. */
+  shown?: { readonly test: TestCase; readonly run: LiveRun };
+}
+
+export class FileDiagnostics {
+  /** The file as reports name it. */
+  readonly path: string;
+  private readonly job: Job;
+  private readonly lines: readonly string[];
+  private mistakes: readonly Mark[] = [];
+  /** By the first line of the test. */
+  private readonly entries = new Map<number, Entry>();
+  private isClosed = false;
+
+  constructor(job: Job) {
+    this.job = job;
+    this.path = job.path === undefined ? 'untitled.raft' : shownPath(job.path, job.folder);
+    this.lines = linesIn(job.text);
+  }
+
+  uriOf(file: string): string {
+    return file === this.path ? this.job.uri : pathToFileURL(resolve(this.job.folder, file)).href;
+  }
+
+  /** A mistake in another file is marked at the `use` that brings it. `refusals` say why a file was not read. */
+  addMistakes(
+    mistakes: readonly Diagnostic[],
+    refusals: readonly (readonly [path: string, reason: string])[],
+    references: readonly Reference[],
+  ): void {
+    const uses = references.filter(({ kind }) => kind === 'use');
+    this.mistakes = mistakes.map((mistake): Mark => {
+      const { file, span, code, message, hint } = mistake;
+      const severity = SEVERITY[mistake.severity];
+      if (file !== this.path) {
+        const use = uses.find(({ target }) => target.file === file) ?? uses.at(0);
+        const text = withHint(`${file}:${span.line}: ${message}`, hint);
+        const related = [this.related(file, span, message)];
+        return this.mark(use?.span ?? this.spanOfLine(1), severity, code, text, [], related);
+      }
+      const refused = refusals.find(([path]) => code === 'use-missing' && message.includes(path));
+      const text = refused?.[1] ?? withHint(message, hint);
+      return this.mark(span, severity, code, text, this.fixes(mistake));
+    });
+  }
+
+  /** Names the tests that are about to run. */
+  expect(tests: readonly TestCase[]): void {
+    for (const { line } of tests) {
+      const all = (this.entries.get(line)?.all ?? 0) + 1;
+      this.entries.set(line, { all, ran: 0, passed: 0, failed: 0 });
+    }
+  }
+
+  addRun(test: TestCase, run: LiveRun): void {
+    const entry = this.entries.get(test.line);
+    if (entry === undefined) return;
+    entry.ran += 1;
+    if (run.result?.verdict === 'passed') entry.passed += 1;
+    if (run.result?.failure !== undefined) entry.failed += 1;
+    if (entry.shown === undefined || rankOf(run) > rankOf(entry.shown.run))
+      entry.shown = { test, run };
+  }
+
+  /** No more tests will run. */
+  close(): void {
+    this.isClosed = true;
+  }
+
+  /** Replaces the result of the first run of a test that failed. */
+  addCause(test: TestCase, result: TestResult): void {
+    const entry = this.entries.get(test.line);
+    if (entry?.shown !== undefined) entry.shown = { test, run: { ...entry.shown.run, result } };
+  }
+
+  findings(): Findings {
+    const marks = [...this.mistakes];
+    const labels = new Map<number, string>();
+    const label = (line: number, text: string): void => {
+      const earlier = labels.get(line);
+      labels.set(line, earlier === undefined ? text : `${text} · ${earlier}`);
+    };
+    for (const [line, entry] of this.entries) {
+      const { shown } = entry;
+      if (shown === undefined) {
+        if (this.isClosed) label(line, 'not run, because the other tests take too long');
+        continue;
+      }
+      const { test, run } = shown;
+      for (const [at, state] of run.states) label(at, stateText(state));
+      if (run.isOverBudget) marks.push(this.stopped(run.line));
+      if (run.result !== undefined) marks.push(...this.marksOf(test, run.result, run.line));
+      const verdict = verdictText(entry, run);
+      if (verdict !== undefined) label(line, verdict);
+    }
+    const hints = [...labels]
+      .sort(([one], [other]) => one - other)
+      .map(([line, text]) => ({
+        position: { line: line - 1, character: this.lines[line - 1].length },
+        label: text,
+        paddingLeft: true,
+      }));
+    return { marks, hints };
+  }
+
+  private stopped(line: number): Mark {
+    const message = 'the test is too long to run while you type, so it was stopped here';
+    const text = withHint(message, `${commandName()} run ${quoted(`${this.path}:${line}`)}`);
+    return this.mark(this.spanOfLine(line), SEVERITY.note, 'stopped', text);
+  }
+
+  /** `line` stands for places in other files. */
+  private marksOf(test: TestCase, result: TestResult, line: number): Mark[] {
+    const { failure, doubts = [] } = result;
+    if (failure === undefined) {
+      return doubts
+        .filter(({ file }) => file === this.path)
+        .map(({ span, kind, statement, message, hint }) =>
+          this.mark(span, SEVERITY.note, kind, withHint(`\`${statement}\` ${message}`, hint)),
+        );
+    }
+    const isHere = failure.file === this.path;
+    const span = isHere ? failure.span : this.spanOfLine(line);
+    const blamed = failure.cause?.lines ?? [];
+    const related = [
+      ...(isHere ? [] : [this.related(failure.file, failure.span, 'it fails here')]),
+      ...blamed.map(({ file, line: at, text }) => {
+        const whole = { line: at, column: 1, endLine: at, endColumn: 1 };
+        return this.related(file, whole, `the cause: ${text}`);
+      }),
+    ];
+    const text = failureText(failure, test);
+    const fixes = isHere ? this.fixesOfFailure(failure, result.golden) : [];
+    const causes = blamed
+      .filter(({ file, line: at }) => file === this.path && at !== span.line)
+      .map(({ line: at }) => {
+        const message = `this causes the failure in line ${span.line}`;
+        const failing = [this.related(this.path, span, 'the failure')];
+        return this.mark(this.spanOfLine(at), SEVERITY.warning, 'cause', message, [], failing);
+      });
+    return [this.mark(span, SEVERITY.error, result.verdict, text, fixes, related), ...causes];
+  }
+
+  private fixesOfFailure({ span, cause }: Failure, golden: readonly GoldenUpdate[]): QuickFix[] {
+    const updates = golden
+      .filter(({ file, from, to }) => file === this.path && from <= span.line && span.line <= to)
+      .map(({ from, to, lines }) => ({
+        title: 'Accept what `show` prints now',
+        edit: this.replacing(from, to, lines),
+        isPreferred: false,
+      }));
+    const later = cause?.later?.line;
+    const waits = later === undefined ? [] : this.fixes({ span, fixes: [{ span, text: later }] });
+    // Both change what the test demands, so no editor should apply them unasked.
+    return [...updates, ...waits.map((fix) => ({ ...fix, isPreferred: false }))];
+  }
+
+  private fixes(mistake: Pick<Diagnostic, 'span' | 'hint' | 'fixes'>): QuickFix[] {
+    const { line } = mistake.span;
+    return fixesOf(mistake, this.lines[line - 1] ?? '').map(
+      ({ title, span, text, isExample }, at) => ({
+        title,
+        edit: { range: rangeOf(span), newText: text.replaceAll('\n', endingOf(this.job.text)) },
+        isPreferred: at === 0 && !isExample,
+      }),
+    );
+  }
+
+  private replacing(from: number, to: number, lines: readonly string[]): Lsp.TextEdit {
+    const span = { line: from, column: 1, endLine: to, endColumn: this.lines[to - 1].length + 1 };
+    return { range: rangeOf(span), newText: lines.join(endingOf(this.job.text)) };
+  }
+
+  private mark(
+    span: Span,
+    severity: Lsp.DiagnosticSeverity,
+    code: string,
+    message: string,
+    fixes: readonly QuickFix[] = [],
+    relatedInformation: Lsp.DiagnosticRelatedInformation[] = [],
+  ): Mark {
+    const range = rangeOf(span);
+    // What is missing at the end of a line is marked at its last character.
+    const { length } = this.lines[span.line - 1] ?? '';
+    if (span.line === span.endLine && range.end.character > length) {
+      range.end.character = length;
+      range.start.character = Math.max(0, Math.min(range.start.character, length - 1));
+    }
+    const diagnostic = { range, severity, code, source: 'whitewater', message, relatedInformation };
+    return { diagnostic, fixes };
+  }
+
+  private related(file: string, span: Span, message: string): Lsp.DiagnosticRelatedInformation {
+    return { location: { uri: this.uriOf(file), range: rangeOf(span) }, message };
+  }
+
+  private spanOfLine(line: number): Span {
+    const text = this.lines[line - 1] ?? '';
+    const column = text.length - text.trimStart().length + 1;
+    return { line, column, endLine: line, endColumn: Math.max(column, text.trimEnd().length + 1) };
+  }
+}
+
+function rankOf({ result, isOverBudget }: LiveRun): number {
+  return result?.failure !== undefined ? 2 : isOverBudget ? 1 : 0;
+}

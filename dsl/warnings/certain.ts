@@ -1,0 +1,154 @@
+// Checks that no implementation could fail. That a condition held in every run is not enough, because that is true of every
+// good invariant. Its result must follow from its form, or from predicates that are out of the test's reach.
+
+import { predicatesOf } from '../conditions/condition.ts';
+import { isWithin } from '../conditions/count.ts';
+import { compares, isOfCluster, kindOf, propertyText } from '../conditions/readings.ts';
+import { numberOf, type Scope, textOf } from '../run/scope.ts';
+import type { Condition, Path, Predicate } from '../syntax/ast.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
+import { nodeIndex } from '../syntax/vocabulary.ts';
+
+/** The only value that a predicate can have, and why. */
+export interface Constant {
+  readonly value: boolean;
+  readonly reason: string;
+}
+
+type Comparing = Extract<Predicate, { kind: 'compare' }>;
+
+/** The most independent predicates whose combinations are tried. */
+const TERMS_MAX = 8;
+const OPPOSITES: Partial<Record<Comparing['comparison'], Comparing['comparison']>> = {
+  'is not': 'is',
+  '<': '>=',
+  '<=': '>',
+};
+
+/** Why a condition always has the `wanted` value; undefined if it may have the other. `known` knows further constant predicates. */
+export function whyCertain(
+  condition: Condition,
+  wanted: boolean,
+  scope: Scope,
+  known: (predicate: Predicate) => Constant | undefined,
+): string | undefined {
+  const predicates = predicatesOf(condition);
+  const constants = new Map(predicates.map((predicate) => [predicate, byForm(predicate, scope) ?? known(predicate)]));
+  const atoms = new Map(
+    predicates
+      .filter((predicate) => constants.get(predicate) === undefined)
+      .map((predicate) => [predicate, atomOf(predicate, scope)]),
+  );
+  const keys = [...new Set([...atoms.values()].map(({ key }) => key))];
+  if (keys.length > TERMS_MAX) return undefined;
+  for (let bits = 0; bits < 1 << keys.length; bits += 1) {
+    const valueOf = (predicate: Predicate): boolean => {
+      const atom = atoms.get(predicate);
+      if (atom === undefined) return constants.get(predicate)?.value === true;
+      return (((bits >> keys.indexOf(atom.key)) & 1) === 1) !== atom.isDenied;
+    };
+    if (evaluate(condition, valueOf) !== wanted) return undefined;
+  }
+  const reasons = new Set([...constants.values()].flatMap((constant) => constant?.reason ?? []));
+  return reasons.size > 0
+    ? [...reasons].join(', and ')
+    : `its condition is ${wanted} in every state`;
+}
+
+function evaluate(condition: Condition, valueOf: (predicate: Predicate) => boolean): boolean {
+  if ('term' in condition) return !evaluate(condition.term, valueOf);
+  if (!('terms' in condition)) return valueOf(condition);
+  const values = condition.terms.map((predicate) => evaluate(predicate, valueOf));
+  return condition.kind === 'and' ? !values.includes(false) : values.includes(true);
+}
+
+/** A text that two conditions share if they are written alike. */
+export function keyOf(condition: Condition): string {
+  return JSON.stringify(condition, (name, value: unknown) => (name === 'span' ? undefined : value));
+}
+
+/** Opposite predicates about one node share their key. About several nodes, both can be false. */
+function atomOf(predicate: Predicate, scope: Scope): { key: string; isDenied: boolean } {
+  if (predicate.kind === 'has' && isOneNode(predicate, scope))
+    return { key: keyOf({ ...predicate, not: null }), isDenied: predicate.not !== null };
+  if (
+    predicate.kind === 'compare' &&
+    predicate.right.kind !== 'path' &&
+    (isOneNode(predicate, scope) || isOfCluster(predicate))
+  ) {
+    const comparison = OPPOSITES[predicate.comparison];
+    if (comparison !== undefined) return { key: keyOf({ ...predicate, comparison }), isDenied: true };
+  }
+  return { key: keyOf(predicate), isDenied: false };
+}
+
+/** The selector of a predicate as text, in lower case. */
+export function selectorText({ selector }: Pick<Path, 'selector'>, { variables }: Scope): string {
+  return operandText(resolved(selector, variables)).toLowerCase();
+}
+
+function isOneNode(predicate: Pick<Path, 'selector'>, scope: Scope): boolean {
+  return nodeIndex(selectorText(predicate, scope)) !== undefined;
+}
+
+function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
+  if (predicate.kind === 'match' && isOneNode(predicate, scope))
+    return { value: true, reason: 'it compares a log with itself' };
+  if (predicate.kind === 'bounded' || predicate.kind === 'numbered') return bySize(predicate, scope);
+  if (predicate.kind !== 'compare') return undefined;
+  const { comparison, right } = predicate;
+  if (right.kind === 'path') {
+    const isSame =
+      isOneNode(predicate, scope) &&
+      selectorText(predicate, scope) === selectorText(right, scope) &&
+      propertyText(predicate) === propertyText(right);
+    return isSame
+      ? { value: compares('number', 0, comparison, 0), reason: 'it compares a value with itself' }
+      : undefined;
+  }
+  const isSign =
+    kindOf(predicate) === 'number' && ['>=', '<'].includes(comparison) && numberOf(right, scope) === 0;
+  return isSign
+    ? { value: comparison === '>=', reason: `\`${propertyText(predicate)}\` is never negative` }
+    : undefined;
+}
+
+function bySize(
+  predicate: Extract<Predicate, { kind: 'bounded' | 'numbered' }>,
+  scope: Scope,
+): Constant | undefined {
+  const { length } = scope.world.nodes;
+  const fits = (nodes: number): boolean =>
+    predicate.kind === 'bounded' ? isWithin(nodes, predicate, scope) : nodes === numberOf(predicate.amount, scope);
+  const value = fits(0);
+  const isConstant = scope.world.nodes.every((_, id) => fits(id + 1) === value);
+  return isConstant
+    ? { value, reason: `every count from 0 to ${length} nodes gives the same result` }
+    : undefined;
+}
+
+/** The value of a predicate about a command or value that is in none of the `sent` commands. */
+export function byCommands(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+  const asked = valueAskedFor(predicate, scope);
+  // `with logs` makes commands, and state machines can compose values.
+  if (
+    asked === undefined ||
+    !/^(?!e\d+$|nothing$|nil$)[\w-]+$/i.test(asked.text) ||
+    sent().includes(asked.text)
+  )
+    return undefined;
+  return { value: asked.isDenied, reason: `no client sends \`${asked.text}\`` };
+}
+
+function valueAskedFor(predicate: Predicate, scope: Scope): { text: string; isDenied: boolean } | undefined {
+  if (predicate.kind === 'has' || predicate.kind === 'quorum')
+    return { text: textOf(predicate.command, scope), isDenied: predicate.not !== null };
+  if (
+    predicate.kind !== 'compare' ||
+    predicate.right.kind === 'path' ||
+    scope.world.setup.machine !== undefined
+  )
+    return undefined;
+  if (!/^(stateMachine\.|data$)/i.test(propertyText(predicate))) return undefined;
+  return { text: textOf(predicate.right, scope), isDenied: predicate.comparison === 'is not' };
+}

@@ -1,0 +1,71 @@
+// What a test reaches in all of its reruns together. A predicate far outside of that cannot change its value.
+
+import type { Listener, Server, World } from '../../sim/index.ts';
+import { nodeProperty } from '../conditions/properties.ts';
+import { compares, propertyText } from '../conditions/readings.ts';
+import { numberOf, type Scope, textOf } from '../run/scope.ts';
+import type { Predicate } from '../syntax/ast.ts';
+import { type Constant, selectorText } from './certain.ts';
+
+/** A bound is out of reach if it is more than this many times the highest value of any node. */
+const MARGIN = 10;
+/** Properties that grow step by step. */
+const COUNTERS = ['term', 'commitIndex', 'lastApplied', 'lastIndex', 'firstIndex', 'snapshotIndex'];
+
+/** The states and values that any node had in some runs. */
+export class Reach {
+  private highestTerm = 1;
+  private highestIndex = 1;
+  private hasStopped = false;
+  /** Roles that a node had, as selectors name them. */
+  private readonly roles = new Set<string>();
+
+  /** Watches one more run. */
+  watch(world: World): void {
+    const look = ({ core }: Server): void => {
+      if (core === null) return;
+      this.highestTerm = Math.max(this.highestTerm, core.currentTerm);
+      this.highestIndex = Math.max(this.highestIndex, core.log.lastIndex);
+      if (core.configuration.learners.length > 0) this.roles.add('learners');
+      if (core.role.kind === 'leader') this.roles.add('leader');
+    };
+    const stop = (): void => void (this.hasStopped = true);
+    const listener: Listener = {
+      changed: look,
+      advanced: look,
+      crashing: stop,
+      retired: stop,
+      nodeAdded: stop,
+      copy: () => null,
+    };
+    world.nodes.forEach(look);
+    world.listen(listener);
+  }
+
+  /** The role that all of some predicates are about, if no node ever had it. */
+  missingRole(predicates: readonly Predicate[], scope: Scope): string | undefined {
+    return ['learners', 'leader'].find(
+      (role) =>
+        !this.roles.has(role) &&
+        predicates.every(
+          (predicate) => 'selector' in predicate && selectorText(predicate, scope) === role,
+        ),
+    );
+  }
+
+  /** The value of a predicate, if the other value is out of reach. */
+  constantOf(predicate: Predicate, scope: Scope): Constant | undefined {
+    if (predicate.kind !== 'compare' || predicate.right.kind === 'path') return undefined;
+    const { comparison, right } = predicate;
+    const name = nodeProperty(propertyText(predicate))?.name ?? '';
+    if (name === 'state' && !this.hasStopped && textOf(right, scope).toLowerCase() === 'down') {
+      return { value: comparison === 'is not', reason: 'nothing in this test stops a node' };
+    }
+    const [what, highest] =
+      name === 'term' ? ['term', this.highestTerm] : ['index', this.highestIndex];
+    const bound = numberOf(right, scope);
+    if (!COUNTERS.includes(name) || bound <= MARGIN * highest) return undefined;
+    const reason = `no node gets beyond ${what} ${highest}, even with a line left out`;
+    return { value: compares('number', highest, comparison, bound), reason };
+  }
+}

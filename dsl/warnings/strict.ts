@@ -1,0 +1,218 @@
+// A strict run: a test that has passed runs again without each of its lines, and every doubt is a failure.
+
+import { predicatesOf } from '../conditions/condition.ts';
+import type { Place } from '../run/frames.ts';
+import type { TestResult } from '../run/result.ts';
+import type { RunOptions } from '../run/run-options.ts';
+import type { Scope } from '../run/scope.ts';
+import { explores } from '../run/shows.ts';
+import { TestRun } from '../run/test-run.ts';
+import type { Action, Statement } from '../syntax/ast.ts';
+import { reachable } from '../syntax/each-statement.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import { pathText } from '../syntax/values.ts';
+import { Behaviour, CHECKPOINT_TICKS } from './behaviour.ts';
+import { whyCertain } from './certain.ts';
+import { cannotFail, type Warning, warningAt, isKept, noEffect, noteOf } from './warning.ts';
+import { Reach } from './reach.ts';
+
+/** Further seeds with which a line must have no effect either, because many lines only rule out bad luck. */
+const OTHER_SEEDS = 100;
+/** No further seed is tried for a line after this many ticks. */
+const TICKS_PER_LINE = 100_000;
+
+/** Work that pauses every few ticks, so that its caller can show progress or stop. */
+type Work<Result> = Generator<undefined, Result>;
+
+/**
+ * The result of a test under strict rules, given its ordinary one. Only a pass changes, and plans are exempt. `all` are the
+ * tests of its file: a line may matter for other values of its `for` lines only.
+ */
+export function* strictResult(
+  test: TestCase,
+  all: readonly TestCase[],
+  result: TestResult,
+  options: RunOptions,
+): Work<TestResult> {
+  if (result.verdict !== 'passed' || test.plan || options.plan === true) return result;
+  const known = result.doubts ?? [];
+  const siblings = all.filter((other) => other !== test && other.line === test.line);
+  // What a line does to a search would show only in another whole search.
+  const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).doubts(known);
+  const doubts = [...known, ...found].sort((one, other) => one.span.line - other.span.line);
+  const [first, ...others] = doubts;
+  if (first === undefined) return result;
+  const { kind, file, span, statement, message, hint } = first;
+  const noted = known.map((doubt) => noteOf(doubt, test));
+  return {
+    ...result,
+    verdict: 'failed',
+    doubts,
+    notes: [
+      ...result.notes.filter((note) => !noted.includes(note)),
+      ...others.map((doubt) => noteOf(doubt, test)),
+    ],
+    failure: {
+      level: 'expectation',
+      doubt: kind,
+      file,
+      span,
+      statement,
+      message: `\`${statement}\` ${message}`,
+      expected: '',
+      observed: '',
+      why: [hint],
+      state: [],
+      events: [],
+    },
+  };
+}
+
+/** A test with a seed, and how it behaves with all its lines, once that is known. */
+interface Variant {
+  readonly test: TestCase;
+  readonly seed: string;
+  whole?: Behaviour;
+}
+
+class Reruns {
+  private readonly test: TestCase;
+  private readonly options: RunOptions;
+  private readonly own: Variant;
+  private readonly others: readonly Variant[];
+  private readonly reach = new Reach();
+  /** The statements of the test itself, each with its first place and all values of its variables. */
+  private readonly executed = new Map<Statement, { place: Place; scopes: Map<unknown, Scope> }>();
+  private ticks = 0;
+
+  constructor(test: TestCase, siblings: readonly TestCase[], options: RunOptions) {
+    const { seed = '1' } = options;
+    const seeds = Array.from(
+      { length: test.seed === null ? OTHER_SEEDS : 0 },
+      (_, at) => `${at + 1}`,
+    );
+    this.test = test;
+    this.options = { ...options, trace: false };
+    this.own = { test, seed };
+    this.others = [
+      ...siblings.map((test) => ({ test, seed })),
+      ...seeds.map((seed) => ({ test, seed })),
+    ];
+  }
+
+  /** The doubts that only reruns show. */
+  *doubts(known: readonly Warning[]): Work<readonly Warning[]> {
+    this.own.whole = yield* this.run(this.own);
+    const idle = new Set<Statement>();
+    for (const [statement, { place }] of this.executed) {
+      const doubt = known.find(
+        ({ file, span }) => file === place.file && span.line === statement.span.line,
+      );
+      if (doubt !== undefined || isKept(place, this.test)) this.executed.delete(statement);
+      if (doubt?.kind === 'no-effect') idle.add(statement);
+    }
+    // Other tests may need every line of a definition, so only calls are left out.
+    const places = [...this.executed.values()].map(({ place }) => place);
+    const own = new Set(reachable(this.test.statements));
+    const lines = places.filter(
+      ({ statement, isInside }) =>
+        own.has(statement) &&
+        isInside !== true &&
+        reachable([statement], this.test.define).every(({ action }) => mayBeIdle(action)),
+    );
+    const doubts: Warning[] = [];
+    for (const place of lines.reverse()) {
+      // Of two lines that do the same, only the later one is named.
+      if (!(yield* this.isSameWithout(new Set([...idle, place.statement])))) continue;
+      idle.add(place.statement);
+      doubts.push(warningAt(place, noEffect('the run is the same without it'), this.test));
+    }
+    for (const { statement } of lines) {
+      if (this.certainChecks().length === 0) break;
+      yield* this.run(this.own, new Set([statement]));
+    }
+    return [...doubts, ...this.certainChecks()];
+  }
+
+  private *isSameWithout(without: ReadonlySet<Statement>): Work<boolean> {
+    const until = this.ticks + TICKS_PER_LINE;
+    for (const variant of [this.own, ...this.others]) {
+      variant.whole ??= yield* this.run(variant);
+      const behaviour = yield* this.run(variant, without, variant.whole);
+      if (!behaviour.follows(variant.whole)) return false;
+      if (this.ticks >= until) break;
+    }
+    return true;
+  }
+
+  /** Runs a variant to its end, or until it differs from `whole`. */
+  private *run(
+    { test, seed }: Variant,
+    without: ReadonlySet<Statement> = new Set(),
+    whole?: Behaviour,
+  ): Work<Behaviour> {
+    const behaviour = new Behaviour();
+    const onStatement = (place: Place): void => {
+      // A line also has an effect if it changes the moment of a check.
+      if (dependsOnMoment(place.statement.action))
+        behaviour.add(place.statement.span.line, world.now);
+      if (this.own.whole !== undefined) return;
+      const { statement, variables } = place;
+      const entry = this.executed.get(statement) ?? { place, scopes: new Map<unknown, Scope>() };
+      entry.scopes.set(variables, { world, variables });
+      this.executed.set(statement, entry);
+    };
+    const run = new TestRun(test, { ...this.options, seed, without, onStatement });
+    const { world } = run.scope;
+    world.listen(behaviour.listenerFor(world));
+    this.reach.watch(world);
+    while (!run.advance(CHECKPOINT_TICKS)) {
+      if (whole !== undefined && !behaviour.follows(whole)) run.interrupt();
+      yield;
+    }
+    const { verdict, ticks, output } = run.result();
+    this.ticks += ticks;
+    behaviour.add(verdict, ticks, output, world.notes);
+    behaviour.checkpoint();
+    yield;
+    return behaviour;
+  }
+
+  /** The checks that cannot fail within the reach of all runs so far. */
+  private certainChecks(): readonly Warning[] {
+    return [...this.executed.values()].flatMap(({ place, scopes }) => {
+      const { action } = place.statement;
+      if (!('condition' in action) || 'statement' in action) return [];
+      const reasons = [...scopes.values()].map((scope) => {
+        const role = this.reach.missingRole(predicatesOf(action.condition), scope);
+        if (role !== undefined) return `\`${role}\` never matches a node`;
+        return whyCertain(action.condition, action.kind !== 'never', scope, (predicate) =>
+          this.reach.constantOf(predicate, scope),
+        );
+      });
+      const [reason] = reasons;
+      return reason === undefined || reasons.includes(undefined)
+        ? []
+        : warningAt(place, cannotFail(reason), this.test);
+    });
+  }
+}
+
+/** Whether a statement requires or shows something. */
+function isCheck(action: Action): boolean {
+  return (
+    ('condition' in action && !('statement' in action)) ||
+    ['checkAlone', 'expectError', 'show'].includes(action.kind)
+  );
+}
+
+function dependsOnMoment(action: Action): boolean {
+  return isCheck(action) && !('within' in action && action.within === null);
+}
+
+/** Checks need not change a run. Damage changes a disk, and that no node is disturbed by it may be the point of the test. */
+function mayBeIdle(action: Action): boolean {
+  // Like `within`, a client's timeout is a limit that need not be reached.
+  if (action.kind === 'set') return pathText(action.target).toLowerCase() !== 'client.timeout';
+  return !isCheck(action) && !/^(corrupt|diskLoses|wipe|mark)/.test(action.kind);
+}

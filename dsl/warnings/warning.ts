@@ -1,0 +1,57 @@
+// A line of a passing test that tested less than it appears to.
+
+import type { Place } from '../run/frames.ts';
+import { type Span, textAt } from '../syntax/diagnostics.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+
+/** What is doubtful about a statement. */
+export interface Remark {
+  readonly kind: 'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail';
+  /** The rest of a sentence that begins with the statement. */
+  readonly message: string;
+  /** What to do about it. */
+  readonly hint: string;
+}
+
+/** A line that tested less than it appears to. Reports print it as a note, and a strict run fails on it. */
+export interface Warning extends Remark {
+  readonly file: string;
+  readonly span: Span;
+  /** The text of the statement. */
+  readonly statement: string;
+}
+
+/** A remark, with the place and text of its statement. */
+export function warningAt(
+  { file, statement: { span } }: Place,
+  remark: Remark,
+  test: TestCase,
+): Warning {
+  return { ...remark, file, span, statement: textAt(test.sources.get(file) ?? '', span) };
+}
+
+/** A doubt as a note in the report of a test. */
+export function noteOf({ file, span, statement, message, hint }: Warning, test: TestCase): string {
+  const place = file === test.file ? `line ${span.line}` : `${file}:${span.line}`;
+  return `${place}: \`${statement}\` ${message}; ${hint}`;
+}
+
+/** The remark that a statement changed nothing. */
+export function noEffect(reason: string): Remark {
+  return {
+    kind: 'no-effect',
+    message: `changed nothing: ${reason}`,
+    hint: 'correct or delete it, or add `# keep: REASON`',
+  };
+}
+
+/** The remark that a check cannot fail. */
+export function cannotFail(reason: string, hint = 'correct or delete it'): Remark {
+  return { kind: 'cannot-fail', message: `cannot fail: ${reason}`, hint };
+}
+
+/** Whether the comment after a statement begins with `keep:`, by which its author accepts any doubt about it. */
+export function isKept({ file, statement: { span } }: Place, test: TestCase): boolean {
+  const rest = { ...span, line: span.endLine, column: span.endColumn, endColumn: Infinity };
+  return /^\s*#\s*keep:/i.test(textAt(test.sources.get(file) ?? '', rest));
+}

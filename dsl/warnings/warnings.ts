@@ -1,0 +1,261 @@
+// The doubts that a single run shows. A statement that runs several times is doubted only if it was idle every time.
+
+import { askText, type Rule, type World } from '../../sim/index.ts';
+import { holds, markEvents } from '../conditions/evaluate.ts';
+import type { Place } from '../run/frames.ts';
+import type { RunState } from '../run/run.ts';
+import type { Condition, Statement } from '../syntax/ast.ts';
+import { printStatements } from '../syntax/printer.ts';
+import { byCommands, keyOf, whyCertain } from './certain.ts';
+import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
+import { awaitsWrite, targetOf } from './targets.ts';
+
+/** One execution of a statement. `remark` is asked when doubts are listed, in the run that lists them. */
+interface Execution {
+  readonly place: Place;
+  readonly remark: (doubts: Warnings) => Remark | undefined;
+  readonly before: Execution | null;
+}
+
+/** Executions of one statement that are examined. A statement that runs more often is not doubted. */
+const EXECUTIONS_MAX = 1_000;
+/** The most doubts that one run reports. */
+const DOUBTS_MAX = 100;
+
+/** Collects the doubts of one run. Plans and generated statements have none. */
+export class Warnings {
+  private readonly state: RunState;
+  /** A chain, so that copies cost nothing. */
+  private last: Execution | null = null;
+  /** How often statements in blocks and after colons have run. */
+  private counts = new Map<Statement, number>();
+  /** Doubts for which one execution is enough. */
+  private certain = new Map<Statement, { place: Place; remark: Remark }>();
+  /** The rules that statements have added, by their filter, which copies of a rule share. */
+  private rules = new Map<Rule['filter'], Rule>();
+  private previous: Place | null = null;
+  /** Whether there is a `whenever`, which `calm` may end. */
+  private hasRules = false;
+  /** The moment at which the statements ended; empty before. */
+  private endedAt = '';
+  private sent: string | null = null;
+
+  constructor(state: RunState) {
+    this.state = state;
+  }
+
+  copyFor(state: RunState): Warnings {
+    const copy = new Warnings(state);
+    copy.last = this.last;
+    copy.counts = new Map(this.counts);
+    copy.certain = new Map(this.certain);
+    copy.rules = new Map(this.rules);
+    for (const rule of state.world.network.rules) copy.rules.set(rule.filter, rule);
+    copy.previous = this.previous;
+    copy.hasRules = this.hasRules;
+    copy.endedAt = this.endedAt;
+    return copy;
+  }
+
+  /** Call it before a statement, and its result after the statement has been carried out. */
+  begin(place: Place, schedule: { readonly isEmpty: boolean }): (() => void) | undefined {
+    const { isPlan, frames } = this.state;
+    if (isPlan || place.isGenerated === true) return undefined;
+    const { statement } = place;
+    const { action } = statement;
+    const { previous } = this;
+    this.previous = place;
+    this.hasRules ||= action.kind === 'whenever';
+    if (frames.depth > 1 || place.isInside === true) {
+      const count = (this.counts.get(statement) ?? 0) + 1;
+      this.counts.set(statement, count);
+      if (count > EXECUTIONS_MAX) return undefined;
+    }
+    if (!('condition' in action)) return this.beginAction(place, schedule);
+    const remark = this.remarkOn(place, action.condition, previous);
+    return () => this.add(place, remark);
+  }
+
+  /** Notes that the outcome of an operation is not known. */
+  addUnknown(place: Place, reason: string, hint: () => string): void {
+    if (this.certain.has(place.statement) || this.certain.size >= DOUBTS_MAX) return;
+    const message = `has an unknown outcome: ${reason}`;
+    this.certain.set(place.statement, {
+      place,
+      remark: { kind: 'unknown-outcome', message, hint: hint() },
+    });
+  }
+
+  /** Notes that a check could not be made. Returns false if its statement is exempt from doubts. */
+  addSkipped(place: Place, reason: string): boolean {
+    const { isPlan, test } = this.state;
+    if (isPlan || place.isGenerated === true || isKept(place, test)) return false;
+    const remark = cannotFail(`it is skipped, because ${reason}`);
+    if (!this.certain.has(place.statement)) this.certain.set(place.statement, { place, remark });
+    return true;
+  }
+
+  /** Call it after the last statement. */
+  end(): void {
+    this.endedAt = momentOf(this.state.world);
+  }
+
+  /** The doubts so far. */
+  list(): readonly Warning[] {
+    const { test } = this.state;
+    const idle = new Map<Statement, number>();
+    const found = new Map(this.certain);
+    this.sent = null;
+    for (let execution = this.last; execution !== null; execution = execution.before) {
+      const { place } = execution;
+      const remark = execution.remark(this);
+      if (remark === undefined) continue;
+      const count = (idle.get(place.statement) ?? 0) + 1;
+      idle.set(place.statement, count);
+      if (count >= (this.counts.get(place.statement) ?? 1))
+        found.set(place.statement, { place, remark });
+    }
+    return [...found.values()]
+      .sort((one, other) => one.place.statement.span.line - other.place.statement.span.line)
+      .slice(0, DOUBTS_MAX)
+      .flatMap(({ place, remark }) => {
+        const doubt = warningAt(place, remark, test);
+        // One of the values of a `for` line is often the neutral one.
+        const isVaried = test.variables.size > 0 && doubt.statement.includes('$');
+        return isKept(place, test) || (isVaried && !this.certain.has(place.statement)) ? [] : doubt;
+      });
+  }
+
+  /** After a random run, another seed may need the repair or the wait that this one does not. */
+  private get dependsOnSeed(): boolean {
+    return this.state.randomRuns > 0 && this.state.test.seed === null;
+  }
+
+  private add(place: Place, remark: Execution['remark']): void {
+    this.last = { place, remark, before: this.last };
+  }
+
+  private beginAction(place: Place, schedule: { readonly isEmpty: boolean }): () => void {
+    const { world } = this.state;
+    const [read, reason = ''] =
+      targetOf(place.statement.action, { world, variables: place.variables }) ?? [];
+    // A statement that changes nothing now can still make a timed fault last, or end one that is to come.
+    const mayActLater =
+      !schedule.isEmpty || (this.hasRules && place.statement.action.kind === 'calm');
+    const isCompared = read !== undefined && !mayActLater && !this.dependsOnSeed;
+    const before = isCompared ? JSON.stringify(read(world)) : '';
+    const { length } = world.network.rules;
+    const armed = world.nodes.filter(awaitsWrite);
+    return () => {
+      if (isCompared && JSON.stringify(read(world)) === before)
+        return this.add(place, () => noEffect(reason));
+      if (['drop', 'hold'].includes(place.statement.action.kind))
+        this.addRule(place, world.network.rules[length]);
+      if (!['crash', 'diskFails'].includes(place.statement.action.kind)) return;
+      const lives = world.nodes
+        .filter((server) => awaitsWrite(server) && !armed.includes(server))
+        .map(({ id, incarnation }) => ({ id, incarnation }));
+      if (lives.length === 0) return;
+      this.add(place, ({ state }) => {
+        const hasSurvived = lives.every(({ id, incarnation }) => {
+          const server = state.world.node(id);
+          return server.core !== null && server.incarnation === incarnation;
+        });
+        return hasSurvived ? noEffect('no write followed') : undefined;
+      });
+    };
+  }
+
+  private addRule(place: Place, rule: Rule | undefined): void {
+    if (rule === undefined) return;
+    this.rules.set(rule.filter, rule);
+    this.add(place, ({ rules }) =>
+      rules.get(rule.filter)?.caught === 0 ? noEffect('it caught no message') : undefined,
+    );
+  }
+
+  private remarkOn(
+    place: Place,
+    condition: Condition,
+    previous: Place | null,
+  ): Execution['remark'] {
+    const { action } = place.statement;
+    if ('statement' in action) {
+      return ({ counts }) =>
+        counts.has(action.statement) ? undefined : noEffect('its condition never became true');
+    }
+    const remark =
+      action.kind === 'check'
+        ? repetition(place, condition, previous)
+        : 'within' in action && action.kind !== 'aim'
+          ? this.alreadyTrue(place, condition)
+          : undefined;
+    const since =
+      action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
+    return (doubts) => {
+      const scope = { world: doubts.state.world, variables: place.variables };
+      const sent = (): string => (doubts.sent ??= commandsOf(scope.world));
+      const reason = whyCertain(condition, action.kind !== 'never', scope, (predicate) =>
+        byCommands(predicate, scope, sent),
+      );
+      if (reason !== undefined) return cannotFail(reason);
+      return since === doubts.endedAt
+        ? cannotFail('nothing happens after it', 'move it above the lines that it should watch')
+        : remark;
+    };
+  }
+
+  private alreadyTrue({ variables }: Place, condition: Condition): Remark | undefined {
+    const { world } = this.state;
+    if (this.dependsOnSeed) return undefined;
+    if (!holds(condition, { world, variables }, 'check', markEvents(condition, world)))
+      return undefined;
+    const [check] = printStatements([
+      { action: { kind: 'check', condition }, span: condition.span },
+    ]);
+    return {
+      kind: 'already-true',
+      message: `was already true at tick ${world.now}`,
+      hint: `wait for something else, or write \`${check}\``,
+    };
+  }
+}
+
+/** The remark that a check only repeats the wait or check before it. */
+function repetition(
+  place: Place,
+  condition: Condition,
+  previous: Place | null,
+): Remark | undefined {
+  if (
+    previous?.variables !== place.variables ||
+    place.isInside === true ||
+    previous.isInside === true
+  )
+    return undefined;
+  const { action, span } = previous.statement;
+  if (action.kind !== 'check' && !('within' in action)) return undefined;
+  const parts = (whole: Condition): string[] =>
+    (whole.kind === 'and' ? whole.terms : [whole]).map(keyOf);
+  const known = parts(action.condition);
+  return parts(condition).every((part) => known.includes(part))
+    ? cannotFail(`line ${span.line} has just required the same`)
+    : undefined;
+}
+
+/** Differs after any event or tick. */
+function momentOf(world: World): string {
+  return `${world.now} ${world.hash.toString()}`;
+}
+
+/** Everything that clients have asked for, as one text. */
+function commandsOf(world: World): string {
+  return [...world.clients.values()]
+    .flatMap(({ ended, outstanding, queue }) => [
+      ...ended,
+      ...queue,
+      ...(outstanding === null ? [] : [outstanding]),
+    ])
+    .map(({ operation }) => askText(operation.ask))
+    .join('\n');
+}

@@ -1,0 +1,192 @@
+// What a conversation with an adapter is, and the steps that many of them share.
+
+import { implementationOf } from '../hello.ts';
+import type { Capability, HelloAnswer, Members } from '../messages.ts';
+import { asksForVote, type ConformanceHost } from './host.ts';
+import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
+import type { ConformanceNode } from './node.ts';
+import type { Stage } from './repetition.ts';
+
+/** The sections of docs/protocol.md that explain what an adapter must do. */
+export type Section =
+  | 'time'
+  | 'elections'
+  | 'nodes'
+  | 'status'
+  | 'writes'
+  | 'messages'
+  | 'entries'
+  | 'restarts'
+  | 'snapshots'
+  | 'members'
+  | 'reads'
+  | 'settings'
+  | 'refusals'
+  | 'the-answer-to-hello';
+
+export interface ConformanceCheck {
+  readonly name: string;
+  /** What an adapter must do. */
+  readonly required: string;
+  readonly section: Section;
+  readonly needs?: readonly Capability[];
+  /** False if the adapter's version of the protocol does not have what this is about. */
+  readonly concerns?: (hello: HelloAnswer) => boolean;
+  /** How many voters the cluster begins with. By default 3. */
+  readonly voters?: number;
+  /** Gets a cluster whose nodes have not started. `newCluster` makes others like it. */
+  readonly run: (cluster: ConformanceHost, newCluster: () => ConformanceHost, stage: Stage) => void;
+}
+
+/** Whether a node can start from a disk that the library has not written itself. */
+export function takesGivenLogs({ hello }: ConformanceHost): boolean {
+  return implementationOf(hello).can.has('given-logs');
+}
+
+/** For conversations that begin with a leader. They also get the ids of the other voters. */
+export function withLeader<Result>(
+  run: (cluster: ConformanceHost, leader: ConformanceNode, others: readonly number[]) => Result,
+): (cluster: ConformanceHost) => Result {
+  return (cluster) => {
+    for (const id of cluster.members.voters) cluster.start(id);
+    const leader = nextLeader(cluster);
+    return run(
+      cluster,
+      leader,
+      cluster.members.voters.filter((id) => id !== leader.id),
+    );
+  };
+}
+
+/** The same, once all have applied `1.1 a`. Reads and changes wait for a commit in the leader's term. */
+export const withCommit: typeof withLeader = (run) =>
+  withLeader((cluster, leader, others) => {
+    propose(cluster, leader, '1.1 a');
+    return run(cluster, leader, others);
+  });
+
+/** Waits for a leader other than `old`, and keeps it. */
+export function nextLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode {
+  const most = electionTicks(host);
+  host.keepsLeader = false;
+  host.runUntil(() => host.leader !== undefined && host.leader !== old, most);
+  const { leader } = host;
+  const what = old === undefined ? 'leader' : 'new leader';
+  ensure(
+    leader !== undefined && leader !== old,
+    `no ${what} within ${most} ticks: ${statesOf(host)}`,
+  );
+  host.keepsLeader = true;
+  return leader;
+}
+
+function electionTicks({ options }: ConformanceHost): number {
+  return 20 * options.electionTimeoutTicksMax;
+}
+
+/**
+ * Lets only one node campaign, until something is so. That needs no call but `tick`. The clocks of
+ * the others begin late and go slowly, because a node that has just started may ignore candidates.
+ */
+export function campaignUntil(host: ConformanceHost, id: number, isSo: () => boolean): boolean {
+  const { loses, options } = host;
+  host.loses = (message) => loses(message) || (asksForVote(message) && message.from !== id);
+  for (let tick = 0; tick < electionTicks(host) && !isSo(); tick++) {
+    const isForAll = tick > 3 * options.electionTimeoutTicksMax && tick % 8 === 0;
+    host.tick(isForAll ? [...host.nodes.keys()] : [id]);
+    host.settle();
+  }
+  host.loses = loses;
+  return isSo();
+}
+
+/** Moves one clock until the node asks for votes or pre-votes. Infinity if it does not. */
+export function ticksToCampaign(host: ConformanceHost, id: number): number {
+  const before = host.sent.length;
+  const most = electionTicks(host);
+  for (let ticks = 0; ticks < most;) {
+    ticks += host.tick([id], most - ticks);
+    if (host.sent.slice(before).some(asksForVote)) return ticks;
+  }
+  return Infinity;
+}
+
+export function ensureTaken(refusal: string | undefined): void {
+  if (refusal !== undefined) throw new Mismatch(`the leader refused: ${refusal}`);
+}
+
+/** Proposes a command, and waits until all nodes have applied it, except some. */
+export function propose(
+  host: ConformanceHost,
+  leader: ConformanceNode,
+  data: string,
+  except: readonly number[] = [],
+): void {
+  // A leader may refuse commands until a quorum has answered it, for instance after a restart.
+  const offer = (): string | undefined => host.call(leader.id, { call: 'propose', data }).refused;
+  let refusal = offer();
+  for (let left = host.options.electionTimeoutTicksMin; refusal !== undefined && left > 0; left--) {
+    host.run(1);
+    refusal = offer();
+  }
+  ensureTaken(refusal);
+  const missing = (): readonly string[] =>
+    [...host.nodes.values()]
+      .filter(({ id, commands }) => !except.includes(id) && !commands.includes(data))
+      .map(({ id }) => `n${id}`);
+  const isApplied = host.runUntil(() => missing().length === 0);
+  ensureTaken(leader.lateRefusalOf(data));
+  ensure(
+    isApplied,
+    `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks: ${statesOf(host)}`,
+  );
+}
+
+/** Waits until each node that runs has applied these commands, and no others. */
+export function ensureApplied(host: ConformanceHost, expected: readonly string[]): void {
+  for (const node of host.nodes.values()) {
+    host.runUntil(() => node.commands.length >= expected.length);
+    ensure(
+      same(node.commands, expected),
+      `n${node.id} applied the commands ${shown(node.commands)} instead of ${shown(expected)}`,
+    );
+  }
+}
+
+/** Asks for other members, and waits for the outcome. Returns why the leader refused, if it did. */
+export function askForChange(
+  host: ConformanceHost,
+  leader: ConformanceNode,
+  members: Members,
+): string | undefined {
+  const request = `3.${leader.answers.length}`;
+  const named = host.hello.protocol > 1 && { request };
+  const { refused } = host.call(leader.id, { call: 'change', members, ...named });
+  const refusal = (): string | undefined => refused ?? leader.lateRefusalOf(request);
+  host.runUntil(() => hasMembers(leader, members) || refusal() !== undefined);
+  return refusal();
+}
+
+/** Changes the members, and waits until the leader has applied that. */
+export function change(host: ConformanceHost, leader: ConformanceNode, members: Members): void {
+  ensureTaken(askForChange(host, leader, members));
+  ensure(
+    hasMembers(leader, members),
+    `after ${host.patience} ticks, the leader reports the members ${shown(leader.members)}`,
+  );
+}
+
+export function hasMembers(node: ConformanceNode, members: Members): boolean {
+  return node.members !== undefined && sameMembers(node.members, members);
+}
+
+/** The first members, but for one. */
+export function without({ members }: ConformanceHost, removed: number): Members {
+  return { voters: members.voters.filter((id) => id !== removed) };
+}
+
+function statesOf({ nodes }: ConformanceHost): string {
+  return [...nodes.values()]
+    .map(({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`)
+    .join(', ');
+}

@@ -1,0 +1,106 @@
+// The checks believe what an adapter declares in `contract` and `fixed`. So each field has a
+// conversation that watches what the library does, and says what to declare if that differs.
+
+import type { HelloAnswer } from '../../messages.ts';
+import type { ConformanceCheck } from '../check.ts';
+import type { ConformanceHost } from '../host.ts';
+import { Mismatch, shown } from '../mismatch.ts';
+
+type Contract = Required<NonNullable<HelloAnswer['contract']>>;
+type Fixed = Required<NonNullable<HelloAnswer['fixed']>>;
+type Fields = Contract & Fixed;
+
+/** What a field means if it is left out. A number is 0 then. */
+const DEFAULTS: { readonly contract: Contract; readonly fixed: Fixed } = {
+  contract: {
+    configuration: 'apply',
+    applies: 'after-write',
+    removedLeader: 'steps-down',
+    removedNodes: 'not-told',
+    ids: 'reusable',
+    demotions: 'possible',
+    commitQuorum: 'majority',
+    joiners: 'first-members',
+    firstEntry: 'none',
+    snapshots: 'host',
+    terms: 'plain',
+    rpcTimeout: 0,
+    heartbeatsPerTimeout: 0,
+  },
+  fixed: { preVote: false, checkQuorum: false, noOp: true, jointConsensus: false },
+};
+
+const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLeader'];
+
+/** What the library did, and the value that says so. `allows` names others that are true as well. */
+export interface Seen<Value> {
+  readonly value: Value;
+  readonly because: string;
+  readonly allows?: (declared: Value) => boolean;
+}
+
+interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'voters'> {
+  /** Continues "`contract.ids` says …". */
+  readonly says: string;
+  readonly watch: (cluster: ConformanceHost, newCluster: () => ConformanceHost) => Seen<Value>;
+}
+
+/** The conversation about one field. */
+export function declaration<Field extends keyof Fields>(
+  field: Field,
+  { says, watch, ...rest }: About<Fields[Field]>,
+): ConformanceCheck {
+  const name = `${field in DEFAULTS.fixed ? 'fixed' : 'contract'}.${field}`;
+  return {
+    name,
+    required: `\`${name}\` says ${says}`,
+    section: 'the-answer-to-hello',
+    ...rest,
+    concerns: (hello) =>
+      !hello.options.some((option) => option === field) &&
+      (hello.protocol > 1 || OF_VERSION_1.includes(field) || field in statedIn(hello)),
+    run(cluster, newCluster) {
+      const { hello } = cluster;
+      const declared = declaredIn(hello)[field];
+      const { value, because, allows } = watch(cluster, newCluster);
+      if (value === declared || allows?.(declared) === true) return;
+      const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
+      const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${name}: ${shown(value)}\``;
+      throw new Mismatch(`it ${stated}, but ${because}`, `${advice} in the answer to \`hello\``);
+    },
+  };
+}
+
+/** Two conversations about a setting, of which one is held: it is fixed, or a test can choose it. */
+export function setting(option: keyof Fixed, about: About<boolean>): ConformanceCheck[] {
+  const { says, watch, ...rest } = about;
+  const chosen: ConformanceCheck = {
+    name: `options.${option}`,
+    required: `\`${option}\` in \`start\` decides ${says}`,
+    section: 'the-answer-to-hello',
+    ...rest,
+    concerns: ({ protocol, options }) => protocol > 1 && options.includes(option),
+    run(_, newCluster) {
+      for (const isOn of [false, true]) {
+        const cluster = newCluster();
+        cluster.options[option] = isOn;
+        const { value, because } = watch(cluster, newCluster);
+        if (value === isOn) continue;
+        throw new Mismatch(
+          `it was ${isOn}, but ${because}`,
+          `pass it to the library, or take it out of \`options\` and declare \`fixed.${option}: ${value}\``,
+        );
+      }
+    },
+  };
+  return [declaration(option, about), chosen];
+}
+
+function statedIn({ contract, fixed }: HelloAnswer): Partial<Fields> {
+  return { ...contract, ...fixed };
+}
+
+function declaredIn(hello: HelloAnswer): Fields {
+  const implied = hello.contract?.firstEntry === 'members' && { joiners: 'empty' as const };
+  return { ...DEFAULTS.contract, ...DEFAULTS.fixed, ...implied, ...statedIn(hello) };
+}

@@ -1,0 +1,70 @@
+// What an adapter declares about the start of a cluster, and about elections.
+
+import { campaignUntil, type ConformanceCheck, ticksToCampaign, withLeader } from '../check.ts';
+import { asksForVote, type SentMessage } from '../host.ts';
+import { ensure, sameMembers, shown } from '../mismatch.ts';
+import { declaration, setting } from './declaration.ts';
+
+export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
+  declaration('firstEntry', {
+    says: 'whether the first nodes begin their logs with the members',
+    watch(cluster) {
+      const { answers, disk } = cluster.start(0);
+      if (disk.entries.length === 0)
+        return { value: 'none', because: 'n0 wrote no entry as it started' };
+      const first = answers[0].write?.entries?.at(0);
+      ensure(
+        first?.index === 1 &&
+          first.kind === 'configuration' &&
+          sameMembers(first.members ?? { voters: [] }, cluster.members),
+        `the answer to \`start\` writes ${shown(first)} instead of a \`configuration\` entry with index 1 and the first \`members\``,
+      );
+      return { value: 'members', because: 'n0 wrote the members as entry 1' };
+    },
+  }),
+  ...setting('preVote', {
+    says: 'whether a node asks for pre-votes',
+    watch(cluster) {
+      cluster.start(0);
+      ticksToCampaign(cluster, 0);
+      const kind = cluster.sent.find(asksForVote)?.kind;
+      ensure(kind !== undefined, 'it sent no `vote-request` or `pre-vote-request`');
+      return { value: kind === 'pre-vote-request', because: `n0 began with a \`${kind}\`` };
+    },
+  }),
+  ...setting('checkQuorum', {
+    says: 'whether a leader steps down without a quorum',
+    watch: withLeader((cluster, leader) => {
+      const most = 2 * cluster.patience;
+      cluster.isolate(leader.id);
+      return cluster.runUntil(() => leader.status.role !== 'leader', most)
+        ? { value: true, because: 'a leader that was cut off stepped down' }
+        : { value: false, because: `a leader that was cut off still led after ${most} ticks` };
+    }),
+  }),
+  ...setting('noOp', {
+    says: 'whether a new leader appends an entry by itself',
+    watch: withLeader((cluster, { answers }) => {
+      cluster.run(cluster.options.electionTimeoutTicksMin);
+      const value = answers.slice(1).some(({ write }) => (write?.entries?.length ?? 0) > 0);
+      return { value, because: `the new leader appended ${value ? 'an' : 'no'} entry` };
+    }),
+  }),
+  declaration('terms', {
+    says: 'whether every candidate takes the next term',
+    watch(_, newCluster) {
+      for (const id of [1, 2]) {
+        const cluster = newCluster();
+        const isIt = ({ kind, from }: SentMessage) => kind === 'vote-request' && from === id;
+        cluster.start(0);
+        const before = cluster.start(id).status.term;
+        campaignUntil(cluster, id, () => cluster.sent.some(isIt));
+        const term = cluster.sent.find(isIt)?.term;
+        ensure(term !== undefined, `n${id} sent no \`vote-request\``);
+        if (term === before + 1) continue;
+        return { value: 'mapped', because: `n${id} went from term ${before} to term ${term}` };
+      }
+      return { value: 'plain', because: 'n1 and n2 each campaigned in the next term' };
+    },
+  }),
+];

@@ -1,0 +1,153 @@
+// What an adapter declares about changes of members.
+
+import {
+  askForChange,
+  change,
+  type ConformanceCheck,
+  ensureTaken,
+  hasMembers,
+  ticksToCampaign,
+  withCommit,
+  without,
+} from '../check.ts';
+import type { ConformanceHost } from '../host.ts';
+import { ensure } from '../mismatch.ts';
+import { declaration, setting } from './declaration.ts';
+
+export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
+  declaration('configuration', {
+    says: 'from when on new members count',
+    needs: ['changes'],
+    watch: withCommit((cluster, leader, [removed, away]) => {
+      const before = leader.last.index;
+      // The two that are left are a majority of the old voters, but not of the new ones.
+      cluster.isolate(away);
+      const refusal = askForChange(cluster, leader, without(cluster, removed));
+      if (leader.last.index > before) {
+        return { value: 'apply', because: 'a majority of the old voters alone committed a change' };
+      }
+      const entry = leader.disk.entries.find(({ index }) => index > before);
+      if (entry === undefined) ensureTaken(refusal);
+      ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
+      const { protocol, contract } = cluster.hello;
+      ensure(
+        entry.members !== undefined || protocol === 1 || contract?.configuration !== 'append',
+        'members count once appended, but the `configuration` entry in `write` has no `members`',
+      );
+      return { value: 'append', because: 'a change waited for a majority of the new voters' };
+    }),
+  }),
+  ...setting('jointConsensus', {
+    says: 'whether a change of one voter is joint',
+    needs: ['changes'],
+    watch: withCommit((cluster, leader, [removed]) => {
+      change(cluster, leader, without(cluster, removed));
+      const value = leader.applied.some(({ members }) => (members?.outgoing?.length ?? 0) > 0);
+      return { value, because: `it removed a voter ${value ? 'with' : 'without'} a joint step` };
+    }),
+  }),
+  declaration('joiners', {
+    says: 'whether a node that joins knows the first members',
+    needs: ['changes'],
+    watch(cluster) {
+      cluster.start(0, {}, { joins: true });
+      const started = 'n0, started with `joins` and an empty disk,';
+      return ticksToCampaign(cluster, 0) === Infinity
+        ? { value: 'empty', because: `${started} asked none of the first members for a vote` }
+        : { value: 'first-members', because: `${started} asked the first members for votes` };
+    },
+  }),
+  declaration('removedLeader', {
+    says: 'what a leader does once its own removal is committed',
+    needs: ['changes'],
+    watch: withCommit((cluster, leader) => {
+      const members = without(cluster, leader.id);
+      const hasLeft = (): boolean => leader.status.role !== 'leader';
+      if (askForChange(cluster, leader, members) !== undefined) {
+        return {
+          value: 'steps-down',
+          because: 'a leader refuses to remove itself',
+          allows: () => true,
+        };
+      }
+      if (hasLeft()) return { value: 'steps-down', because: 'the leader stepped down at once' };
+      ensure(hasMembers(leader, members), 'the leader neither refused nor applied its own removal');
+      const { now, patience, hello } = cluster;
+      if (!cluster.runUntil(hasLeft)) {
+        return { value: 'keeps-leading', because: `the leader still led after ${patience} ticks` };
+      }
+      const value = hello.protocol === 1 ? 'keeps-leading' : 'steps-down-later';
+      return {
+        value,
+        because: `the leader stepped down only in tick ${cluster.now - now} after that`,
+      };
+    }),
+  }),
+  declaration('removedNodes', {
+    says: 'whether a leader keeps trying to tell a node of its removal',
+    needs: ['changes'],
+    watch(cluster, newCluster) {
+      const { patience } = cluster;
+      if (isToldAfter(cluster, patience)) {
+        return {
+          value: 'told',
+          because: `a node that was cut off for ${patience} ticks still applied its removal`,
+        };
+      }
+      return {
+        value: 'not-told',
+        because: 'a node that was cut off during its removal never applied it',
+        // A leader may give up in the end.
+        allows: () => isToldAfter(newCluster(), cluster.options.heartbeatTicks),
+      };
+    },
+  }),
+  declaration('ids', {
+    says: 'whether a removed node can be added again',
+    needs: ['changes'],
+    watch: withCommit((cluster, leader, [id]) => {
+      change(cluster, leader, without(cluster, id));
+      cluster.stop(id);
+      cluster.run(cluster.patience);
+      const node = cluster.start(id, {}, { joins: true });
+      const refusal = askForChange(cluster, leader, cluster.members);
+      if (refusal !== undefined) {
+        return {
+          value: 'never-reused',
+          because: `the leader refused to add n${id} again: ${refusal}`,
+        };
+      }
+      cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
+      if (!cluster.runUntil(() => node.commands.includes('1.2 b'))) {
+        return {
+          value: 'never-reused',
+          because: `n${id} did not catch up when it was added again`,
+        };
+      }
+      // A manual may forbid what the library does not prevent.
+      return { value: 'reusable', because: `n${id} was added again`, allows: () => true };
+    }),
+  }),
+  declaration('demotions', {
+    says: 'whether a voter can become a learner',
+    needs: ['changes', 'learners'],
+    watch: withCommit((cluster, leader, [id]) => {
+      const refusal = askForChange(cluster, leader, { ...without(cluster, id), learners: [id] });
+      return refusal === undefined
+        ? { value: 'possible', because: `the leader agreed to make n${id} a learner` }
+        : { value: 'impossible', because: `the leader refused that for n${id}: ${refusal}` };
+    }),
+  }),
+];
+
+/** Whether a node learns of its removal, if it is cut off until so many ticks after the commit. */
+function isToldAfter(cluster: ConformanceHost, ticks: number): boolean {
+  return withCommit((_, leader, [id]) => {
+    const members = without(cluster, id);
+    cluster.isolate(id);
+    change(cluster, leader, members);
+    cluster.run(ticks);
+    cluster.heal();
+    return cluster.runUntil(() => hasMembers(cluster.node(id), members));
+  })(cluster);
+}

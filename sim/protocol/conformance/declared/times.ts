@@ -1,0 +1,105 @@
+// What an adapter declares about time. Liveness checks allow as much time as is declared, so a
+// number must cover what the library takes, and must not be far more generous than that.
+
+import { type ConformanceCheck, propose, withCommit } from '../check.ts';
+import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts';
+import { ensure } from '../mismatch.ts';
+import { declaration } from './declaration.ts';
+
+/** A shortest election timeout in which heartbeats can be counted, and two intervals for them. */
+const LONG_TIMEOUT = 100;
+const [OFTEN, SELDOM] = [2, 30];
+/** The highest `rpcTimeout` that the protocol allows. */
+const RPC_TIMEOUT_MAX = 100;
+
+export const DECLARED_TIMES: readonly ConformanceCheck[] = [
+  declaration('heartbeatsPerTimeout', {
+    says: 'how often a leader sends heartbeats, if `heartbeatTicks` does not decide that',
+    watch(_, newCluster) {
+      const [often, seldom] = [OFTEN, SELDOM].map((ticks) => longestSilence(newCluster(), ticks));
+      const because = `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
+      const longest = Math.max(often, seldom);
+      const count = Math.floor(LONG_TIMEOUT / longest);
+      // A timer that is not counted in ticks can be one late.
+      const isInTime = often <= OFTEN + 1 && seldom <= SELDOM + 1;
+      const allows = (declared: number) =>
+        declared * (longest - 1) <= LONG_TIMEOUT && 2 * declared >= count;
+      if (isInTime && seldom >= SELDOM - 1) return { value: 0, because };
+      ensure(count >= 2, `${because}, which is more than half of the timeout`);
+      return { value: isInTime ? 0 : count, because, allows };
+    },
+  }),
+  declaration('rpcTimeout', {
+    says: 'how long a leader waits for a response, if it waits',
+    watch: withCommit((cluster, leader, [peer]) => {
+      const timeout = cluster.options.electionTimeoutTicksMin;
+      const usual = longestGap(cluster, requestsDuring(cluster, peer, 3 * timeout));
+      // The time that it needs anyway, for a heartbeat and what follows from the response.
+      const slack = 2 * usual + 1;
+      let wait = 0;
+      cluster.reportsLosses = false;
+      // One lost request, and then enough of them for a back-off to reach its limit.
+      for (const timeouts of [0, 20 + 10 * (cluster.hello.contract?.rpcTimeout ?? 0)]) {
+        const data = `5.${timeouts + 1} lost`;
+        cluster.isolate(peer);
+        propose(cluster, leader, data, [peer]);
+        const requests = requestsDuring(cluster, peer, timeouts * timeout);
+        // Heartbeats may have a connection of their own.
+        const withEntries = requests.filter(({ entries = 0 }) => entries > 0);
+        const gaps = [longestGap(cluster, requests), ...gapsOf(withEntries)];
+        wait = Math.max(wait, ...gaps, ticksToCatchUp(cluster, peer, data));
+      }
+      if (wait <= slack)
+        return { value: 0, because: 'a leader did not wait for a peer that was silent' };
+      const value = Math.ceil((wait - slack) / timeout);
+      return {
+        value,
+        because: `a leader waited up to ${wait} ticks for a peer that was silent, with an election timeout of ${timeout}`,
+        allows: (declared) =>
+          declared === 0 ? wait < timeout : declared > value && declared <= 2 * value + 1,
+      };
+    }),
+  }),
+];
+
+function longestSilence(cluster: ConformanceHost, heartbeatTicks: number): number {
+  Object.assign(cluster.options, {
+    electionTimeoutTicksMin: LONG_TIMEOUT,
+    electionTimeoutTicksMax: 2 * LONG_TIMEOUT,
+    heartbeatTicks,
+  });
+  return withCommit((_, _leader, [peer]) => {
+    const requests = requestsDuring(cluster, peer, 4 * LONG_TIMEOUT);
+    ensure(requests.length > 0, `a leader sent no heartbeat in ${4 * LONG_TIMEOUT} ticks`);
+    return longestGap(cluster, requests);
+  })(cluster);
+}
+
+/** Runs so many ticks. Returns what the leader sent to a peer in them. */
+function requestsDuring(cluster: ConformanceHost, peer: number, ticks: number): SentMessage[] {
+  const before = cluster.sent.length;
+  cluster.run(ticks);
+  return cluster.sent
+    .slice(before)
+    .filter((message) => message.to === peer && isFromLeader(message));
+}
+
+/** Between two of the messages, or from the last one until now. */
+function longestGap({ now }: ConformanceHost, messages: readonly SentMessage[]): number {
+  return Math.max(0, ...gapsOf([...messages, { at: now }]));
+}
+
+function gapsOf(events: readonly { readonly at: number }[]): number[] {
+  return events.slice(1).map(({ at }, offset) => at - events[offset].at);
+}
+
+function ticksToCatchUp(cluster: ConformanceHost, peer: number, data: string): number {
+  const { now, options } = cluster;
+  const most = (RPC_TIMEOUT_MAX + 1) * options.electionTimeoutTicksMin;
+  cluster.heal();
+  ensure(
+    cluster.runUntil(() => cluster.node(peer).commands.includes(data), most),
+    `n${peer} did not get a lost entry within ${most} ticks; give the library’s requests a shorter timeout`,
+  );
+  return cluster.now - now;
+}

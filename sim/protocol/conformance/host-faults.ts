@@ -1,0 +1,78 @@
+// Conversations about what an adapter has offered for harsher hosts. One that offers none of it has none.
+
+import type { Capability, HelloAnswer } from '../messages.ts';
+import { type ConformanceCheck, ensureTaken, propose, withCommit } from './check.ts';
+import { ensure, shown } from './mismatch.ts';
+
+const offers =
+  (capability: Capability) =>
+  ({ can }: HelloAnswer): boolean =>
+    can.includes(capability);
+
+export const HARSH_HOST: readonly ConformanceCheck[] = [
+  {
+    name: 'a state machine that lags',
+    required: 'a node hands out what has waited as soon as `apply` lifts the limit',
+    section: 'entries',
+    concerns: offers('slow-apply'),
+    run: withCommit((cluster, leader, [id]) => {
+      const node = cluster.node(id);
+      cluster.call(id, { call: 'apply', limit: node.last.index });
+      propose(cluster, leader, '1.2 b', [id]);
+      const hasCommitted = cluster.runUntil(() => node.status.commit >= leader.last.index);
+      ensure(hasCommitted, `the commit index in the status of n${id} waits for the limit`);
+      cluster.call(id, { call: 'apply', limit: -1 });
+      const hasApplied = cluster.runUntil(() => node.commands.includes('1.2 b'), 1);
+      ensure(hasApplied, `n${id} has applied only ${shown(node.commands)}`);
+    }),
+  },
+  {
+    name: 'a durable state machine',
+    required: 'after a `start` with `applied`, a node hands out only later entries',
+    section: 'restarts',
+    concerns: offers('durable-state-machine'),
+    run: withCommit((cluster, leader, [id]) => {
+      const { last, members = cluster.members } = cluster.node(id);
+      const node = cluster.start(id, cluster.stop(id), { applied: { index: last.index, members } });
+      propose(cluster, leader, '1.2 b');
+      const [{ index }] = node.applied;
+      ensure(
+        index === last.index + 1,
+        `n${id} had applied ${last.index}, and went on with ${index}`,
+      );
+    }),
+  },
+  {
+    name: 'staying joint',
+    required: 'with `joint` in `change`, the members stay joint until they are told to leave',
+    section: 'members',
+    concerns: offers('explicit-joint'),
+    run: withCommit((cluster, leader, [kept]) => {
+      const members = { voters: [leader.id, kept].sort((a, b) => a - b) };
+      const ask = (joint: 'stay' | 'leave'): void => {
+        const call = { call: 'change', members, joint, request: joint } as const;
+        ensureTaken(cluster.call(leader.id, call).refused);
+        cluster.run(cluster.patience);
+        ensureTaken(leader.lateRefusalOf(joint));
+      };
+      const state = (): string => `the leader reports the members ${shown(leader.members)}`;
+      ask('stay');
+      ensure(leader.members?.staysJoint === true, `after \`stay\`, ${state()}`);
+      ask('leave');
+      ensure((leader.members.outgoing ?? []).length === 0, `after \`leave\`, ${state()}`);
+    }),
+  },
+  {
+    name: 'the ends of all settings',
+    required: 'a cluster commits with the lowest values of its `settings`, and with the highest',
+    section: 'settings',
+    concerns: ({ settings = [] }) => settings.length > 0,
+    run(_, newCluster) {
+      for (const end of ['min', 'max'] as const) {
+        const cluster = newCluster();
+        cluster.settings = new Map(cluster.hello.settings?.map((one) => [one.name, one[end]]));
+        withCommit(() => undefined)(cluster);
+      }
+    },
+  },
+];

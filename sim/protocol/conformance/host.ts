@@ -1,0 +1,335 @@
+// A small host for an adapter. It stores what nodes write and delivers what they send, as the
+// simulator does, so that `check-adapter` can ask for one thing at a time.
+
+import type { Connection } from '../connection.ts';
+import type {
+  AdapterMessage,
+  AdapterOutput,
+  AdapterSnapshot,
+  Call,
+  HelloAnswer,
+  Members,
+  SENT_IF_LISTED,
+} from '../messages.ts';
+import { ownSettingsOf } from '../start.ts';
+import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
+import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
+
+export const OPTIONS = {
+  electionTimeoutTicksMin: 10,
+  electionTimeoutTicksMax: 20,
+  heartbeatTicks: 2,
+  preVote: false,
+  checkQuorum: false,
+  batchSizeMax: 65_536,
+  inflightMax: 8,
+} as const;
+
+/** Settings that an adapter gets only if it lists them. */
+const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LISTED)[number]>> = {
+  noOp: true,
+  jointConsensus: true,
+  batchEntriesMax: 64,
+  snapshotChunkSize: 8,
+  leaseReads: false,
+  leaseDriftPercent: 10,
+};
+
+/** Messages that are delivered in a tick. Some nodes answer each other without an end. */
+const DELIVERED_MAX = 200;
+/** Writes that may follow from one call. */
+const WRITES_MAX = 1000;
+
+/** A message that was sent, and after how many ticks of `run`. */
+export type SentMessage = AdapterMessage & { readonly from: number; readonly at: number };
+
+type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
+  Call['call'],
+  'hello' | 'start' | 'tick'
+>];
+
+type Starting = Partial<Pick<Call<'start'>, 'seed' | 'joins' | 'verbose' | 'applied'>>;
+
+/** The nodes of a cluster, by their ids. */
+export class ConformanceHost {
+  readonly hello: HelloAnswer;
+  readonly nodes = new Map<number, ConformanceNode>();
+  /** The members that the cluster begins with. */
+  readonly members: Members;
+  /** For the nodes that start from now on. */
+  readonly options: Call<'start'>['options'];
+  /** The library's own settings for them, where these differ from the usual ones. */
+  settings: ReadonlyMap<string, number> = new Map();
+  /** What was sent and not delivered, in order. */
+  messages: SentMessage[] = [];
+  /** Everything that was sent. */
+  readonly sent: SentMessage[] = [];
+  /** Nodes whose writes take until `finishWrite`. */
+  readonly slowDisks = new Set<number>();
+  /** Nodes whose clocks stand still in `run`. */
+  readonly paused = new Set<number>();
+  /** Whether the network loses a message. */
+  loses: (message: SentMessage) => boolean = () => false;
+  /** Whether its sender gets the call `lost` then. */
+  reportsLosses: boolean;
+  /**
+   * Stops the clock of each follower that has not heard from the leader for a while. So there is no
+   * election, however long the library takes to try a peer again.
+   */
+  keepsLeader = false;
+  /** The ticks of `run` so far. */
+  now = 0;
+  private readonly offers: AdapterSnapshot[] = [];
+  private readonly wantingSnapshot = new Set<ConformanceNode>();
+  private readonly connection: Pick<Connection, 'call'>;
+  private readonly takeNumber: (id: number) => number;
+
+  constructor(
+    connection: Pick<Connection, 'call'>,
+    hello: HelloAnswer,
+    members: Members,
+    takeNumber: (id: number) => number,
+  ) {
+    const { preVote = false, checkQuorum = false } = hello.fixed ?? {};
+    this.connection = connection;
+    this.hello = hello;
+    this.members = members;
+    this.takeNumber = takeNumber;
+    const listed = Object.entries(LISTED_OPTIONS).filter(([name]) =>
+      hello.options.some((one) => one === name),
+    );
+    this.options = { ...OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
+    this.reportsLosses = hello.protocol > 1 && hello.can.includes('lost-messages');
+  }
+
+  node(id: number): ConformanceNode {
+    const node = this.nodes.get(id);
+    if (node === undefined) throw new Error(`there is no node ${id}`);
+    return node;
+  }
+
+  /** The leader of the highest term. */
+  get leader(): ConformanceNode | undefined {
+    return [...this.nodes.values()]
+      .filter(({ status }) => status.role === 'leader')
+      .sort((one, other) => other.status.term - one.status.term)[0];
+  }
+
+  /** The ticks that a leader gets for a task, which may begin with a lost message. */
+  get patience(): number {
+    return (6 + 3 * (this.hello.contract?.rpcTimeout ?? 0)) * this.options.electionTimeoutTicksMin;
+  }
+
+  get leavesSnapshotsToLibrary(): boolean {
+    return this.hello.contract?.snapshots === 'library';
+  }
+
+  start(
+    id: number,
+    disk: Partial<StoredState> = {},
+    {
+      seed = id + 1,
+      joins = !this.members.voters.includes(id),
+      verbose = false,
+      applied,
+    }: Starting = {},
+  ): ConformanceNode {
+    const node = new ConformanceNode(id, this.takeNumber(id), { ...EMPTY_DISK, ...disk });
+    const { snapshot, entries, state, ...stored } = node.disk;
+    const covered = this.leavesSnapshotsToLibrary ? 0 : (snapshot?.index ?? 0);
+    const newer = {
+      ...(state !== null && { state }),
+      ...(joins && { joins }),
+      ...(verbose && { verbose }),
+      ...(applied && { applied }),
+    };
+    const output = this.connection.call({
+      call: 'start',
+      node: node.number,
+      id,
+      seed,
+      options: { ...this.options },
+      members: snapshot?.members ?? this.members,
+      ...stored,
+      ...(snapshot !== null && { snapshot }),
+      entries: entries.filter(({ index }) => index > covered),
+      ...(this.hello.protocol > 1 && newer),
+      ...ownSettingsOf(this.hello, this.settings),
+    });
+    if (output.refused !== undefined) {
+      throw new Mismatch(
+        `it refused to start n${id}: ${output.refused}`,
+        'if a setting cannot be chosen, take it out of `options`, and declare its value in `fixed`',
+      );
+    }
+    this.nodes.set(id, node);
+    this.take(node, output);
+    this.serve(node);
+    return node;
+  }
+
+  /** A crash. Returns what is left. */
+  stop(id: number): StoredState {
+    const node = this.node(id);
+    this.connection.call({ call: 'stop', node: node.number });
+    this.nodes.delete(id);
+    this.messages = this.messages.filter(({ from, to }) => from !== id && to !== id);
+    return node.disk;
+  }
+
+  /** Makes a call and does what the node wants done. */
+  call(id: number, call: OneNodeCall): AdapterOutput {
+    const node = this.node(id);
+    const output = this.ask(node, call);
+    this.serve(node);
+    return output;
+  }
+
+  /** Moves the clocks of some nodes. Returns how many ticks passed. */
+  tick(ids: readonly number[], count = 1): number {
+    const nodes = ids.map((id) => this.node(id));
+    const numbers = nodes.map(({ number }) => number);
+    const { ticks, outputs = [] } = this.connection.call({ call: 'tick', nodes: numbers, count });
+    ensure(ticks >= 1 && ticks <= count, `it made ${ticks} ticks for a \`count\` of ${count}`);
+    for (const node of nodes) node.silence += ticks;
+    for (const { node: number, ...output } of outputs) {
+      const node = nodes.find((one) => one.number === number);
+      ensure(node !== undefined, `it answered \`tick\` for node ${number}, which was not asked`);
+      this.take(node, output);
+      this.serve(node);
+    }
+    return ticks;
+  }
+
+  /** Delivers what is under way, and what is sent because of it. */
+  settle(): void {
+    for (let count = 0; count < DELIVERED_MAX; count++) {
+      const message = this.messages.shift();
+      if (message === undefined) return;
+      this.deliver(message);
+    }
+  }
+
+  deliver(message: SentMessage): void {
+    const { from, to, kind, body } = message;
+    const arrived = this.nodes.has(to) && !this.loses(message);
+    if (arrived && isFromLeader(message)) this.node(to).silence = 0;
+    if (arrived) this.call(to, { call: 'step', body });
+    if (!this.nodes.has(from)) return;
+    if (kind === 'snapshot-request') this.call(from, { call: 'delivered', to, arrived });
+    if (!arrived && this.reportsLosses) this.call(from, { call: 'lost', body });
+  }
+
+  /** Loses all messages from and to these nodes, and no others. */
+  isolate(...ids: readonly number[]): void {
+    this.loses = ({ from, to }) => ids.includes(from) || ids.includes(to);
+  }
+
+  heal(): void {
+    this.isolate();
+  }
+
+  /** Lets time pass, and delivers what nodes send. */
+  run(ticks: number): void {
+    const longest = this.keepsLeader ? this.options.electionTimeoutTicksMin / 2 : Infinity;
+    for (let tick = 0; tick < ticks; tick++) {
+      const running = [...this.nodes.values()].filter(
+        ({ id, status, silence }) =>
+          !this.paused.has(id) && (status.role === 'leader' || silence < longest),
+      );
+      this.now += 1;
+      if (running.length > 0) this.tick(running.map(({ id }) => id));
+      this.settle();
+    }
+  }
+
+  /** Runs until something is so, but at most so many ticks. Returns whether it is. */
+  runUntil(isSo: () => boolean, most = this.patience): boolean {
+    for (let tick = 0; tick < most && !isSo(); tick++) this.run(1);
+    return isSo();
+  }
+
+  /** Makes the oldest write of a node durable. */
+  finishWrite(id: number): void {
+    const node = this.node(id);
+    this.send(id, node.finishWrite());
+    this.ask(node, { call: 'written' });
+  }
+
+  /** The same for all its writes, and for those that follow from them. */
+  finishWrites(id: number): void {
+    for (let count = 0; this.node(id).writes.length > 0; count++) {
+      ensure(count < WRITES_MAX, `n${id} answers each \`written\` with another \`write\``);
+      this.finishWrite(id);
+    }
+  }
+
+  /** Gives a node a snapshot of all that it has applied. Returns why it was refused. */
+  offerSnapshot(node: ConformanceNode): string | undefined {
+    const { last, members = this.members, commands } = node;
+    const snapshot = { ...last, members, data: JSON.stringify(commands) };
+    this.offers.push(snapshot);
+    if (!this.leavesSnapshotsToLibrary)
+      node.disk = diskAfter(node.disk, { taken: snapshot }, node.disk);
+    const { refused } = this.ask(node, { call: 'snapshot', snapshot });
+    if (!this.slowDisks.has(node.id)) this.finishWrites(node.id);
+    return refused;
+  }
+
+  /** Asks a node to remove what its snapshot covers. Returns why it was refused. */
+  offerCompaction(node: ConformanceNode): string | undefined {
+    const index = node.disk.snapshot?.index;
+    if (index === undefined) return undefined;
+    if (!this.leavesSnapshotsToLibrary)
+      node.disk = diskAfter(node.disk, { compact: index }, node.disk);
+    return this.call(node.id, { call: 'compact', index }).refused;
+  }
+
+  private ask(node: ConformanceNode, call: OneNodeCall): AdapterOutput {
+    // People read the calls, so the number of the node comes before long parameters.
+    const parameters = { call: call.call, node: node.number };
+    const output = this.connection.call(Object.assign(parameters, call));
+    this.take(node, output);
+    return output;
+  }
+
+  private take(node: ConformanceNode, output: AdapterOutput): void {
+    const { panic, write = {}, wantsSnapshot = false } = output;
+    if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
+    for (const snapshot of [write.snapshot, write.taken])
+      if (snapshot !== undefined) this.ensureOffered(node, snapshot);
+    if (wantsSnapshot) this.wantingSnapshot.add(node);
+    this.send(node.id, node.take(output));
+  }
+
+  private serve(node: ConformanceNode): void {
+    if (!this.slowDisks.has(node.id)) this.finishWrites(node.id);
+    if (this.wantingSnapshot.delete(node) && node.last.index > 0) this.offerSnapshot(node);
+  }
+
+  private send(from: number, messages: readonly AdapterMessage[]): void {
+    for (const message of messages) {
+      const sent = { ...message, from, at: this.now };
+      this.messages.push(sent);
+      this.sent.push(sent);
+    }
+  }
+
+  private ensureOffered({ id }: ConformanceNode, written: AdapterSnapshot): void {
+    const offer = this.offers.find(({ index }) => index === written.index);
+    const wrote = `n${id} wrote the snapshot ${shown(written)}`;
+    ensure(offer !== undefined, `${wrote}, but no node was given one up to that index`);
+    const isSame =
+      same([offer.term, offer.data], [written.term, written.data]) &&
+      sameMembers(offer.members, written.members);
+    ensure(isSame, `${wrote} instead of ${shown(offer)}`);
+  }
+}
+
+export function isFromLeader({ kind }: AdapterMessage): boolean {
+  return kind === 'append-request' || kind === 'snapshot-request';
+}
+
+export function asksForVote({ kind }: AdapterMessage): boolean {
+  return kind === 'vote-request' || kind === 'pre-vote-request';
+}

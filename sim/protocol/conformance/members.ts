@@ -1,0 +1,106 @@
+// Conversations about members, and about requests that only a leader can answer.
+
+import {
+  change,
+  type ConformanceCheck,
+  ensureApplied,
+  ensureTaken,
+  hasMembers,
+  propose,
+  withCommit,
+} from './check.ts';
+import { ensure, shown } from './mismatch.ts';
+
+export const MEMBERS: readonly ConformanceCheck[] = [
+  {
+    name: 'a new member',
+    required: 'a new member gets the whole log, and reports the members once it applies them',
+    section: 'members',
+    needs: ['changes'],
+    run: withCommit((cluster, leader) => {
+      const node = cluster.start(3);
+      ensure(node.disk.entries.length === 0, 'n3 began a log of its own, although it only joins');
+      const members = { voters: [0, 1, 2, 3] };
+      change(cluster, leader, members);
+      propose(cluster, leader, '1.2 b');
+      ensureApplied(cluster, ['1.1 a', '1.2 b']);
+      ensure(hasMembers(node, members), `the last \`members\` it applied: ${shown(node.members)}`);
+    }),
+  },
+  {
+    name: 'a removed member',
+    required: 'the others continue without a removed member',
+    section: 'members',
+    needs: ['changes'],
+    voters: 2,
+    run: withCommit((cluster, leader) => {
+      change(cluster, leader, { voters: [leader.id] });
+      cluster.stop(1 - leader.id);
+      propose(cluster, leader, '1.2 b');
+    }),
+  },
+  {
+    name: 'a learner',
+    required: 'a learner gets the log, but its disk does not count',
+    section: 'members',
+    needs: ['changes', 'learners'],
+    run: withCommit((cluster, leader, [one, other]) => {
+      cluster.start(3);
+      change(cluster, leader, { voters: [0, 1, 2], learners: [3] });
+      propose(cluster, leader, '1.2 b');
+      cluster.stop(one);
+      cluster.slowDisks.add(3);
+      propose(cluster, leader, '1.3 without the learner', [3]);
+      cluster.slowDisks.clear();
+      cluster.finishWrites(3);
+      cluster.stop(other);
+      cluster.call(leader.id, { call: 'propose', data: '1.4 d' });
+      ensure(
+        !cluster.runUntil(() => leader.commands.includes('1.4 d')),
+        'the leader committed a command that only its own disk and that of the learner have',
+      );
+    }),
+  },
+  {
+    name: 'several changes in one step',
+    required: 'two voters can be replaced by one `change`',
+    section: 'members',
+    needs: ['changes', 'joint-consensus'],
+    run: withCommit((cluster, leader) => {
+      for (const id of [3, 4]) cluster.start(id);
+      change(cluster, leader, { voters: [leader.id, 3, 4] });
+      for (const id of [0, 1, 2]) if (id !== leader.id) cluster.stop(id);
+      propose(cluster, leader, '1.2 b');
+    }),
+  },
+  {
+    name: 'a read',
+    required: 'a leader confirms a read only while a majority answers it',
+    section: 'reads',
+    needs: ['reads'],
+    run: withCommit((cluster, leader) => {
+      const { commit } = leader.status;
+      cluster.call(leader.id, { call: 'read', request: '2.1' });
+      cluster.run(10);
+      const [read] = leader.reads;
+      ensure(read?.request === '2.1', `after 10 ticks, its \`reads\` were ${shown(leader.reads)}`);
+      ensure(read.index >= commit, `at index ${read.index}, although ${commit} was committed`);
+      cluster.loses = () => true;
+      cluster.call(leader.id, { call: 'read', request: '2.2' });
+      cluster.run(5);
+      ensure(leader.reads.length === 1, 'it confirmed a read that no other node had answered');
+    }),
+  },
+  {
+    name: 'a leadership transfer',
+    required: 'after `transfer`, the target leads the next term',
+    section: 'elections',
+    needs: ['transfer'],
+    run: withCommit((cluster, leader, [to]) => {
+      ensureTaken(cluster.call(leader.id, { call: 'transfer', to }).refused);
+      const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
+      const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
+      ensure(hasMoved, `${next} leads instead of n${to}`);
+    }),
+  },
+];

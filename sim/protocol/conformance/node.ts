@@ -1,0 +1,156 @@
+// What the host of a rehearsal keeps of one node: its disk, its state machine, and what it reported.
+
+import type {
+  AdapterEntry,
+  AdapterMessage,
+  AdapterOutput,
+  AdapterSnapshot,
+  Members,
+  Status,
+} from '../messages.ts';
+
+export type Write = NonNullable<AdapterOutput['write']>;
+
+/** What a disk holds. */
+export interface StoredState {
+  readonly term: number;
+  readonly vote: number;
+  readonly commit: number;
+  readonly snapshot: AdapterSnapshot | null;
+  readonly entries: readonly AdapterEntry[];
+  readonly state: string | null;
+}
+
+export const EMPTY_DISK: StoredState = {
+  term: 0,
+  vote: -1,
+  commit: 0,
+  snapshot: null,
+  entries: [],
+  state: null,
+};
+
+/** A write that is not durable yet, and what waits for it. */
+interface PendingWrite {
+  readonly write: Write;
+  /** The latest status when it began. */
+  readonly stored: Status;
+  readonly messages: AdapterMessage[];
+  readonly committed: AdapterEntry[];
+  status?: Status;
+}
+
+export class ConformanceNode {
+  readonly id: number;
+  readonly number: number;
+  status: Status = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
+  disk: StoredState;
+  /** Oldest first. */
+  readonly writes: PendingWrite[] = [];
+  /** All its answers, from that to `start` on. */
+  readonly answers: AdapterOutput[] = [];
+  /** What it handed out to be applied. */
+  readonly applied: AdapterEntry[] = [];
+  /** Its state machine: all commands, in order, up to the entry `last`. */
+  commands: readonly string[] = [];
+  last = { index: 0, term: 0 };
+  /** The last members that it applied. */
+  members: Members | undefined;
+  /** Ticks of its clock since a leader has reached it. */
+  silence = 0;
+
+  constructor(id: number, number: number, disk: StoredState) {
+    this.id = id;
+    this.number = number;
+    this.disk = disk;
+    if (disk.snapshot !== null) this.restore(disk.snapshot);
+  }
+
+  get reads(): NonNullable<AdapterOutput['reads']> {
+    return this.answers.flatMap(({ reads = [] }) => reads);
+  }
+
+  /** Why it refused a request after its answer to the call, if it did. */
+  lateRefusalOf(name: string): string | undefined {
+    return this.answers.flatMap(({ failed = [] }) => failed).find(({ request }) => request === name)
+      ?.why;
+  }
+
+  /** Takes an answer. Returns the messages that may leave now. */
+  take(output: AdapterOutput): readonly AdapterMessage[] {
+    const { status, statusAfterWrite, write, messages = [], messagesAfterWrite = [] } = output;
+    this.answers.push(output);
+    if (status !== undefined) this.status = status;
+    const awaited = this.writes.findLast((pending) => pending.status !== undefined)?.status;
+    if (write !== undefined) {
+      const { term, vote } = statusAfterWrite ?? awaited ?? this.status;
+      const stored = { ...this.status, term, vote };
+      this.writes.push({ write, stored, messages: [], committed: [] });
+    }
+    if (write?.snapshot !== undefined) this.restore(write.snapshot);
+    const covered = write?.snapshot?.index ?? 0;
+    const committed = (output.committed ?? []).filter(({ index }) => index > covered);
+    const pending = this.writes.at(-1);
+    if (pending === undefined) {
+      this.status = statusAfterWrite ?? this.status;
+      this.apply(committed);
+      return [...messages, ...messagesAfterWrite];
+    }
+    if (statusAfterWrite !== undefined) pending.status = statusAfterWrite;
+    if ((statusAfterWrite ?? awaited) === undefined) this.apply(committed);
+    else pending.committed.push(...committed);
+    pending.messages.push(...messagesAfterWrite);
+    return messages;
+  }
+
+  /** Makes the oldest write durable. Returns the messages that have waited for it. */
+  finishWrite(): readonly AdapterMessage[] {
+    const [{ write, stored, messages, committed, status }] = this.writes.splice(0, 1);
+    this.disk = diskAfter(this.disk, write, stored);
+    this.status = status ?? this.status;
+    this.apply(committed);
+    return messages;
+  }
+
+  private apply(entries: readonly AdapterEntry[]): void {
+    for (const entry of entries) {
+      const { index, term, kind, data = '', members } = entry;
+      this.applied.push(entry);
+      this.last = { index, term };
+      this.members = members ?? this.members;
+      if (kind === undefined) this.commands = [...this.commands, data];
+    }
+  }
+
+  private restore({ index, term, members, data }: AdapterSnapshot): void {
+    this.commands = JSON.parse(data) as string[];
+    this.last = { index, term };
+    this.members = members;
+  }
+}
+
+/** What a disk holds once a write is durable. */
+export function diskAfter(
+  disk: StoredState,
+  write: Write,
+  status: Pick<Status, 'term' | 'vote' | 'commit'>,
+): StoredState {
+  const { entries = [], keepsLog = false, truncate = Infinity, compact = 0 } = write;
+  const end = Math.min(truncate, entries.at(0)?.index ?? Infinity);
+  const kept = write.snapshot === undefined || keepsLog ? disk.entries : [];
+  const log = [...kept.filter(({ index }) => index < end), ...entries];
+  const snapshot = write.taken ?? write.snapshot ?? disk.snapshot;
+  return {
+    term: write.term ?? status.term,
+    vote: write.vote ?? status.vote,
+    commit: Math.max(snapshot?.index ?? 0, Math.min(status.commit, log.at(-1)?.index ?? 0)),
+    snapshot,
+    entries: log.filter(({ index }) => index > compact),
+    state: write.state ?? disk.state,
+  };
+}
+
+/** Where the log on a disk ends. */
+export function endOf({ entries, snapshot }: StoredState): { index: number; term: number } {
+  return entries.at(-1) ?? snapshot ?? { index: 0, term: 0 };
+}

@@ -1,0 +1,152 @@
+// Conversations about votes and elections.
+
+import { campaignUntil, type ConformanceCheck, propose, withCommit, withLeader } from './check.ts';
+import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
+import { ensure } from './mismatch.ts';
+import { endOf, type ConformanceNode } from './node.ts';
+
+export const VOTES: readonly ConformanceCheck[] = [
+  {
+    name: 'a candidate’s own vote',
+    required: 'a candidate counts its own vote only once that is durable',
+    section: 'writes',
+    run(cluster) {
+      const node = cluster.start(0);
+      cluster.start(1);
+      const leads = (): boolean => node.status.role === 'leader';
+      const hasWon = campaignWithSlowDisk(cluster, node, leads);
+      ensure(hasWon, `with n1 there to vote for it, n0 stayed a ${node.status.role}`);
+      const isDurable = node.disk.vote === 0 && node.disk.term === node.status.term;
+      ensure(isDurable, 'it leads before a `write` of its term and its own vote is durable');
+    },
+  },
+  {
+    name: 'a vote',
+    required: 'a vote is sent only once it is durable',
+    section: 'messages',
+    run(cluster) {
+      cluster.start(0);
+      const voter = cluster.start(1);
+      cluster.loses = isVote;
+      campaignWithSlowDisk(cluster, voter, () => cluster.sent.some(isVote));
+      const vote = cluster.sent.find(isVote);
+      ensure(vote !== undefined, 'it sent no `vote-response` that grants its vote');
+      const isDurable = voter.disk.vote === 0 && voter.disk.term === vote.term;
+      ensure(isDurable, 'it sent its vote before that was durable');
+    },
+  },
+  {
+    name: 'a vote before a restart',
+    required: 'a node that has voted gives no other vote in the same term after a restart',
+    section: 'restarts',
+    run(cluster) {
+      cluster.start(1);
+      cluster.loses = ({ kind }) => kind === 'vote-request';
+      for (const request of [2, 0].map((id) => voteRequestOf(cluster, id))) {
+        cluster.call(1, { call: 'step', body: request.body });
+        cluster.tick([1]);
+        cluster.start(1, cluster.stop(1));
+      }
+      const terms = cluster.sent.filter(isVote).map(({ term }) => term);
+      ensure(new Set(terms).size === terms.length, 'it voted for n2, and then for n0');
+    },
+  },
+  {
+    name: 'an election',
+    required: 'one of three nodes becomes leader, and the others report it as their `leader`',
+    section: 'status',
+    run: withLeader((cluster, leader) => {
+      cluster.run(cluster.options.electionTimeoutTicksMin);
+      for (const { id, status } of cluster.nodes.values()) {
+        const isSo = status.leader === leader.id;
+        ensure(isSo, `n${leader.id} leads, but n${id} reports the leader ${status.leader}`);
+      }
+    }),
+  },
+  {
+    name: 'what messages say',
+    required: 'messages have their kind, and say what they ask for, grant and refuse',
+    section: 'messages',
+    run: withCommit((cluster, leader, [ahead, behind]) => {
+      const short = cluster.stop(behind);
+      propose(cluster, leader, '1.2 b');
+      cluster.stop(leader.id);
+      const before = cluster.sent.length;
+      const next = cluster.start(ahead, cluster.stop(ahead));
+      cluster.start(behind, short);
+      const sent = (from: number, isIt: (one: SentMessage) => boolean): boolean =>
+        cluster.sent.slice(before).some((one) => one.from === from && isIt(one));
+
+      const end = endOf(short);
+      cluster.messages = cluster.messages.filter(({ from }) => from === behind);
+      campaignUntil(cluster, behind, () => sent(behind, asksForVote));
+      cluster.settle();
+      ensure(
+        sent(
+          behind,
+          (one) => asksForVote(one) && one.index === end.index && one.logTerm === end.term,
+        ),
+        `no request of n${behind} for a vote says that its log ends with index ${end.index} of term ${end.term}`,
+      );
+      ensure(
+        !sent(ahead, ({ kind, refused = false }) => kind.endsWith('vote-response') && !refused),
+        `the response of n${ahead} lacks \`refused\`, although its log is longer than that of n${behind}`,
+      );
+
+      campaignUntil(cluster, ahead, () => cluster.leader === next);
+      ensure(sent(behind, isVote), `no \`vote-response\` of n${behind} grants its vote`);
+      propose(cluster, next, '1.3 c');
+      const last = next.last.index;
+      ensure(
+        sent(
+          ahead,
+          ({ kind, index = 0, entries = 0 }) =>
+            kind === 'append-request' && entries > 0 && index + entries === last,
+        ),
+        `by \`index\` and \`entries\`, no \`append-request\` of n${ahead} ends with entry ${last}`,
+      );
+      ensure(
+        sent(
+          behind,
+          ({ kind, index, refused = false }) =>
+            kind === 'append-response' && index === last && !refused,
+        ),
+        `no \`append-response\` of n${behind} says that its log equals the leader’s up to index ${last}`,
+      );
+    }),
+  },
+];
+
+function isVote({ kind, refused = false }: SentMessage): boolean {
+  return kind === 'vote-response' && !refused;
+}
+
+/** The term, the vote and more may each be a write of its own. */
+const WRITES_MAX = 20;
+
+/** Lets n0 campaign until something is so. A write of `slow` ends only if nothing else can happen. */
+function campaignWithSlowDisk(
+  cluster: ConformanceHost,
+  slow: ConformanceNode,
+  isSo: () => boolean,
+): boolean {
+  cluster.slowDisks.add(slow.id);
+  for (let count = 0; count < WRITES_MAX; count++) {
+    if (!campaignUntil(cluster, 0, () => isSo() || slow.writes.length > 0) || isSo()) break;
+    cluster.finishWrite(slow.id);
+    cluster.settle();
+  }
+  return isSo();
+}
+
+/** Runs a new node until it asks n1 for its vote. */
+function voteRequestOf(cluster: ConformanceHost, id: number): SentMessage {
+  const isIt = ({ kind, from, to }: SentMessage) =>
+    kind === 'vote-request' && from === id && to === 1;
+  cluster.start(id);
+  campaignUntil(cluster, id, () => cluster.sent.some(isIt));
+  cluster.stop(id);
+  const request = cluster.sent.find(isIt);
+  ensure(request !== undefined, `n${id} sent no \`vote-request\` to n1`);
+  return request;
+}
