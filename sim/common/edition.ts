@@ -2,7 +2,7 @@
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
 // change to any of these is a new switch here. Code reads the switches, and never compares names.
 
-export type EditionName = '0.1' | '0.5' | '0.6';
+export type EditionName = '0.1' | '0.5' | '0.6' | '0.7';
 
 /** Everything that differs between editions. */
 export interface Edition {
@@ -58,24 +58,27 @@ const EDITION_0_5: Edition = {
   spareEvents: 10_000_000,
 };
 
+const EDITION_0_6: Edition = {
+  ...EDITION_0_5,
+  name: '0.6',
+  prefersSettledQuorums: false,
+  fitsClusters: true,
+  stopsRemovedLeadersAtOnce: true,
+  campaignsBreakLeases: false,
+  electsWithoutCampaigns: true,
+  stopsEndlessExchanges: true,
+  variesHosts: true,
+  favoursSequences: true,
+  singularsPickOne: true,
+  showsLearners: true,
+  spareEvents: 20_000,
+};
+
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
-  '0.6': {
-    ...EDITION_0_5,
-    name: '0.6',
-    prefersSettledQuorums: false,
-    fitsClusters: true,
-    stopsRemovedLeadersAtOnce: true,
-    campaignsBreakLeases: false,
-    electsWithoutCampaigns: true,
-    stopsEndlessExchanges: true,
-    variesHosts: true,
-    favoursSequences: true,
-    singularsPickOne: true,
-    showsLearners: true,
-    spareEvents: 20_000,
-  },
+  '0.6': EDITION_0_6,
+  '0.7': { ...EDITION_0_6, name: '0.7' },
 };
 
 /** Oldest first. */
@@ -84,8 +87,8 @@ export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
 /** The edition of a file or a program that names none. */
 export const DEFAULT_EDITION: EditionName = '0.5';
 
-/** The edition of new campaigns. */
-export const NEWEST_EDITION: EditionName = '0.6';
+/** The edition of new fuzz sessions. */
+export const NEWEST_EDITION: EditionName = '0.7';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);

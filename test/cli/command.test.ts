@@ -89,7 +89,7 @@ describe('exit statuses', () => {
     ],
     ['an unknown shell', ['complete', 'tcsh'], 2, 'err', 'bash, zsh, fish, powershell'],
     ['a file that cannot be written', ['run', '-o', 'no/x', 'good.raft'], 2, 'err', 'cannot write'],
-    ['the version', ['--version'], 0, 'out', '0.6.0'],
+    ['the version', ['--version'], 0, 'out', '0.7.0'],
     ['help', ['help', 'run'], 0, 'out', '--check-determinism'],
   ] as const)('%s', async (_what, words, status, where, text) => {
     const folder = folderWith({

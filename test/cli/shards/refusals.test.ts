@@ -40,7 +40,7 @@ test.each<[Options, string]>([
   [{ runs: 6 }, '--runs 6 instead of --runs 4'],
   [{ shard: '2/3' }, '3 shards instead of 2 shards'],
   [{ nodes: '3' }, '--nodes 3 instead of no --nodes'],
-  [{ edition: '0.5' }, '--edition 0.5 instead of --edition 0.6'],
+  [{ edition: '0.5' }, '--edition 0.5 instead of --edition 0.7'],
   [{ bail: true }, '--bail instead of no --bail'],
   [{ bug, runs: 2, shrink: false }, 'the bug quorum-too-small'],
 ])('a shard with %j is of another campaign', async (other, difference) => {
