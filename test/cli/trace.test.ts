@@ -173,7 +173,7 @@ const requestOfTap = (out: string): string[] =>
     ...(/^ {2}request:\n((?: {4}- .*\n)+) {2}\.\.\.$/m.exec(out)?.[1] ?? '').matchAll(/- (.*)/g),
   ].map(([, line]) => JSON.parse(line ?? '') as string);
 
-/** The lines of the only `system-out`. */
+/** The lines of the first `system-out`. */
 const systemOutOf = (out: string): string[] =>
   (/<system-out>([^<]*)<\/system-out>/.exec(out)?.[1] ?? '')
     .replaceAll('&lt;', '<')
@@ -212,7 +212,7 @@ describe('--request', () => {
         const path = people.slice(0, people.indexOf('')).map((line) => line.trim());
         expect(path.length).toBeGreaterThan(request === 'c1.1' ? 10 : 0);
         const out = await shown({ request, reporter });
-        const followed = reporter === 'tap' ? requestOfTap(out) : systemOutOf(out).slice(3);
+        const followed = reporter === 'tap' ? requestOfTap(out) : systemOutOf(out).slice(2);
         expect(followed.map((line) => line.trim())).toEqual(path);
       }
       expect(await shown({ reporter })).not.toMatch(/request|was never made/);

@@ -8,7 +8,7 @@ import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkKit } from './kits.ts';
 import { checkClone, checkSize, gitUrl, pack } from './package.ts';
-import { checkJunit, checkTap } from './reports.ts';
+import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
 import { checkVitest } from './vitest.ts';
 
@@ -55,7 +55,6 @@ const PACKAGE: Parts = {
   vitest4: async () => checkVitest(packed.file, '4.1.12', await onNode(20, 'vitest4')),
   vitest5: async () => checkVitest(packed.file, '5.1.2', await onNode(24, 'vitest5')),
   tap: async () => checkTap(await withCommand('tap')),
-  junit: async () => checkJunit(await withCommand('junit')),
   actionlint: async () => lintWorkflows(await withCommand('actionlint')),
 };
 

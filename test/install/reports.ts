@@ -1,12 +1,7 @@
-// The reports for programs, as the programs of others read them.
+// TAP, as Perl's `prove` reads it.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { programsOf, type Shell } from './shell.ts';
-
-/** This package has the schema of Ant's reports among its tests. */
-const WITH_SCHEMA = 'mocha-junit-reporter@2.2.1';
-const SCHEMA = 'package/test/resources/JUnit.xsd';
+import type { Shell } from './shell.ts';
 
 const NAME = 'a # SKIP \\\\ <b> & ]]>: é';
 const FILES = {
@@ -49,27 +44,4 @@ export async function checkTap(shell: Shell): Promise<void> {
   await long.says(/passes\.raft/);
   assert.equal((await long.interrupt()).status, 130);
   assert.match(await proved(130), /Further testing stopped: +interrupted/);
-}
-
-export async function checkJunit(shell: Shell): Promise<void> {
-  await prepare(shell);
-  await shell.run(`tar -xzf "$(npm pack --silent ${WITH_SCHEMA})" ${SCHEMA}`);
-  // That copy is older than Ant 1.9, which added skipped tests.
-  const schema = readFileSync(shell.path(SCHEMA), 'utf8')
-    .replace('<xs:element name="error">', '<xs:element name="skipped"/>$&')
-    .replace('<xs:attribute name="errors"', '<xs:attribute name="skipped" type="xs:int"/>$&');
-  shell.write('junit.xsd', schema);
-  const tools = shell.withPath(await programsOf('libxml2'));
-  for (const [words, status, element] of [
-    ['run passes.raft --request c1.1', 0, '<testcase '],
-    [KNOWN, 0, '<skipped '],
-    ['suite elections', 0, '<testcase '],
-    ['run passes.raft fails.raft', 1, '<failure '],
-    ['run mistaken.raft', 2, '<error '],
-    ['run passes.raft --grep nothing', 2, '<testsuites>'],
-  ] as const) {
-    await shell.run(`whitewater ${words} --reporter junit >report.xml`, status);
-    assert(readFileSync(shell.path('report.xml'), 'utf8').includes(element), words);
-    await tools.run('xmllint --noout --schema junit.xsd report.xml');
-  }
 }

@@ -1,5 +1,5 @@
-// JUnit XML by the schema of Ant's reports, which is the strictest: a suite a file, a case a test. Written
-// when the run ends, because a suite begins with its counts.
+// JUnit XML, as build servers read it: a suite a file, a case a test. The format has no standard, and each
+// reader takes other attributes, so none may be removed. Written when the run ends, because it begins with counts.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
@@ -88,13 +88,17 @@ export class JunitReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
-    const lines = ['<?xml version="1.0" encoding="UTF-8"?>', '<testsuites>'];
+    const all = [...this.suites.values()].flatMap(({ cases }) => cases);
+    const lines = [
+      '<?xml version="1.0" encoding="UTF-8"?>',
+      `<testsuites name="whitewater" ${countsOf(all)} time="${secondsOf(summary.milliseconds)}">`,
+    ];
     const account = accountLines(summary).map(printable);
     for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
       const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
       const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
       const times = `timestamp="${began.toISOString().slice(0, 19)}" time="${secondsOf(time)}"`;
-      // The schema has no place for text about one test, nor about all suites.
+      // Some readers show only the output of a suite, so it repeats that of its tests.
       const said = cases.flatMap(({ name, line, facts }) =>
         facts === '' ? [] : `${printable(`${file}:${line}: ${name}`)}\n${facts}`,
       );
@@ -151,15 +155,21 @@ function secondsOf(milliseconds: number): string {
 }
 
 function caseLines(file: string, item: TimedCase): string[] {
-  const { name, outcome, message, type, details, milliseconds } = item;
-  const head = `    <testcase name="${attribute(name)}" classname="${attribute(file)}" time="${secondsOf(milliseconds)}"`;
-  if (outcome === 'passed') return [`${head}/>`];
-  const start = `      <${outcome} message="${attribute(message)}"`;
-  const body =
-    outcome === 'skipped'
-      ? `${start}/>`
-      : `${start} type="${attribute(type)}">${escaped(details)}</${outcome}>`;
-  return [`${head}>`, body, '    </testcase>'];
+  const { name, outcome, message, type, details, line, facts, milliseconds } = item;
+  const names = `name="${attribute(name)}" classname="${attribute(file)}"`;
+  const place = `file="${attribute(file)}" line="${line}"`;
+  const body: string[] = [];
+  if (outcome === 'skipped') body.push(`<skipped message="${attribute(message)}"/>`);
+  else if (outcome !== 'passed') {
+    const attributes = `message="${attribute(message)}" type="${attribute(type)}"`;
+    body.push(`<${outcome} ${attributes}>${escaped(details)}</${outcome}>`);
+  }
+  if (facts !== '') body.push(`<system-out>${escaped(facts)}</system-out>`);
+  return [
+    `    <testcase ${names} ${place} time="${secondsOf(milliseconds)}">`,
+    ...body.map((element) => `      ${element}`),
+    '    </testcase>',
+  ];
 }
 
 function escaped(text: string): string {
