@@ -37,6 +37,7 @@ import { AdapterFailure } from './connection.ts';
 import { standsStill } from './former-names.ts';
 import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
+import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
@@ -108,10 +109,15 @@ export class AdapterRaft implements Raft {
   }
 
   step(node: Node, message: Message, out: Output): void {
+    const { remote, mirror } = mirrored(node);
     const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
-    if (isOfLeader && message.term >= node.currentTerm) mirrored(node).mirror.unheardTicks = 0;
+    const isOld = isOfLeader && message.term < node.currentTerm;
+    if (isOfLeader && !isOld) mirror.unheardTicks = 0;
+    const earlierCount = remote.waiting.length;
     ask(node, callFor(mirrored(node), message), message);
-    handOut(mirrored(node), out, message);
+    if (isOld && this.isFirstVersion)
+      handOutAfterOldRequest(mirrored(node), out, message, earlierCount);
+    else handOut(mirrored(node), out, message);
   }
 
   acknowledgeWrite(node: Node, { term, lastIndex, lastTerm }: WritePosition, out: Output): void {
@@ -288,6 +294,7 @@ function libraryOf({ hello }: Adapter): Library {
     stored: (node) => mirrored(node).mirror.stored,
     unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
     takeNotices(node) {
+      finishCall(mirrored(node));
       const { mirror } = mirrored(node);
       const { notices } = mirror;
       if (notices.length > 0) mirror.notices = [];

@@ -150,6 +150,11 @@ export class RemoteNode {
     return this.advance(guess.past, guess.output);
   }
 
+  /** The answers that were not handed out yet, oldest first. */
+  get waiting(): readonly AdapterOutput[] {
+    return this.outputs;
+  }
+
   /** Hands out the next thing that the node wants done. */
   take(): AdapterOutput | undefined {
     return this.outputs.shift();

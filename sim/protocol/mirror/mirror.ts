@@ -1,7 +1,7 @@
 // The mirror of a foreign node: a `Node` into which its answers are written, so that checks,
 // conditions and diagrams work as usual. What the protocol does not report stays empty.
 
-import type { LogIndex, Message, Node } from '../../../core/index.ts';
+import type { LogIndex, Message, Node, Output } from '../../../core/index.ts';
 import type { Notice, Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry } from '../messages.ts';
@@ -39,6 +39,8 @@ export class Mirror {
   unanswered: readonly Message[] = [];
   /** The id of the newest request that it has got. */
   newestRequest = 0;
+  /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
+  postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
   unheardTicks = 0;
   wantsSnapshot = false;

@@ -1,0 +1,59 @@
+// Rules that are newer than version 1 of the protocol do not misread its adapters.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { createAdapter } from './javascript-adapter.ts';
+
+const [SCENARIO] = parseFile(
+  'a.raft',
+  `no convergence
+cluster of 3
+campaign 0
+settle
+hold append-request from 0 to 2
+tick 4
+campaign 1
+settle
+crash 2
+restart 2
+deliver append-request from 0 to 2
+`,
+).tests;
+
+const STATUS = { role: 'follower', term: 2, vote: 1, leader: -1, commit: 1 } as const;
+
+/** n2 restarts in term 2 with a commit index, and gives `answer` to a heartbeat of term 1. */
+function runWith(answer: AdapterOutput) {
+  const create = () => {
+    const usual = createAdapter() as (call: Call) => object;
+    let restarted = -1;
+    return (call: Call): unknown => {
+      if (call.call === 'hello') return { ...usual(call), protocol: 1 };
+      if (call.call === 'step' && call.node === restarted) return answer;
+      if (call.call !== 'start' || call.term === 0) return usual(call);
+      restarted = call.node;
+      return { ...usual(call), status: STATUS, committed: call.entries.slice(0, 1) };
+    };
+  };
+  return runTest(SCENARIO, { raft: new Adapter(() => connectionTo(create)) });
+}
+
+const RESPONSE = { kind: 'append-response', to: 0, term: 2, index: 1, body: {} } as const;
+
+test.each<[string, AdapterOutput]>([
+  ['ignores', {}],
+  ['repeats its status after', { status: STATUS }],
+  ['rejects', { messages: [{ ...RESPONSE, refused: true }] }],
+])('a restarted node that %s a request of an earlier term passes', (_, answer) => {
+  const { verdict, failure } = runWith(answer);
+  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
+
+test.each<[string, AdapterOutput]>([
+  ['commits', { status: { ...STATUS, commit: 2 } }],
+  ['appends', { write: { entries: [{ index: 3, term: 2, kind: 'no-op' }] } }],
+  ['acknowledges', { messages: [RESPONSE] }],
+])('one that %s because of it still fails', (_, answer) => {
+  expect(runWith(answer).failure?.finding?.rule).toBe('old-leader-obeyed');
+});
