@@ -4,12 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  checksumOf,
-  progressText,
-  readProgress,
-  sorted,
-} from '../../apps/cli/fuzz/progress-file.ts';
+import { checksumOf, progressText, sorted } from '../../apps/cli/fuzz/progress-file.ts';
+import { readProgress } from '../../apps/cli/fuzz/read-progress.ts';
 import { readShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';

@@ -58,10 +58,10 @@ test('all broken rules are reported at once', () => {
   const value = { ...sound, category: '?', edits: [{ file: 'x', find: '', replace: 1 }] };
   expect(() => parseBug('vote-twice', value)).toThrow(
     [
-      'planted bug vote-twice: edit 1: replace must be a text',
+      'planted bug vote-twice: category must be lower-case words joined by - (got ?)',
       'planted bug vote-twice: edit 1: file must be a source below core/ or sim/ (got x)',
       'planted bug vote-twice: edit 1: find must not be empty',
-      'planted bug vote-twice: category must be lower-case words joined by - (got ?)',
+      'planted bug vote-twice: edit 1: replace must be a text',
     ].join('\n'),
   );
 });

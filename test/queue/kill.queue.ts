@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Progress } from '../../apps/cli/fuzz/progress-file.ts';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
+import type { Progress } from '../../apps/cli/fuzz/schemas.ts';
 
 /** The runs that a campaign has saved as done. */
 function runsIn(folder: string): number {

@@ -6,8 +6,8 @@ import type { Answered } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { checksumOf } from '../fuzz/progress-file.ts';
 import type { Runner } from '../fuzz/runs.ts';
-import { type Range, type Summary, summaryOf } from '../fuzz/summary.ts';
-import type { ShrinkOrder } from '../fuzz/tasks.ts';
+import type { Range, ShrinkOrder, Summary } from '../fuzz/schemas.ts';
+import { summaryOf } from '../fuzz/summary.ts';
 import { JOB_RUNS_MAX, type JobHead, problemInResult, type Result, type Work } from './jobs.ts';
 
 /** Jobs in Redis: for each job that the workers do at once, at least, and at most. */

@@ -3,54 +3,63 @@
 import { Type } from '@sinclair/typebox';
 import { isSpecific, type KnownPattern } from '../../system/known/match.ts';
 import {
-  FuzzSessionSchema,
+  FindingSchema,
+  type Identity,
+  IdentitySchema,
+  RangeSchema,
+  SearchSchema,
+  ShrinkOrderSchema,
+  type Summary,
+  SummarySchema,
+} from '../fuzz/schemas.ts';
+import { identityText } from '../fuzz/subject.ts';
+import { contradictionIn } from '../fuzz/summary.ts';
+import {
   checker,
   closed,
-  contradictionIn,
   Count,
-  FINDING_FIELDS,
-  IdentitySchema,
+  type Data,
+  type FieldsOf,
   orNull,
-  SummarySchema,
   Text,
-} from '../fuzz/schemas.ts';
-import { type Identity, identityText } from '../fuzz/subject.ts';
-import type { Range, Search, Summary } from '../fuzz/summary.ts';
-import type { ShrinkOrder } from '../fuzz/tasks.ts';
+  Texts,
+} from '../schema.ts';
 
 /** That of jobs and results. */
 export const VERSION = 1;
 /** The most runs of a job: about a second's work on the core. */
 export const JOB_RUNS_MAX = 64;
 
-/** A known finding without the file that shows it. */
-type Pattern = Omit<KnownPattern, 'path' | 'test'>;
+const version = Type.Literal(VERSION);
+
+const HeadSchema = closed({
+  version,
+  identity: IdentitySchema,
+  ...SearchSchema.properties,
+  /** The known findings, without the files that show them. */
+  patterns: Type.Array(
+    closed({
+      ...FindingSchema.properties,
+      ignoring: Type.Optional(Texts),
+      entry: Count,
+    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test'>>),
+  ),
+});
+const RangeWork = closed({ range: RangeSchema });
+const ShrinkWork = closed({ shrink: ShrinkOrderSchema });
+const RangeResult = closed({ version, summary: SummarySchema });
+const ShrinkResult = closed({ version, text: orNull(Text) });
 
 /** What all jobs of a fuzz session have in common. */
-export interface JobHead extends Search {
-  readonly version: typeof VERSION;
-  readonly identity: Identity;
-  readonly patterns: readonly Pattern[];
-}
-
-export type Work = { readonly range: Range } | { readonly shrink: ShrinkOrder };
+export type JobHead = Data<typeof HeadSchema>;
+export type Work = Data<typeof RangeWork | typeof ShrinkWork>;
 export type Job = JobHead & Work;
+export type Result = Data<typeof RangeResult | typeof ShrinkResult>;
 
-export type Result = { readonly version: typeof VERSION } & (
-  { readonly summary: Summary } | { readonly text: string | null }
-);
-
-const version = Type.Literal(VERSION);
-const HEAD = {
-  ...{ version, identity: IdentitySchema, campaign: FuzzSessionSchema, bail: Type.Boolean() },
-  patterns: Type.Array(
-    closed({ ...FINDING_FIELDS, ignoring: Type.Optional(Type.Array(Text)), entry: Count }),
-  ),
-};
-const inRangeJob = checker(closed({ ...HEAD, range: closed({ from: Count, to: Count }) }));
-const inShrinkJob = checker(closed({ ...HEAD, shrink: closed({ text: Text, runs: Count }) }));
-const inRangeResult = checker(closed({ version, summary: SummarySchema }));
-const inShrinkResult = checker(closed({ version, text: orNull(Text) }));
+const inRangeJob = checker(closed({ ...HeadSchema.properties, ...RangeWork.properties }));
+const inShrinkJob = checker(closed({ ...HeadSchema.properties, ...ShrinkWork.properties }));
+const inRangeResult = checker(RangeResult);
+const inShrinkResult = checker(ShrinkResult);
 
 /** Each version and implementation has a queue of its own, so a worker never sees the jobs of others. */
 export function queueOf({ version, checksum }: Identity): string {
@@ -58,7 +67,7 @@ export function queueOf({ version, checksum }: Identity): string {
 }
 
 /** The others match only in their own test, and so in no random run. */
-export function portablePatterns(patterns: readonly KnownPattern[] = []): Pattern[] {
+export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns.filter(isSpecific).map(({ path: _path, test: _test, ...rest }) => rest);
 }
 

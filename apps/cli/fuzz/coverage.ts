@@ -4,8 +4,7 @@ import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
 import { canDoFault, isDrawnIn } from '../../../fuzz/index.ts';
 import { CORE, Coverage, EDITIONS, situationsOn, type SituationId } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { FuzzSession } from './session.ts';
-import type { Totals } from './totals.ts';
+import type { FuzzSession, Totals } from './schemas.ts';
 
 /** Runs from which on a fuzz session must have seen everything. */
 const COVERAGE_RUNS_MIN = 1_000;

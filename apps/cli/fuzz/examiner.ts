@@ -5,13 +5,12 @@ import type { Host } from '../../system/host.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
-import type { FuzzSession } from './session.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
 import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
+import type { Bug, FuzzSession, Totals } from './schemas.ts';
 import { signatureIn } from './signature.ts';
 import type { Subject } from './subject.ts';
-import type { Bug, Totals } from './totals.ts';
 import { updateKnown } from './update-known.ts';
 import type { Workers } from './workers.ts';
 

@@ -2,22 +2,13 @@
 
 import { basename } from 'node:path';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
+import type { Bug, Small } from './schemas.ts';
 import { filesOf } from './session.ts';
 import type { Tools } from './run-session.ts';
 import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
 import { failingIn, type SavedOutcome } from './saved.ts';
 import { statementsIn } from './tasks.ts';
-import type { Bug } from './totals.ts';
-
-/** What became of the plan of a failed run. */
-export interface Small {
-  readonly index: number;
-  /** The smallest scenario; null if the plan was not shrunk. */
-  readonly text: string | null;
-  /** How it fails. */
-  readonly signature: string;
-}
 
 export class Findings {
   /** The scenario of each failure that is not known; null if it has none. */

@@ -21,7 +21,7 @@ import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from '../shards/share.ts';
-import type { Range } from './summary.ts';
+import type { Range } from './schemas.ts';
 
 /** Options as they come from the command line. */
 export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, EngineOptions {

@@ -27,13 +27,12 @@ import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
 import { reporterOn } from '../report/create.ts';
 import { shardText } from '../shards/share.ts';
-import type { FuzzSession } from './session.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from './options.ts';
-import type { DifferentRun } from './progress-file.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
-import { type FailedRun, hashText, heldIn, type Totals } from './totals.ts';
+import type { DifferentRun, FailedRun, FuzzSession, Totals } from './schemas.ts';
+import { hashText, heldIn } from './totals.ts';
 
 /** How a fuzz session begins. */
 export interface FuzzSessionHead extends FuzzOptions {

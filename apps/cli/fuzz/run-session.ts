@@ -5,16 +5,15 @@ import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress, speedText } from '../../system/progress.ts';
 import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
-import { type FuzzSession, type FuzzSessionFolder, ticketIn } from './session.ts';
+import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
+import { type FuzzSessionFolder, ticketIn } from './session.ts';
 import { isMissing, missingIn } from './coverage.ts';
 import type { Examiner } from './examiner.ts';
-import { Findings, type Small } from './findings.ts';
+import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
-import type { Progress } from './progress-file.ts';
 import type { FuzzReporter } from './report.ts';
 import { makeRuns, type Runner } from './runs.ts';
-import { isLast, joined, type Summary } from './summary.ts';
-import type { Totals } from './totals.ts';
+import { isLast, joined } from './summary.ts';
 
 /** What a fuzz session works with. */
 export interface Tools {
@@ -31,13 +30,6 @@ export interface Tools {
   readonly command: string;
   /** For a shard: saves what it came to, and returns the name of the file. */
   readonly saveShard?: ((ending: Ending) => string) | undefined;
-}
-
-/** What is known at the end of a fuzz session. */
-export interface Ending {
-  readonly summary: Summary;
-  readonly smalls: readonly Small[];
-  readonly elapsedMs: number;
 }
 
 /** Every step can be repeated: what was finished before an interruption is found done. */

@@ -1,9 +1,8 @@
 // Hands out the runs of a fuzz session in ranges. They come back in any order, but are counted in the order of their
 // numbers. So the progress is always that of runs 0 to N, and an interruption loses only what was under way.
 
-import { isLast, type Range, type Summary } from './summary.ts';
-import type { ShrinkOrder } from './tasks.ts';
-import type { Totals } from './totals.ts';
+import type { Range, ShrinkOrder, Summary, Totals } from './schemas.ts';
+import { isLast } from './summary.ts';
 
 /** Milliseconds between two looks at the time limit, for a runner that may not answer for long. */
 const LOOK_MS = 100;

@@ -1,134 +1,241 @@
-// Campaigns and summaries as they come from other machines, in shards and through a queue. Nothing in them is a path or
-// a command, and what becomes a part of a file's name cannot leave the folder.
+// The data of a fuzz session, as progress files, shards and queues hold it. It may come from another machine, so nothing
+// in it is a command, and what becomes a part of a file's name cannot leave the folder.
 
-import { type TProperties, type TSchema, Type } from '@sinclair/typebox';
-import { TypeCompiler } from '@sinclair/typebox/compiler';
-import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../../dsl/index.ts';
-import { NUMBER_OVERRIDES } from '../../../fuzz/index.ts';
-import { Coverage, EDITION_NAMES } from '../../../sim/index.ts';
-import { ticketIn } from './session.ts';
-import { isLast, type Range, type Search, type Summary } from './summary.ts';
-import { heldIn } from './totals.ts';
+import { Type } from '@sinclair/typebox';
+import {
+  RANDOM_FAULTS,
+  RANDOM_PROFILES,
+  type RandomFault,
+  type Verdict,
+} from '../../../dsl/index.ts';
+import { NUMBER_OVERRIDES, type Overrides } from '../../../fuzz/index.ts';
+import { type CoverageData, EDITION_NAMES, type Finding, type Level } from '../../../sim/index.ts';
+import type { CountedGap } from '../report/account.ts';
+import type { Difference } from '../report/reporter.ts';
+import {
+  closed,
+  Count,
+  type Data,
+  type FieldsOf,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Texts,
+} from '../schema.ts';
 
-export function closed(properties: TProperties): TSchema {
-  return Type.Object(properties, { additionalProperties: false });
-}
-
-export function oneOf(words: readonly string[]): TSchema {
-  return Type.Union(words.map((word) => Type.Literal(word)));
-}
-
-export function orNull(schema: TSchema): TSchema {
-  return Type.Union([schema, Type.Null()]);
-}
-
-export const Count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-export const Text = Type.String();
-const Texts = Type.Array(Text);
 const Checksum = Type.String({ pattern: '^[0-9a-f]{8}$' });
 const Version = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
+const Half = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
+const Counts = Type.Record(Text, Count);
 
-export const IdentitySchema = closed({ version: Version, name: Text, checksum: Checksum });
+export const IdentitySchema = closed({
+  /** That of Whitewater. */
+  version: Version,
+  /** For people. */
+  name: Text,
+  /** A checksum of all that the adapter declares, or of the bug's edits. */
+  checksum: Checksum,
+});
 
-export const FuzzSessionSchema = closed({
+/** What two machines must have in common to make the same runs. It has no path, and names no program. */
+export type Identity = Data<typeof IdentitySchema>;
+
+const FuzzSessionSchema = closed({
+  /** The version of the package, which is part of every replay id. */
   version: Version,
   edition: oneOf(EDITION_NAMES),
   seed: Type.String({ pattern: '^[\\w.-]{1,50}$' }),
   profile: oneOf(RANDOM_PROFILES),
-  overrides: closed({
-    ...Object.fromEntries(
-      [...NUMBER_OVERRIDES].map(([name, { min, max }]) => [
-        name,
-        Type.Optional(Type.Integer({ minimum: min, maximum: max })),
-      ]),
-    ),
-    pace: Type.Optional(oneOf(['steady', 'stepwise'])),
-    unrestricted: Type.Optional(Type.Literal(true)),
-  }),
+  overrides: Type.Unsafe<Overrides>(
+    closed({
+      ...Object.fromEntries(
+        [...NUMBER_OVERRIDES].map(([name, { min, max }]) => [
+          name,
+          optional(Type.Integer({ minimum: min, maximum: max })),
+        ]),
+      ),
+      pace: optional(oneOf(['steady', 'stepwise'])),
+      unrestricted: optional(Type.Literal(true)),
+    }),
+  ),
+  /** Whether coverage points, faults and operations are counted. */
   coverage: Type.Boolean(),
+  /** Whether every run is repeated, to compare. */
   audit: Type.Boolean(),
-  // Only its name, for tickets.
+  /** The absolute path of the folder of a planted bug. Other machines get only its name: see `portable`. */
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
+  /** Name and version of the implementation, unless it is the built-in Raft. */
   implementation: Type.Optional(Text),
+  /** A checksum of the known findings that count, if there is a list. */
   known: Type.Optional(Checksum),
 });
 
-export const FINDING_FIELDS = { property: Text, rule: Text, facts: Texts, after: Texts };
+/** What decides the runs of a fuzz session and what is known of them; how many there are does not. */
+export type FuzzSession = Data<typeof FuzzSessionSchema>;
 
-const FailedRun = closed({
+export const SearchSchema = closed({
+  /** The fuzz session, under the name that shards and jobs store. */
+  campaign: FuzzSessionSchema,
+  bail: Type.Boolean(),
+});
+
+/** The runs of a fuzz session, and whether the first that fails ends it. */
+export type Search = Data<typeof SearchSchema>;
+
+export const RangeSchema = closed({ from: Count, to: Count });
+
+/** Runs `from` up to, but not including, `to`. */
+export type Range = Data<typeof RangeSchema>;
+
+export const ShrinkOrderSchema = closed({
+  /** A failing scenario with one test. */
+  text: Text,
+  /** Runs to spend on it, about. */
+  runs: Count,
+});
+
+/** What is shrunk. */
+export type ShrinkOrder = Data<typeof ShrinkOrderSchema>;
+
+export const FindingSchema = closed({
+  property: Text,
+  rule: Text,
+  facts: Texts,
+  after: Texts,
+} satisfies FieldsOf<Finding>);
+
+const FailedRunSchema = closed({
   index: Count,
+  /** Its replay id. */
   ticket: Text,
-  verdict: oneOf(['failed', 'violated', 'stalled', 'broken']),
+  verdict: oneOf<Verdict>(['failed', 'violated', 'stalled', 'broken']),
+  /** Id of the property that was violated, or the verdict when none was. */
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
-  level: Type.Optional(oneOf(['harm', 'rule', 'expectation'])),
-  finding: Type.Optional(closed(FINDING_FIELDS)),
+  /** See `Failure`. Absent in progress that version 0.5.0 saved. */
+  level: optional(oneOf<Level>(['harm', 'rule', 'expectation'])),
+  finding: optional(FindingSchema),
+  /** What went wrong, in one sentence. */
   message: Text,
+  /** The same for runs that fail by the same bug. */
   signature: Text,
   ticks: Count,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),
+  /** Statements of its plan. */
   statements: Count,
+  /** Everything it did, as a scenario; null when its thread died. */
   plan: orNull(Text),
 });
 
-const Half = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
-const Counts = Type.Record(Text, Count);
+export type FailedRun = Data<typeof FailedRunSchema>;
 
-export const SummarySchema = closed({
-  totals: closed({
-    ...{ runs: Count, ticks: Count, failed: Count, skipped: Count, accepted: Count },
-    continued: Count,
-    seen: Type.Record(Type.Integer(), Count, { additionalProperties: false }),
-    gaps: Type.Array(
-      closed({
-        kind: oneOf(['skipped', 'excused', 'unchecked']),
-        ...{ code: Text, text: Text, runs: Count },
-      }),
-    ),
-    digest: Type.Tuple([Half, Half]),
-    bugs: Type.Array(
-      closed({ signature: Text, runs: Count, first: FailedRun, smallest: FailedRun }),
-    ),
-    coverage: orNull(
-      closed({ runs: Count, situations: Counts, messages: Type.Record(Text, Counts) }),
-    ),
-    faults: closed(Object.fromEntries(RANDOM_FAULTS.map((name) => [name, Type.Optional(Count)]))),
-  }),
-  different: Type.Array(
-    closed({ index: Count, difference: closed({ message: Text, first: Text, second: Text }) }),
-  ),
-  isSilent: Type.Optional(Type.Boolean()),
+const BugSchema = closed({
+  signature: Text,
+  runs: Count,
+  /** The one with the lowest index, without its plan. */
+  first: FailedRunSchema,
+  /** The one with the shortest plan. */
+  smallest: FailedRunSchema,
 });
 
-/** A function that says what is wrong with a value, or returns undefined. */
-export function checker(schema: TSchema): (value: unknown) => string | undefined {
-  const compiled = TypeCompiler.Compile(schema);
-  return (value) => {
-    if (compiled.Check(value)) return undefined;
-    const { path = '', message = '' } = compiled.Errors(value).First() ?? {};
-    return `${path.slice(1).replaceAll('/', '.') || 'all of it'}: ${message.toLowerCase()}`;
-  };
-}
+/** Runs that fail by what looks like one bug. */
+export type Bug = Data<typeof BugSchema>;
 
-/** Why a summary that fits its schema cannot be that of a range; undefined if it can. */
-export function contradictionIn(
-  summary: Summary,
-  { from, to }: Range,
-  { campaign, bail }: Search,
-): string | undefined {
-  const { runs, failed, bugs, coverage } = summary.totals;
-  if (runs === 0 || runs > to - from || (runs < to - from && !isLast(summary, bail)))
-    return `it has ${runs} runs instead of ${to - from}`;
-  const byBugs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
-  if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
-  const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
-  if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
-    return 'it reports a run of another range';
-  if (failing.some(({ index, ticket }) => ticket !== ticketIn(campaign, index)))
-    return 'it has a ticket of another campaign';
-  try {
-    if (coverage !== null) Coverage.fromJSON(coverage);
-    return undefined;
-  } catch (error) {
-    return (error as Error).message;
-  }
-}
+const TotalsSchema = closed({
+  runs: Count,
+  ticks: Count,
+  failed: Count,
+  /** Runs that the implementation cannot make. */
+  skipped: Count,
+  /** Runs that ended with a known finding. They are not among those that failed. */
+  accepted: Count,
+  /** Runs that broke a known rule or expectation, and then passed. They are not among those that passed. */
+  continued: Count,
+  /** By entry of the known findings: the runs that showed it. */
+  seen: Type.Unsafe<Record<string, number>>(
+    Type.Record(Type.Integer(), Count, { additionalProperties: false }),
+  ),
+  gaps: Type.Array(
+    closed({
+      kind: oneOf<CountedGap['kind']>(['skipped', 'excused', 'unchecked']),
+      code: Text,
+      text: Text,
+      runs: Count,
+    } satisfies FieldsOf<CountedGap>),
+  ),
+  /** A hash over the hashes of all runs. */
+  digest: Type.Tuple([Half, Half]),
+  bugs: Type.Array(BugSchema),
+  /** Null unless it is counted. */
+  coverage: orNull(
+    Type.Unsafe<CoverageData>(
+      closed({
+        runs: Count,
+        situations: Counts,
+        messages: Type.Record(Text, Counts),
+      } satisfies FieldsOf<CoverageData>),
+    ),
+  ),
+  /** In how many runs each fault and operation was carried out. */
+  faults: Type.Unsafe<Partial<Record<RandomFault, number>>>(
+    closed(Object.fromEntries(RANDOM_FAULTS.map((name) => [name, optional(Count)]))),
+  ),
+});
+
+/** What some runs came to. In an older progress file, a field that it lacks has the value in `NOTHING`. */
+export type Totals = Data<typeof TotalsSchema>;
+
+const DifferentRunSchema = closed({
+  index: Count,
+  difference: closed({ message: Text, first: Text, second: Text } satisfies FieldsOf<Difference>),
+});
+
+/** A run that came to something else when it was repeated. */
+export type DifferentRun = Data<typeof DifferentRunSchema>;
+
+export const SummarySchema = closed({
+  totals: TotalsSchema,
+  different: Type.Array(DifferentRunSchema),
+  /** Whether it gave up on an implementation that does not answer. */
+  isSilent: optional(Type.Boolean()),
+});
+
+/** What a range came to. It has all runs of the range, unless it `isLast`. */
+export type Summary = Data<typeof SummarySchema>;
+
+const SmallSchema = closed({
+  index: Count,
+  /** How it fails. */
+  signature: Text,
+  /** The smallest scenario; null if the plan was not shrunk. */
+  text: orNull(Text),
+});
+
+/** What the plan of a failed run was shrunk to. */
+export type Small = Data<typeof SmallSchema>;
+
+export const EndingSchema = closed({
+  summary: SummarySchema,
+  smalls: Type.Array(SmallSchema),
+  elapsedMs: Count,
+});
+
+/** What is known at the end of a fuzz session. */
+export type Ending = Data<typeof EndingSchema>;
+
+export const ProgressSchema = Type.Object({
+  /** The edition in which it began. */
+  edition: oneOf(EDITION_NAMES),
+  /** What runs 0 up to `totals.runs` came to. */
+  totals: TotalsSchema,
+  different: Type.Array(DifferentRunSchema),
+  /** Milliseconds that were spent on them. */
+  elapsedMs: Type.Number({ minimum: 0 }),
+  /** Scenarios that were in the folder before the fuzz session began. */
+  earlier: Texts,
+  /** Drawn when it first uses a queue, so that it finds its own jobs again, and never those of another start. */
+  instance: Type.Optional(Text),
+});
+
+/** How far a fuzz session is. */
+export type Progress = Data<typeof ProgressSchema>;

@@ -3,9 +3,8 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { RandomProfile } from '../../../dsl/index.ts';
-import { type Overrides, type RunSpec, ticketOf } from '../../../fuzz/index.ts';
-import { type EditionName, NEWEST_EDITION } from '../../../sim/index.ts';
+import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
+import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { decoded } from '../../system/files/read.ts';
@@ -14,28 +13,9 @@ import { sealed } from '../run/seal.ts';
 import type { Shard } from '../shards/share.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
-import { checksumOf, type Progress, progressText, readProgress } from './progress-file.ts';
-import { type FailedRun, NOTHING } from './totals.ts';
-
-/** What decides the runs of a fuzz session and what is known of them; how many there are does not. */
-export interface FuzzSession {
-  /** The version of the package, which is part of every ticket. */
-  readonly version: string;
-  readonly edition: EditionName;
-  readonly seed: string;
-  readonly profile: RandomProfile;
-  readonly overrides: Overrides;
-  /** Whether situations, faults and operations are counted. */
-  readonly coverage: boolean;
-  /** Whether every run is repeated, to compare. */
-  readonly audit: boolean;
-  /** Absolute path of the folder of a planted bug; null without one. */
-  readonly bug: string | null;
-  /** Name and version of the implementation, if it is not the one that ships. */
-  readonly implementation?: string;
-  /** A checksum of the known findings that count, if there is a list. */
-  readonly known?: string;
-}
+import { checksumOf, progressText } from './progress-file.ts';
+import type { FailedRun, FuzzSession, Progress } from './schemas.ts';
+import { NOTHING } from './totals.ts';
 
 /** The run of a fuzz session with a number, from 0. */
 export function specOf({ seed, profile, overrides, edition }: FuzzSession, index: number): RunSpec {
@@ -107,7 +87,10 @@ export class FuzzSessionFolder {
    * How far the fuzz session was when it was interrupted; the beginning if it was not, or with `fresh`. Without `edition`, it
    * continues in its own, or begins in the newest.
    */
-  load({ edition, fresh = false }: Pick<FuzzOptions, 'edition' | 'fresh'>): Progress {
+  async load({
+    edition,
+    fresh = false,
+  }: Pick<FuzzOptions, 'edition' | 'fresh'>): Promise<Progress> {
     if (fresh || !this.has(this.progressFile)) {
       if (!fresh) this.refuseJournal();
       const earlier = this.scenarios();
@@ -120,6 +103,8 @@ export class FuzzSessionFolder {
       };
     }
     const shown = this.shownFile(this.progressFile);
+    // Loaded only now, because it needs TypeBox.
+    const { readProgress } = await import('./read-progress.ts');
     const { version, progress } = readProgress(this.read(this.progressFile));
     if (version !== undefined)
       refuseOtherVersion(`the campaign in ${shown}`, version, `or ${AFRESH}`);

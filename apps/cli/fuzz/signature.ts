@@ -3,7 +3,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';
 import { isSpecific } from '../../system/known/match.ts';
-import type { FuzzSession } from './session.ts';
+import type { FuzzSession } from './schemas.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {

@@ -8,8 +8,8 @@ import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, testedIn } from '../../../sim/view/index.ts';
-import type { FuzzSession } from './session.ts';
 import { checksumOf } from './progress-file.ts';
+import type { FuzzSession, Identity } from './schemas.ts';
 import type { Setup } from './workers.ts';
 
 export interface Subject {
@@ -43,16 +43,6 @@ export async function loadSubject(
     ...(patterns && { known: checksumOf(patterns.map(({ path: _path, ...rest }) => rest)) }),
   };
   return { modules, tested: { ...given, patterns }, names };
-}
-
-/** What two machines must have in common to make the same runs. It has no path, and names no program. */
-export interface Identity {
-  /** That of Whitewater. */
-  readonly version: string;
-  /** For people. */
-  readonly name: string;
-  /** A checksum of all that the adapter declares, or of the bug's edits. */
-  readonly checksum: string;
 }
 
 export async function identityOf({ modules, names }: Subject): Promise<Identity> {

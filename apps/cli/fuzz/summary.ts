@@ -1,31 +1,12 @@
 // What a range of runs came to. Threads, shards and workers on a queue all make summaries with `summaryOf`, and all
 // are added up with `joined`, so a fuzz session has the same result wherever its runs are made.
 
+import { Coverage } from '../../../sim/index.ts';
 import type { Answered } from '../../system/workers/index.ts';
-import { type FuzzSession, specOf, ticketIn } from './session.ts';
-import type { DifferentRun } from './progress-file.ts';
+import type { FuzzSession, Range, Search, Summary, Totals } from './schemas.ts';
+import { specOf, ticketIn } from './session.ts';
 import { bugOf } from './tasks.ts';
-import { digestOf, NOTHING, sumOf, type Totals } from './totals.ts';
-
-/** Runs `from` up to, but not including, `to`. */
-export interface Range {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** The runs of a fuzz session, and whether the first that fails ends it. */
-export interface Search {
-  readonly campaign: FuzzSession;
-  readonly bail: boolean;
-}
-
-/** Plain data. It has all runs of its range, unless it `isLast`. */
-export interface Summary {
-  readonly totals: Totals;
-  readonly different: readonly DifferentRun[];
-  /** Whether it gave up on an implementation that does not answer. */
-  readonly isSilent?: boolean | undefined;
-}
+import { digestOf, heldIn, NOTHING, sumOf } from './totals.ts';
 
 /** The summary of two ranges, of which `second` follows `first`. */
 export function joined(first: Summary, second: Summary): Summary {
@@ -39,6 +20,30 @@ export function joined(first: Summary, second: Summary): Summary {
 /** Whether the runs after these do not count. */
 export function isLast({ totals, isSilent }: Summary, bail: boolean): boolean {
   return isSilent === true || (bail && totals.failed > 0);
+}
+
+/** Why a summary that fits its schema cannot be that of a range; undefined if it can. */
+export function contradictionIn(
+  summary: Summary,
+  { from, to }: Range,
+  { campaign, bail }: Search,
+): string | undefined {
+  const { runs, failed, bugs, coverage } = summary.totals;
+  if (runs === 0 || runs > to - from || (runs < to - from && !isLast(summary, bail)))
+    return `it has ${runs} runs instead of ${to - from}`;
+  const byBugs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
+  if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
+  const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
+  if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
+    return 'it reports a run of another range';
+  if (failing.some(({ index, ticket }) => ticket !== ticketIn(campaign, index)))
+    return 'it has a ticket of another campaign';
+  try {
+    if (coverage !== null) Coverage.fromJSON(coverage);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
 }
 
 /** One try at a range. The answer is null if it was interrupted. */

@@ -7,10 +7,10 @@ import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../syste
 import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps } from '../report/account.ts';
-import { type FuzzSession, specOf, ticketIn } from './session.ts';
+import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
+import { specOf, ticketIn } from './session.ts';
 import { brokenBy, signatureIn } from './signature.ts';
-import type { Range, Search } from './summary.ts';
-import { digestOf, type FailedRun, NOTHING, sumOf, type Totals } from './totals.ts';
+import { digestOf, NOTHING, sumOf } from './totals.ts';
 
 export type BatchOrder = Search & Range;
 
@@ -33,14 +33,6 @@ export interface TestOrder {
   readonly seed: string;
   /** Whether the result has all events. Otherwise it has those that led to a failure. */
   readonly trace: boolean;
-}
-
-/** What is shrunk. */
-export interface ShrinkOrder {
-  /** A failing scenario with one test. */
-  readonly text: string;
-  /** Runs to spend on it, about. */
-  readonly runs: number;
 }
 
 /** The tasks by name. Each answers null when it was stopped before it was done. */

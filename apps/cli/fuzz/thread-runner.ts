@@ -3,11 +3,11 @@
 import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
 import { describeDifference } from '../run/determinism.ts';
+import type { Range, Search, ShrinkOrder, Summary, Totals } from './schemas.ts';
 import { specOf } from './session.ts';
 import type { Runner } from './runs.ts';
-import { type Range, reasonOf, type Search, type Summary, summaryOf } from './summary.ts';
-import type { Batch, ShrinkOrder } from './tasks.ts';
-import type { Totals } from './totals.ts';
+import { reasonOf, summaryOf } from './summary.ts';
+import type { Batch } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
 /** Runs and ticks of a range, at most: handing one over costs as much as a few runs. */

@@ -1,70 +1,10 @@
 // What runs come to, and how that adds up. Adding does not depend on how the runs were grouped, so a fuzz session has the
 // same result on one thread and on many.
 
-import { RANDOM_FAULTS, type RandomFault, type Verdict } from '../../../dsl/index.ts';
-import {
-  Coverage,
-  type CoverageData,
-  type Finding,
-  foldText,
-  type Level,
-} from '../../../sim/index.ts';
-import { type CountedGap, joinedGaps } from '../report/account.ts';
-
-/** A run that failed. */
-export interface FailedRun {
-  readonly index: number;
-  readonly ticket: string;
-  readonly verdict: Verdict;
-  /** Id of the property that was violated, or the verdict when none was. */
-  readonly property: string;
-  /** See `Failure`. Absent in progress that version 0.5.0 saved. */
-  readonly level?: Level | undefined;
-  readonly finding?: Finding | undefined;
-  /** What went wrong, in one sentence. */
-  readonly message: string;
-  /** The same for runs that fail by the same bug. */
-  readonly signature: string;
-  readonly ticks: number;
-  readonly hash: string;
-  /** Statements of its plan. */
-  readonly statements: number;
-  /** Everything it did, as a scenario; null when its thread died. */
-  readonly plan: string | null;
-}
-
-/** Runs that fail by what looks like one bug. */
-export interface Bug {
-  readonly signature: string;
-  readonly runs: number;
-  /** The one with the lowest index, without its plan. */
-  readonly first: FailedRun;
-  /** The one with the shortest plan. */
-  readonly smallest: FailedRun;
-}
-
-/** What some runs came to. Plain data. */
-export interface Totals {
-  readonly runs: number;
-  readonly ticks: number;
-  readonly failed: number;
-  /** Runs that the implementation cannot make. */
-  readonly skipped: number;
-  /** Runs that ended with a known finding. They are not among those that failed. */
-  readonly accepted: number;
-  /** Runs that broke a known rule or expectation, and then passed. They did not hold. */
-  readonly continued: number;
-  /** By entry of the known findings: the runs that showed it. */
-  readonly seen: Readonly<Record<string, number>>;
-  readonly gaps: readonly CountedGap[];
-  /** A hash over the hashes of all runs. */
-  readonly digest: readonly [number, number];
-  readonly bugs: readonly Bug[];
-  /** Null unless it is counted. */
-  readonly coverage: CoverageData | null;
-  /** In how many runs each fault and operation was carried out. */
-  readonly faults: Readonly<Partial<Record<RandomFault, number>>>;
-}
+import { RANDOM_FAULTS } from '../../../dsl/index.ts';
+import { Coverage, type CoverageData, foldText } from '../../../sim/index.ts';
+import { joinedGaps } from '../report/account.ts';
+import type { Bug, FailedRun, Totals } from './schemas.ts';
 
 export const NOTHING: Totals = {
   runs: 0,

@@ -4,75 +4,68 @@ import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { KnownSummary } from '../../system/known/list.ts';
+import type { KnownSummary, StaleCase } from '../../system/known/list.ts';
 import { packageVersion } from '../../system/version.ts';
-import type { Ending } from '../fuzz/run-session.ts';
 import type { Reach } from '../fuzz/coverage.ts';
 import { checksumOf, sorted } from '../fuzz/progress-file.ts';
+import { EndingSchema, IdentitySchema, SearchSchema } from '../fuzz/schemas.ts';
+import { contradictionIn } from '../fuzz/summary.ts';
 import {
-  FuzzSessionSchema,
   checker,
   closed,
-  contradictionIn,
   Count,
-  IdentitySchema,
+  type Data,
+  type FieldsOf,
   oneOf,
-  orNull,
-  SummarySchema,
+  optional,
   Text,
-} from '../fuzz/schemas.ts';
-import type { Identity } from '../fuzz/subject.ts';
-import type { Search } from '../fuzz/summary.ts';
+} from '../schema.ts';
 import { rangeOf, SHARDS_MAX } from './share.ts';
 
 const FORMAT = { format: 'whitewater shard', version: 1 } as const;
 
-/** What all shards of a fuzz session have in common. */
-export interface Whole extends Search {
-  readonly identity: Identity;
-  readonly runs: number;
-  readonly shards: number;
-  /** Candidates for each bug; 0 for `--no-shrink`. */
-  readonly shrinkRuns: number;
-}
-
-export interface ShardFile extends Ending {
-  readonly whole: Whole;
-  readonly index: number;
-  readonly reach: Reach;
-  readonly known?: KnownSummary | undefined;
-}
-
 const ShardNumber = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
 
-const problemIn = checker(
-  closed({
-    whole: closed({
-      ...{ campaign: FuzzSessionSchema, bail: Type.Boolean(), identity: IdentitySchema },
-      ...{ runs: Count, shards: ShardNumber, shrinkRuns: Count },
-    }),
-    index: ShardNumber,
-    summary: SummarySchema,
-    smalls: Type.Array(closed({ index: Count, signature: Text, text: orNull(Text) })),
-    elapsedMs: Count,
-    reach: closed({
-      situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
-      faults: Type.Array(oneOf(RANDOM_FAULTS)),
-    }),
-    known: Type.Optional(
-      closed({
-        file: Text,
-        seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
-        stale: Type.Array(
-          closed({
-            ...{ reason: Text, finding: Text, scenario: Text, problem: Text },
-            removed: Type.Boolean(),
-          }),
-        ),
-      }),
-    ),
-  }),
-);
+const WholeSchema = closed({
+  ...SearchSchema.properties,
+  identity: IdentitySchema,
+  runs: Count,
+  shards: ShardNumber,
+  /** Candidates for each bug; 0 for `--no-shrink`. */
+  shrinkRuns: Count,
+});
+
+/** What all shards of a fuzz session have in common. */
+export type Whole = Data<typeof WholeSchema>;
+
+const ShardFileSchema = closed({
+  whole: WholeSchema,
+  index: ShardNumber,
+  ...EndingSchema.properties,
+  reach: closed({
+    situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
+    faults: Type.Array(oneOf(RANDOM_FAULTS)),
+  } satisfies FieldsOf<Reach>),
+  known: optional(
+    closed({
+      file: Text,
+      seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
+      stale: Type.Array(
+        closed({
+          reason: Text,
+          finding: Text,
+          scenario: Text,
+          problem: Text,
+          removed: Type.Boolean(),
+        } satisfies FieldsOf<StaleCase>),
+      ),
+    } satisfies FieldsOf<Omit<KnownSummary, 'added'>>),
+  ),
+});
+
+export type ShardFile = Data<typeof ShardFileSchema>;
+
+const problemIn = checker(ShardFileSchema);
 
 export function shardFileText(file: ShardFile): string {
   return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, sorted), ...file })}\n`;

@@ -5,10 +5,10 @@ import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
+import type { Small } from '../fuzz/schemas.ts';
 import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
 import { type Examiner, localExaminer } from '../fuzz/examiner.ts';
-import type { Small } from '../fuzz/findings.ts';
 import { readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
 import { fuzzReporter } from '../fuzz/reporters.ts';
 import type { Runner } from '../fuzz/runs.ts';
@@ -40,7 +40,7 @@ export async function mergeCommand(
   });
   const campaign = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
   const folder = new FuzzSessionFolder(options.out, host.folder, campaign);
-  const start = folder.load({ edition, fresh: true });
+  const start = await folder.load({ edition, fresh: true });
   // Shards, or an earlier merge of them, may have written to the same folder.
   const own = all
     .flatMap(({ summary }) => summary.totals.bugs)

@@ -2,7 +2,8 @@
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { SHARD_ENDING } from '../../system/shards/find.ts';
-import type { Ending, Tools } from '../fuzz/run-session.ts';
+import type { Tools } from '../fuzz/run-session.ts';
+import type { Ending } from '../fuzz/schemas.ts';
 import { identityOf, portable, type Subject } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
 import type { Shard } from './share.ts';

@@ -3,7 +3,7 @@
 import { UsageError } from '../../system/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';
 import type { TypedFuzzOptions } from '../fuzz/options.ts';
-import type { Range } from '../fuzz/summary.ts';
+import type { Range } from '../fuzz/schemas.ts';
 
 export const SHARDS_MAX = 10_000;
 

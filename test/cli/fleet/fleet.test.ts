@@ -9,7 +9,8 @@ import {
   problemInResult,
 } from '../../../apps/cli/fleet/jobs.ts';
 import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
-import { joined, type Range, type Summary } from '../../../apps/cli/fuzz/summary.ts';
+import type { Range, Summary } from '../../../apps/cli/fuzz/schemas.ts';
+import { joined } from '../../../apps/cli/fuzz/summary.ts';
 import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
 import { Address } from '../../../apps/system/queue/address.ts';
 import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';

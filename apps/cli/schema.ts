@@ -1,0 +1,56 @@
+// Building blocks for the schemas of stored data, and the types that follow from them.
+// TypeBox is slow to load, so the code of a plain `run` or `fuzz` imports only types from a file with schemas.
+
+import {
+  type Static,
+  type TNull,
+  type TObject,
+  type TOptional,
+  type TProperties,
+  type TSchema,
+  type TUnion,
+  type TUnsafe,
+  Type,
+} from '@sinclair/typebox';
+import { TypeCompiler } from '@sinclair/typebox/compiler';
+
+type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
+
+/** The type of the values that fit a schema. */
+export type Data<Schema extends TSchema> = DeepReadonly<Static<Schema>>;
+
+/** For a type that is declared elsewhere: with `satisfies`, the compiler demands a schema for each of its fields. */
+export type FieldsOf<T> = Record<keyof T, TSchema>;
+
+export const Count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+export const Text = Type.String();
+export const Texts = Type.Array(Text);
+
+export function closed<Fields extends TProperties>(fields: Fields): TObject<Fields> {
+  return Type.Object(fields, { additionalProperties: false });
+}
+
+export function oneOf<Word extends string>(words: readonly Word[]): TUnsafe<Word> {
+  return Type.Unsafe<Word>(Type.Union(words.map((word) => Type.Literal(word))));
+}
+
+export function orNull<Schema extends TSchema>(schema: Schema): TUnion<[Schema, TNull]> {
+  return Type.Union([schema, Type.Null()]);
+}
+
+/** A field that may be left out, or be undefined, which JSON leaves out. */
+export function optional<Schema extends TSchema>(
+  schema: Schema,
+): TOptional<TUnsafe<Static<Schema> | undefined>> {
+  return Type.Optional(Type.Unsafe<Static<Schema> | undefined>(schema));
+}
+
+/** A function that says what is wrong with a value, or returns undefined. */
+export function checker(schema: TSchema): (value: unknown) => string | undefined {
+  const compiled = TypeCompiler.Compile(schema);
+  return (value) => {
+    if (compiled.Check(value)) return undefined;
+    const { path = '', message = '' } = compiled.Errors(value).First() ?? {};
+    return `${path.slice(1).replaceAll('/', '.') || 'all of it'}: ${message.toLowerCase()}`;
+  };
+}
