@@ -1,4 +1,4 @@
-// Other Raft implementations than the one that ships, for clusters and scenarios of programs.
+// Other implementations than the built-in Raft, for clusters and scenarios of programs.
 
 import { Adapter, type Call, connectionTo } from '../sim/protocol/index.ts';
 import type { RaftFactory } from '../sim/index.ts';
@@ -10,7 +10,7 @@ import { described } from './arguments.ts';
  */
 export type AdapterOption = (() => (call: Call) => unknown) | RaftFactory;
 
-/** The implementation to run; undefined for the one that ships. Errors: throws a `TypeError` for other values. */
+/** The implementation to run; undefined for the built-in Raft. Errors: throws a `TypeError` for other values. */
 export function implementationOf(adapter: AdapterOption | undefined): RaftFactory | undefined {
   const given: unknown = adapter;
   if (typeof adapter === 'function') return new Adapter(() => connectionTo(adapter));

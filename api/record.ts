@@ -11,7 +11,7 @@ export interface RunRecord {
   readonly result: TestResult;
   readonly nodes: number;
   readonly events: readonly TraceEvent[];
-  /** What was tested, in words. Null for the implementation that ships. */
+  /** What was tested, in words. Null for the built-in Raft. */
   readonly implementation: string | null;
 }
 

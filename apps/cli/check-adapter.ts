@@ -29,12 +29,12 @@ export interface TypedCheckOptions {
   readonly json?: true | undefined;
 }
 
-/** Lines of the first conversation that fails. */
+/** Lines of the first conformance check that fails. */
 const SHOWN_LINES = 6;
 const EXIT_HINT =
   'an adapter must never end by itself; it reports an error of the library as `panic`';
 
-/** Holds all conversations, and prints how each went. */
+/** Runs all conformance checks, and prints how each went. */
 export async function checkAdapterCommand(
   command: string,
   typed: TypedCheckOptions,
@@ -83,7 +83,7 @@ export async function checkAdapterCommand(
   return status;
 }
 
-/** The conversations and, if none of them failed, the planted fault. */
+/** The conformance checks and, if none of them failed, the planted fault. */
 function* allResults(open: () => Connection, grep: string): Generator<ConformanceResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
@@ -108,9 +108,9 @@ function pageOf({ section }: ConformanceResult): string {
 
 function objectOf(result: ConformanceResult): object {
   const { failure, exchanges, section: _, ...rest } = result;
-  const conversation = { type: 'conversation', ...rest, page: pageOf(result) };
-  if (result.outcome !== 'failed') return conversation;
-  return { ...conversation, lastOutput: failure?.lastOutput ?? '', exchanges };
+  const line = { type: 'conversation', ...rest, page: pageOf(result) };
+  if (result.outcome !== 'failed') return line;
+  return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };
 }
 
 function linesOf(result: ConformanceResult, style: Style, width: number): string[] {

@@ -18,7 +18,7 @@ export function currentWords(words: readonly string[]): string[] {
     );
 }
 
-/** Replays the seed of a ticket that would be refused for its version. */
+/** Replays the seed of a replay id that would be refused for its version. */
 export function anywayOption(): Option<'--anyway'> {
   return new Option('--anyway').hideHelp();
 }

@@ -1,4 +1,4 @@
-// A ticket as it was typed: the run that it names.
+// A replay id as it was typed: the run that it names.
 
 import { basename, resolve } from 'node:path';
 import type { RunSpec } from '../../fuzz/index.ts';
@@ -9,22 +9,22 @@ import type { Host } from '../system/host.ts';
 import { printable, type Tested } from '../../sim/view/index.ts';
 import { refuseOtherVersion } from './stored-version.ts';
 
-/** Whether a text looks like a ticket, sound or damaged, and not like the name of a file. */
-export function looksLikeTicket(text: string): boolean {
+/** Whether a text looks like a replay id, sound or damaged, and not like the name of a file. */
+export function looksLikeReplayId(text: string): boolean {
   return /^\d+\.\d+\.\d+[^:/]*:/.test(text);
 }
 
 /**
- * The run that a ticket names. If something else is tested than what made it, the warnings say so, and are also written
- * to standard error. Errors: a `UsageError` when it is no ticket, or this version cannot make its run.
+ * The run that a replay id names. If something else is tested than what made it, the warnings say so, and are also written
+ * to standard error. Errors: a `UsageError` when it is no replay id, or this version cannot make its run.
  */
-export function openTicket(
-  ticket: string,
+export function openReplayId(
+  replayId: string,
   tested: Tested & { readonly anyway?: boolean | undefined },
   { readTicket, raft, wordOf }: Modules,
   { err, folder }: Host,
 ): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
-  const read = readTicket(ticket);
+  const read = readTicket(replayId);
   const warnings: string[] = [];
   try {
     if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);

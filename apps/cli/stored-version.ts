@@ -1,4 +1,4 @@
-// Which versions' tickets and fuzz sessions this version can run.
+// Which versions' replay ids and fuzz sessions this version can run.
 
 import { isNewer } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';

@@ -62,7 +62,7 @@ export interface RunningTest {
 
 /** The language, and what it runs. */
 export interface Engine {
-  /** Another implementation than the one that ships. */
+  /** Another implementation than the built-in Raft. */
   readonly implementation?: Implementation | undefined;
   /** Ends the process of that implementation until it is needed again. */
   readonly end?: () => void;
@@ -84,7 +84,7 @@ export interface Engine {
 /** The language and the generator of random runs: all that runs a world. */
 export type Modules = typeof Language &
   typeof Storms & {
-    /** Another implementation than the one that ships. */
+    /** Another implementation than the built-in Raft. */
     readonly raft?: RaftFactory;
     /** With a planted bug: starts a test without it. */
     readonly twin?: Language.CauseOptions['twin'];

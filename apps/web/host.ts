@@ -47,7 +47,7 @@ export async function loadScenario(path: string): Promise<string> {
   return (await loadPart(path)) as string;
 }
 
-/** Starts worker.ts; in the playground, optionally with a bug of the museum. Errors: rejects with a sentence for the user. */
+/** Starts worker.ts; in the playground, optionally with a bug of the gallery. Errors: rejects with a sentence for the user. */
 export async function startEngine(bug?: string): Promise<EngineWorker> {
   if (bug !== undefined && !BUILD.bugs.includes(bug)) {
     throw new Error(`The museum has no bug called ${bug}.`);

@@ -274,7 +274,7 @@ class Search {
     return (yield* trials.traced(cure))?.trace;
   }
 
-  /** What the implementation that ships makes of the test, if another one is tested. */
+  /** What the built-in Raft makes of the test, if another one is tested. */
   private *reference(): Work<Cause['reference']> {
     const { twin, raft } = this.options;
     if (twin === undefined && raft === undefined) return null;

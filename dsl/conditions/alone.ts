@@ -27,7 +27,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
   if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
-  if (state === 'impossible' && !outcome.doubts.addSkipped(place, reason)) {
+  if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);
   }

@@ -1,4 +1,4 @@
-// What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a doubt.
+// What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a warning.
 
 import type { Ended } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
@@ -19,18 +19,18 @@ export class Operations {
   /** The last statement that did more than wait, check or show. */
   lastAction: Statement | null = null;
   private readonly state: RunState;
-  private readonly doubts: Warnings;
+  private readonly warnings: Warnings;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
   private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
 
-  constructor(state: RunState, doubts: Warnings) {
+  constructor(state: RunState, warnings: Warnings) {
     this.state = state;
-    this.doubts = doubts;
+    this.warnings = warnings;
   }
 
-  copyFor(state: RunState, doubts: Warnings): Operations {
-    const copy = new Operations(state, doubts);
+  copyFor(state: RunState, warnings: Warnings): Operations {
+    const copy = new Operations(state, warnings);
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
     copy.transfers = this.transfers;
@@ -58,7 +58,7 @@ export class Operations {
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { target: ask.target, place }];
       if (error === undefined || this.allows(place, ended.request.client, error)) return;
-      if (ended.outcome.status === 'unknown') this.doubt(place, error, whyUnknown(ended, error));
+      if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
       else if (world.edition.failsOnRefusal) fail(place, refusalOf(ended, error));
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
@@ -68,7 +68,7 @@ export class Operations {
   end(): void {
     for (const { place, client } of this.pending.list()) {
       if (!this.allows(place, client, 'timed-out'))
-        this.doubt(place, 'timed-out', 'it had no answer when the test ended');
+        this.warn(place, 'timed-out', 'it had no answer when the test ended');
     }
     const isAbort = (predicate: Predicate): boolean =>
       predicate.kind === 'event' && predicate.name.text.toLowerCase() === 'transfer-aborted';
@@ -78,7 +78,7 @@ export class Operations {
         requiredPredicates(this.state.test).some(isAbort)
       )
         continue;
-      this.doubt(
+      this.warn(
         place,
         'timed-out',
         `the transfer began, but ${endpointName(target)} had not taken over when the test ended`,
@@ -104,8 +104,8 @@ export class Operations {
     return `if that is intended, write \`${verb} error ${[...allowed, error].join(', ')}: ${operation}\``;
   }
 
-  private doubt(place: Place, error: string, reason: string): void {
-    this.doubts.addUnknown(place, reason, () => this.hint('allow', error, place));
+  private warn(place: Place, error: string, reason: string): void {
+    this.warnings.addUnknown(place, reason, () => this.hint('allow', error, place));
   }
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */

@@ -54,7 +54,7 @@ export class Outcome {
   hasEnded = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
-  doubts: Warnings;
+  warnings: Warnings;
   operations: Operations;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
@@ -67,8 +67,8 @@ export class Outcome {
 
   constructor(state: RunState) {
     this.state = state;
-    this.doubts = new Warnings(state);
-    this.operations = new Operations(state, this.doubts);
+    this.warnings = new Warnings(state);
+    this.operations = new Operations(state, this.warnings);
   }
 
   copyFor(state: RunState): Outcome {
@@ -79,8 +79,8 @@ export class Outcome {
     copy.output = [...this.output];
     copy.golden = [...this.golden];
     copy.lastRequest = this.lastRequest;
-    copy.doubts = this.doubts.copyFor(state);
-    copy.operations = this.operations.copyFor(state, copy.doubts);
+    copy.warnings = this.warnings.copyFor(state);
+    copy.operations = this.operations.copyFor(state, copy.warnings);
     copy.toleratedInCopies = this.toleratedInCopies;
     copy.skipped = this.skipped;
     return copy;
@@ -302,7 +302,7 @@ export class Outcome {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...this.toleratedInCopies];
     const gaps = gapsOf(world.raft.about, world.gaps);
-    const doubts = this.verdict === 'passed' ? this.doubts.list() : [];
+    const warnings = this.verdict === 'passed' ? this.warnings.list() : [];
     return {
       file: test.file,
       test: test.name,
@@ -320,8 +320,12 @@ export class Outcome {
       output: this.output,
       golden: this.golden,
       unshown: this.unshown(),
-      ...(doubts.length === 0 ? {} : { doubts }),
-      notes: [...world.notes, ...this.hostNotes(), ...doubts.map((doubt) => noteOf(doubt, test))],
+      ...(warnings.length === 0 ? {} : { doubts: warnings }),
+      notes: [
+        ...world.notes,
+        ...this.hostNotes(),
+        ...warnings.map((warning) => noteOf(warning, test)),
+      ],
     };
   }
 

@@ -21,7 +21,7 @@ import type { Span } from '../syntax/diagnostics.ts';
 /**
  * How a test ended. `failed`: a check, wait or statement failed. `violated`: a safety property was violated, or the
  * implementation under test crashed. `stalled`: the cluster did not recover after the last statement, or the implementation
- * under test did not answer. `broken`: an assertion of the implementation that ships failed, or a limit was reached.
+ * under test did not answer. `broken`: an assertion of the built-in Raft failed, or a limit was reached.
  * `skipped`: the implementation under test cannot do what the test needs. `interrupted`: the user stopped the test.
  */
 export type Verdict =
@@ -93,7 +93,7 @@ export interface Failure {
   readonly difference?: readonly string[];
   /** The error of a refused operation, as `expect error` names it; absent for other failures. */
   readonly refusal?: string;
-  /** The kind of doubt that failed a strict run; absent for other failures. */
+  /** The kind of warning that failed a strict run; absent for other failures. */
   readonly doubt?: Warning['kind'];
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
@@ -138,7 +138,7 @@ export interface Cause {
   readonly seeds: { readonly tried: number; readonly passing: readonly string[] } | null;
   /** Where the run first differs from the one without `lines`. */
   readonly divergence: Divergence | null;
-  /** How the implementation that ships does, if another one or a planted bug is tested. */
+  /** How the built-in Raft does, if another one or a planted bug is tested. */
   readonly reference: { readonly passes: boolean; readonly divergence: Divergence | null } | null;
   /** The way to the failure, in at most five steps. */
   readonly steps: readonly Step[];

@@ -54,7 +54,7 @@ export interface RunOptions {
     readonly onStart?: (search: Exploration) => void;
     readonly onRefusal?: (refusal: Refusal) => void;
   };
-  /** The Raft implementation that all nodes run. Without it, they run the core that ships. */
+  /** The Raft implementation that all nodes run. Without it, they run the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /** Custom invariants. */
   readonly invariants?: readonly Invariant[];

@@ -357,7 +357,7 @@ export class TestRun {
       this.recorded.push(withValues(statement, variables));
     }
     if (place.isGenerated !== true) options.onStatement?.(place);
-    const examine = this.outcome.doubts.begin(place, this.watcher.schedule);
+    const examine = this.outcome.warnings.begin(place, this.watcher.schedule);
     const answer = this.perform(statement, place);
     if (typeof answer === 'object') this.outcome.failOrSkip(place, answer);
     else examine?.();
@@ -426,7 +426,7 @@ export class TestRun {
   private finishStatements(): void {
     const { world, test, options } = this.state;
     options.onLastStatement?.();
-    this.outcome.doubts.end();
+    this.outcome.warnings.end();
     this.watcher.end();
     if (this.hasEnded) return;
     if (!test.convergence) world.noteGap(checkGap('convergence', 'turned-off'));

@@ -1,4 +1,4 @@
-// A strict run: a test that has passed runs again without each of its lines, and every doubt is a failure.
+// A strict run: a test that has passed runs again without each of its lines, and every warning is a failure.
 
 import { predicatesOf } from '../conditions/condition.ts';
 import type { Place } from '../run/frames.ts';
@@ -38,19 +38,19 @@ export function* strictResult(
   const known = result.doubts ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
   // What a line does to a search would show only in another whole search.
-  const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).doubts(known);
-  const doubts = [...known, ...found].sort((one, other) => one.span.line - other.span.line);
-  const [first, ...others] = doubts;
+  const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).warnings(known);
+  const warnings = [...known, ...found].sort((one, other) => one.span.line - other.span.line);
+  const [first, ...others] = warnings;
   if (first === undefined) return result;
   const { kind, file, span, statement, message, hint } = first;
-  const noted = known.map((doubt) => noteOf(doubt, test));
+  const noted = known.map((warning) => noteOf(warning, test));
   return {
     ...result,
     verdict: 'failed',
-    doubts,
+    doubts: warnings,
     notes: [
       ...result.notes.filter((note) => !noted.includes(note)),
-      ...others.map((doubt) => noteOf(doubt, test)),
+      ...others.map((warning) => noteOf(warning, test)),
     ],
     failure: {
       level: 'expectation',
@@ -100,16 +100,16 @@ class Reruns {
     ];
   }
 
-  /** The doubts that only reruns show. */
-  *doubts(known: readonly Warning[]): Work<readonly Warning[]> {
+  /** The warnings that only reruns show. */
+  *warnings(known: readonly Warning[]): Work<readonly Warning[]> {
     this.own.whole = yield* this.run(this.own);
     const idle = new Set<Statement>();
     for (const [statement, { place }] of this.executed) {
-      const doubt = known.find(
+      const warning = known.find(
         ({ file, span }) => file === place.file && span.line === statement.span.line,
       );
-      if (doubt !== undefined || isKept(place, this.test)) this.executed.delete(statement);
-      if (doubt?.kind === 'no-effect') idle.add(statement);
+      if (warning !== undefined || isKept(place, this.test)) this.executed.delete(statement);
+      if (warning?.kind === 'no-effect') idle.add(statement);
     }
     // Other tests may need every line of a definition, so only calls are left out.
     const places = [...this.executed.values()].map(({ place }) => place);
@@ -120,18 +120,18 @@ class Reruns {
         isInside !== true &&
         reachable([statement], this.test.define).every(({ action }) => mayBeIdle(action)),
     );
-    const doubts: Warning[] = [];
+    const warnings: Warning[] = [];
     for (const place of lines.reverse()) {
       // Of two lines that do the same, only the later one is named.
       if (!(yield* this.isSameWithout(new Set([...idle, place.statement])))) continue;
       idle.add(place.statement);
-      doubts.push(warningAt(place, noEffect('the run is the same without it'), this.test));
+      warnings.push(warningAt(place, noEffect('the run is the same without it'), this.test));
     }
     for (const { statement } of lines) {
       if (this.certainChecks().length === 0) break;
       yield* this.run(this.own, new Set([statement]));
     }
-    return [...doubts, ...this.certainChecks()];
+    return [...warnings, ...this.certainChecks()];
   }
 
   private *isSameWithout(without: ReadonlySet<Statement>): Work<boolean> {

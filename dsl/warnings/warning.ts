@@ -4,7 +4,7 @@ import type { Place } from '../run/frames.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
-/** What is doubtful about a statement. */
+/** A warning about a statement. */
 export interface Remark {
   readonly kind: 'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail';
   /** The rest of a sentence that begins with the statement. */
@@ -30,7 +30,7 @@ export function warningAt(
   return { ...remark, file, span, statement: textAt(test.sources.get(file) ?? '', span) };
 }
 
-/** A doubt as a note in the report of a test. */
+/** A warning as a note in the report of a test. */
 export function noteOf({ file, span, statement, message, hint }: Warning, test: TestCase): string {
   const place = file === test.file ? `line ${span.line}` : `${file}:${span.line}`;
   return `${place}: \`${statement}\` ${message}; ${hint}`;
@@ -50,7 +50,7 @@ export function cannotFail(reason: string, hint = 'correct or delete it'): Remar
   return { kind: 'cannot-fail', message: `cannot fail: ${reason}`, hint };
 }
 
-/** Whether the comment after a statement begins with `keep:`, by which its author accepts any doubt about it. */
+/** Whether the comment after a statement begins with `keep:`, by which its author accepts any warning about it. */
 export function isKept({ file, statement: { span } }: Place, test: TestCase): boolean {
   const rest = { ...span, line: span.endLine, column: span.endColumn, endColumn: Infinity };
   return /^\s*#\s*keep:/i.test(textAt(test.sources.get(file) ?? '', rest));

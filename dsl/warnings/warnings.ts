@@ -1,4 +1,4 @@
-// The doubts that a single run shows. A statement that runs several times is doubted only if it was idle every time.
+// The warnings that a single run shows. A statement that runs several times gets a warning only if it was idle every time.
 
 import { askText, type Rule, type World } from '../../sim/index.ts';
 import { holds, markEvents } from '../conditions/evaluate.ts';
@@ -10,26 +10,26 @@ import { byCommands, keyOf, whyCertain } from './certain.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
 
-/** One execution of a statement. `remark` is asked when doubts are listed, in the run that lists them. */
+/** One execution of a statement. `remark` is asked when warnings are listed, in the run that lists them. */
 interface Execution {
   readonly place: Place;
-  readonly remark: (doubts: Warnings) => Remark | undefined;
+  readonly remark: (warnings: Warnings) => Remark | undefined;
   readonly before: Execution | null;
 }
 
-/** Executions of one statement that are examined. A statement that runs more often is not doubted. */
+/** Executions of one statement that are examined. A statement that runs more often gets no warning. */
 const EXECUTIONS_MAX = 1_000;
-/** The most doubts that one run reports. */
-const DOUBTS_MAX = 100;
+/** The most warnings that one run reports. */
+const WARNINGS_MAX = 100;
 
-/** Collects the doubts of one run. Plans and generated statements have none. */
+/** Collects the warnings of one run. Plans and generated statements have none. */
 export class Warnings {
   private readonly state: RunState;
   /** A chain, so that copies cost nothing. */
   private last: Execution | null = null;
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
-  /** Doubts for which one execution is enough. */
+  /** Warnings for which one execution is enough. */
   private certain = new Map<Statement, { place: Place; remark: Remark }>();
   /** The rules that statements have added, by their filter, which copies of a rule share. */
   private rules = new Map<Rule['filter'], Rule>();
@@ -78,7 +78,7 @@ export class Warnings {
 
   /** Notes that the outcome of an operation is not known. */
   addUnknown(place: Place, reason: string, hint: () => string): void {
-    if (this.certain.has(place.statement) || this.certain.size >= DOUBTS_MAX) return;
+    if (this.certain.has(place.statement) || this.certain.size >= WARNINGS_MAX) return;
     const message = `has an unknown outcome: ${reason}`;
     this.certain.set(place.statement, {
       place,
@@ -86,7 +86,7 @@ export class Warnings {
     });
   }
 
-  /** Notes that a check could not be made. Returns false if its statement is exempt from doubts. */
+  /** Notes that a check could not be made. Returns false if its statement is exempt from warnings. */
   addSkipped(place: Place, reason: string): boolean {
     const { isPlan, test } = this.state;
     if (isPlan || place.isGenerated === true || isKept(place, test)) return false;
@@ -100,7 +100,7 @@ export class Warnings {
     this.endedAt = momentOf(this.state.world);
   }
 
-  /** The doubts so far. */
+  /** The warnings so far. */
   list(): readonly Warning[] {
     const { test } = this.state;
     const idle = new Map<Statement, number>();
@@ -117,12 +117,14 @@ export class Warnings {
     }
     return [...found.values()]
       .sort((one, other) => one.place.statement.span.line - other.place.statement.span.line)
-      .slice(0, DOUBTS_MAX)
+      .slice(0, WARNINGS_MAX)
       .flatMap(({ place, remark }) => {
-        const doubt = warningAt(place, remark, test);
+        const warning = warningAt(place, remark, test);
         // One of the values of a `for` line is often the neutral one.
-        const isVaried = test.variables.size > 0 && doubt.statement.includes('$');
-        return isKept(place, test) || (isVaried && !this.certain.has(place.statement)) ? [] : doubt;
+        const isVaried = test.variables.size > 0 && warning.statement.includes('$');
+        return isKept(place, test) || (isVaried && !this.certain.has(place.statement))
+          ? []
+          : warning;
       });
   }
 
@@ -192,14 +194,14 @@ export class Warnings {
           : undefined;
     const since =
       action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
-    return (doubts) => {
-      const scope = { world: doubts.state.world, variables: place.variables };
-      const sent = (): string => (doubts.sent ??= commandsOf(scope.world));
+    return (warnings) => {
+      const scope = { world: warnings.state.world, variables: place.variables };
+      const sent = (): string => (warnings.sent ??= commandsOf(scope.world));
       const reason = whyCertain(condition, action.kind !== 'never', scope, (predicate) =>
         byCommands(predicate, scope, sent),
       );
       if (reason !== undefined) return cannotFail(reason);
-      return since === doubts.endedAt
+      return since === warnings.endedAt
         ? cannotFail('nothing happens after it', 'move it above the lines that it should watch')
         : remark;
     };

@@ -1,4 +1,4 @@
-// A ticket names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
+// A replay id names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
 
 import { currentName, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
@@ -12,14 +12,14 @@ import {
   type RunSpec,
 } from './spec.ts';
 
-/** The run that a ticket names, or why the ticket is refused, with a hint. */
+/** The run that a replay id names, or why the replay id is refused, with a hint. */
 export type ReadTicket =
   | {
       readonly ok: true;
       readonly version: string;
-      /** Name and version of the implementation that ran, if it was not the one that ships. */
+      /** Name and version of the implementation that ran, if it was not the built-in Raft. */
       readonly implementation?: string;
-      /** The name of the bug that was planted. Tickets before 0.6.0 do not say. */
+      /** The name of the bug that was planted. Replay ids before 0.6.0 do not say. */
       readonly bug?: string;
       readonly spec: RunSpec;
     }
@@ -33,12 +33,12 @@ export type ReadTicket =
 
 const SEED = /^[A-Za-z0-9._-]{1,64}$/;
 
-/** Whether a ticket can contain this seed: at most 64 letters, digits, `.`, `_` and `-`. */
+/** Whether a replay id can contain this seed: at most 64 letters, digits, `.`, `_` and `-`. */
 export function isTicketSeed(seed: string): boolean {
   return SEED.test(seed);
 }
 
-/** The ticket of a run by this version, maybe of another implementation, or with a planted bug. */
+/** The replay id of a run by this version, maybe of another implementation, or with a planted bug. */
 export function ticketOf(
   version: string,
   spec: GivenSpec,
@@ -53,7 +53,7 @@ export function ticketOf(
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
 }
 
-/** The name and version of an implementation as a ticket has it: `etcd-raft-3.7.0`. */
+/** The name and version of an implementation as a replay id has it: `etcd-raft-3.7.0`. */
 export function wordOf(implementation: string): string {
   return implementation.replace(/[^A-Za-z0-9._-]+/g, '-');
 }
@@ -71,11 +71,11 @@ function checksumOf(text: string): string {
 }
 
 export function readTicket(text: string): ReadTicket {
-  const ticket = text.trim();
-  const parts = ticket.split(':');
+  const replayId = text.trim();
+  const parts = replayId.split(':');
   if (parts.length < 4) {
     return refused(
-      `this is not a ticket: ${quoted(ticket)}`,
+      `this is not a ticket: ${quoted(replayId)}`,
       'copy the whole ticket from the report; it looks like 0.5.0:everything:4711:5481',
     );
   }

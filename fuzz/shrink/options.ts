@@ -23,7 +23,7 @@ export interface ShrinkOptions {
   readonly files?: FilePort;
   /** The place of the test in its file, from 0. */
   readonly test?: number;
-  /** The implementation that runs the test, if not the one that ships. */
+  /** The implementation that runs the test, if not the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /** Known findings to go on past. With them, the result also keeps the rule and facts of its violation. */
   readonly known?: readonly FindingPattern[] | undefined;

@@ -6,7 +6,7 @@ import type { Design, WriteOrder } from './design.ts';
 import type { OwnSetting } from './own-settings.ts';
 
 /**
- * What an implementation may be able to do, as it reads in "cannot …". The core that ships can do
+ * What an implementation may be able to do, as it reads in "cannot …". The built-in Raft can do
  * all of it.
  */
 export const CAPABILITIES = {

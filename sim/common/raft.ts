@@ -1,4 +1,4 @@
-// What the world needs from an implementation of Raft. The core that ships is the first one.
+// What the world needs from an implementation of Raft. The built-in Raft is the first one.
 
 import * as core from '../../core/index.ts';
 import type { ClientRequest } from './packet.ts';
@@ -116,7 +116,7 @@ export interface RaftFactory {
   end(): void;
 }
 
-/** The implementation that ships. */
+/** The built-in Raft. */
 export const CORE: Raft = {
   about: {
     name: 'whitewater',

@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
-import { failedConversations, randomRun } from '../../tools/designs/trial.ts';
+import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { runText } from './run-text.ts';
 
 test.each(DESIGNS)('%s passes check-adapter and a random run', (design) => {
   const create = () => createDesign(design);
-  expect(failedConversations(create)).toEqual([]);
+  expect(failedConformanceChecks(create)).toEqual([]);
   const { verdict, failure } = randomRun(create, `${design}-0`, { ticks: 150 }).result;
   expect(verdict, failure?.message).toBe('passed');
 });

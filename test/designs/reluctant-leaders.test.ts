@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
-import { failedConversations } from '../../tools/designs/trial.ts';
+import { failedConformanceChecks } from '../../tools/designs/trial.ts';
 import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 
@@ -44,7 +44,7 @@ function waitsForContact(): Answerer {
 }
 
 test('`check-adapter` lets a leader refuse commands until it has heard from its followers', () => {
-  expect(failedConversations(waitsForContact)).toEqual([]);
+  expect(failedConformanceChecks(waitsForContact)).toEqual([]);
 });
 
 test('a target that is ordered to campaign before it has the log may decline', async () => {

@@ -41,14 +41,14 @@ interface Timing {
 type Case = (runs: number) => (build: string) => Timing;
 
 const CASES = new Map<string, Case>([
-  ['etcd-1', (runs) => campaign('etcd-3.7.0', runs, 1)],
-  ['etcd-2', (runs) => campaign('etcd-3.7.0', runs, 2)],
-  ['hashicorp-1', (runs) => campaign('hashicorp-1.8.0', Math.ceil(runs / 5), 1)],
-  ['hashicorp-2', (runs) => campaign('hashicorp-1.8.0', Math.ceil(runs / 5), 2)],
+  ['etcd-1', (runs) => session('etcd-3.7.0', runs, 1)],
+  ['etcd-2', (runs) => session('etcd-3.7.0', runs, 2)],
+  ['hashicorp-1', (runs) => session('hashicorp-1.8.0', Math.ceil(runs / 5), 1)],
+  ['hashicorp-2', (runs) => session('hashicorp-1.8.0', Math.ceil(runs / 5), 2)],
   ['shrink', () => shrinking('etcd-3.5.4')],
 ]);
 
-function campaign(adapter: string, runs: number, jobs: number): ReturnType<Case> {
+function session(adapter: string, runs: number, jobs: number): ReturnType<Case> {
   return (build) => {
     rmSync(SCRATCH, { recursive: true, force: true });
     const words = [...FUZZ, '--runs', `${runs}`, '--jobs', `${jobs}`, '--out', SCRATCH];

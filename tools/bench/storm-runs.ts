@@ -1,4 +1,4 @@
-// Contender: random runs as in a campaign, with all invariants. Each has five nodes, the profile
+// Contender: random runs as in a fuzz session, with all invariants. Each has five nodes, the profile
 // `everything` and 2,000 ticks, followed by the checks of an isolated quorum, convergence and
 // linearizability. Reports the processor time of each stage.
 // Usage: node storm-runs.js <runs> <warm-up runs>

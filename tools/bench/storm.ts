@@ -1,4 +1,4 @@
-// `npm run bench:storm`: compares random runs as in a campaign with the minimal Raft under random
+// `npm run bench:storm`: compares random runs as in a fuzz session with the minimal Raft under random
 // faults, or with an earlier commit, in turns.
 
 import { parseArgs } from 'node:util';
@@ -64,7 +64,7 @@ function main(): void {
   else console.log([...comparison(all), '', ...details(ours)].join('\n'));
 }
 
-/** Each commit is measured as its campaigns run, and the early ones set no flags. */
+/** Each commit is measured as its fuzz sessions run, and the early ones set no flags. */
 function flagsAt(revision: string): readonly string[] {
   const places = ['apps/system', 'system', 'cli'].map((folder) => `${folder}/workers/v8-flags.ts`);
   return outputOf('git', ['ls-tree', revision, ...places]) === '' ? [] : V8_FLAGS;

@@ -6,7 +6,7 @@ import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
 import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
 import { failureLine, runSuite, suiteTests } from './suite.ts';
-import { failedConversations, randomRun, type Trial } from './trial.ts';
+import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
 
 const command = new Command('npm run designs --')
   .description('Tests correct implementations of Raft with unusual designs. All of them must pass.')
@@ -43,8 +43,8 @@ function runsOf(design: string): number {
 function passes(design: string, count: number): boolean {
   const create = () => createDesign(design);
   const adapter = adapterOf(design);
-  const conversations = failedConversations(create);
-  for (const failure of conversations) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
+  const failedChecks = failedConformanceChecks(create);
+  for (const failure of failedChecks) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
   let passed = 0;
   for (let number = first; number < first + count; number++) {
     const trial = randomRun(create, `${design}-${number}`);
@@ -56,7 +56,7 @@ function passes(design: string, count: number): boolean {
     }
   }
   console.log(`${design}: ${grouped(passed)} of ${grouped(count)} runs pass`);
-  return conversations.length === 0 && passed === count;
+  return failedChecks.length === 0 && passed === count;
 }
 
 function passesSuite(design: string): boolean {

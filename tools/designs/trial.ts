@@ -1,4 +1,4 @@
-// What a design has to pass: the conversations of `check-adapter`, and random runs.
+// What a design has to pass: the conformance checks of `check-adapter`, and random runs.
 
 import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import type { TestResult } from '../../dsl/index.ts';
@@ -6,8 +6,8 @@ import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
 import { Adapter, connectionTo, checkConformance } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
-/** The conversations that fail, each with what was answered. */
-export function failedConversations(create: () => Answerer): string[] {
+/** The conformance checks that fail, each with what was answered. */
+export function failedConformanceChecks(create: () => Answerer): string[] {
   const open = () => connectionTo(create);
   return [...checkConformance(open()), checkPlantedFault(open)].flatMap(
     ({ outcome, name, answered }) => (outcome === 'failed' ? [`${name}: ${answered ?? ''}`] : []),

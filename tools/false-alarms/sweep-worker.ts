@@ -3,9 +3,9 @@
 import { serve } from '../../apps/system/workers/index.ts';
 import { oddRun } from './sweep.ts';
 
-export default serve((numbers: readonly number[], pulse) =>
+export default serve((numbers: readonly number[], heartbeat) =>
   numbers.map((number) => {
-    pulse.beat();
+    heartbeat.beat();
     return oddRun(number);
   }),
 );

@@ -23,7 +23,7 @@ const TITLES = { suite: 'the suite', runs: 'the random runs', tests: 'its own te
 
 export interface Measurement {
   readonly copy: LibraryCopy;
-  readonly campaign: FuzzSession;
+  readonly session: FuzzSession;
   readonly root: string;
   readonly host: Host;
 }
@@ -32,13 +32,13 @@ export interface Measurement {
 export async function measure(
   name: JudgeName,
   mutants: readonly Mutant[],
-  { copy, campaign, root, host }: Measurement,
+  { copy, session, root, host }: Measurement,
   onVerdict: (mutant: Mutant, verdict: Verdict) => void,
 ): Promise<void> {
   const { library, version, planted } = copy;
   const cache = new Cache(join(root, '.whitewater/mutants/results'));
   const files = [...SOURCES, `${library.adapter}/*.go`, library.known];
-  const runs = name === 'runs' ? campaign : undefined;
+  const runs = name === 'runs' ? session : undefined;
   const sources = name !== 'tests' && hashOfFiles(files, root);
   const inputs = [name, library.module, version, runs?.seed, sources];
   const inputsOf = ({ edits }: Mutant): unknown => [inputs, runs?.runs, edits];

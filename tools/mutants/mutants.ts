@@ -69,7 +69,7 @@ export function runMutants(words: readonly string[], host: Host): Promise<ExitSt
 async function plantAndHunt(options: Options, host: Host): Promise<ExitStatus> {
   const root = packageRoot();
   const { seed } = readFuzzOptions({ seed: options.seed, profile: 'everything', out: '' });
-  const campaign = { seed, runs: options.runs };
+  const session = { seed, runs: options.runs };
   const judges = JUDGE_NAMES.filter(
     (name) => !options.check && (options.judge?.includes(name) ?? true),
   );
@@ -97,7 +97,7 @@ async function plantAndHunt(options: Options, host: Host): Promise<ExitStatus> {
       for (const judge of judges) {
         const skipsFound = options.any === true && judge === 'runs';
         const hunted = chosen.filter((mutant) => !skipsFound || !report.isFound(mutant));
-        await measure(judge, hunted, { copy, campaign, root, host }, (mutant, verdict) =>
+        await measure(judge, hunted, { copy, session, root, host }, (mutant, verdict) =>
           report.verdict(mutant, judge, verdict),
         );
       }

@@ -33,7 +33,7 @@ export interface FuzzSession {
 /** Without a fuzz session, it is the suite. Errors: a `UsageError` if the adapter cannot be built. */
 export async function simulatedJudge(
   copy: LibraryCopy,
-  campaign: FuzzSession | undefined,
+  session: FuzzSession | undefined,
   root: string,
   signal: AbortSignal,
 ): Promise<Judge> {
@@ -46,7 +46,7 @@ export async function simulatedJudge(
   const unchanged = await loadModules({ adapter, known }, root);
   const { patterns = [] } = unchanged;
   const planted = await loadModules({ adapter: command, patterns }, root);
-  const trials = campaign === undefined ? suiteTrials(planted, root) : randomTrials(campaign);
+  const trials = session === undefined ? suiteTrials(planted, root) : randomTrials(session);
   const names = [...trials.keys()];
   const uncompared = new Set(names.filter((_, offset) => offset % COMPARED_EVERY === 0));
 

@@ -25,16 +25,16 @@ let planted: { readonly words: string; readonly engine: Promise<PlantedEngine> }
 
 export default serve(carryOut);
 
-async function carryOut(order: Order, pulse: Heartbeat): Promise<Answer> {
+async function carryOut(order: Order, heartbeat: Heartbeat): Promise<Answer> {
   cleanEngine ??= loadCleanEngine();
   const clean = await cleanEngine;
-  pulse.beat();
+  heartbeat.beat();
   try {
     const engine = await engineWith(order.bug);
-    pulse.beat();
+    heartbeat.beat();
     return order.kind === 'hunt'
-      ? hunt(engine, clean, order, pulse)
-      : shrink(engine, clean, order, pulse);
+      ? hunt(engine, clean, order, heartbeat)
+      : shrink(engine, clean, order, heartbeat);
   } catch (error) {
     if (!(error instanceof BugError)) throw error;
     return { kind: 'unplantable', problem: error.message };
@@ -54,15 +54,15 @@ function hunt(
   engine: PlantedEngine,
   clean: PlantedEngine,
   order: HuntOrder,
-  pulse: Heartbeat,
+  heartbeat: Heartbeat,
 ): Answer {
   const { bug, seed, first, seconds } = order;
   const runs = { seed, first, edition: NEWEST_EDITION };
-  if (bug === null) return pursue(new Hunt(engine, runs), order, pulse);
-  const lenient = pursue(new Hunt(engine, { ...runs, clean }), order, pulse);
+  if (bug === null) return pursue(new Hunt(engine, runs), order, heartbeat);
+  const lenient = pursue(new Hunt(engine, { ...runs, clean }), order, heartbeat);
   if (lenient.find !== null || lenient.seconds < seconds) return lenient;
   const hunting = new Hunt(engine, { ...runs, clean, assertions: true });
-  const strict = pursue(hunting, { ...order, seconds: seconds * ASSERTIONS_SHARE }, pulse);
+  const strict = pursue(hunting, { ...order, seconds: seconds * ASSERTIONS_SHARE }, heartbeat);
   if (strict.find === null) return lenient;
   return {
     ...lenient,
@@ -73,13 +73,13 @@ function hunt(
   };
 }
 
-function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, pulse: Heartbeat): Hunted {
+function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, heartbeat: Heartbeat): Hunted {
   const started = performance.now();
   const passed = (): number => (performance.now() - started) / 1000;
   while (!hunting.advance(SLICE_TICKS)) {
-    pulse.beat();
+    heartbeat.beat();
     // A run more was begun already.
-    if (pulse.isStopped || hunting.runs > runsMax || passed() >= seconds) break;
+    if (heartbeat.isStopped || hunting.runs > runsMax || passed() >= seconds) break;
   }
   const { runs, ticks, find, falseAlarms } = hunting;
   return { kind: 'hunted', runs, ticks, find, falseAlarms, seconds: passed() };
@@ -89,7 +89,7 @@ function shrink(
   engine: PlantedEngine,
   clean: PlantedEngine,
   order: ShrinkOrder,
-  pulse: Heartbeat,
+  heartbeat: Heartbeat,
 ): Answer {
   const { plan, property, seconds } = order;
   const started = performance.now();
@@ -104,8 +104,8 @@ function shrink(
     }
     let isCut = false;
     while (!isCut && !shrinker.advance(SLICE_RUNS)) {
-      pulse.beat();
-      isCut = pulse.isStopped || passed() >= seconds;
+      heartbeat.beat();
+      isCut = heartbeat.isStopped || passed() >= seconds;
     }
     return { kind: 'shrunken', text: shrinker.best.text, seconds: passed(), isCut };
   } catch (error) {

@@ -54,9 +54,9 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .addOption(callsOption())
     .addOption(anywayOption())
     .addHelpText('after', REPLAY_HELP)
-    .action(async (ticket, typed) => {
+    .action(async (replayId, typed) => {
       const { replayCommand } = await import('../fuzz/replay.ts');
-      onStatus(await replayCommand(ticket, typed, host));
+      onStatus(await replayCommand(replayId, typed, host));
     });
 }
 

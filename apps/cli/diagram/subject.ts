@@ -1,4 +1,4 @@
-// What a diagram is drawn of: a test of a file, or the run of a ticket, as often as it is asked for.
+// What a diagram is drawn of: a test of a file, or the run of a replay id, as often as it is asked for.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
@@ -7,7 +7,7 @@ import { executeTest } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { chosenTests, listOf } from '../run/load.ts';
-import { looksLikeTicket, openTicket } from '../replay-id.ts';
+import { looksLikeReplayId, openReplayId } from '../replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** A run that can be repeated. */
@@ -24,20 +24,20 @@ export async function findSubject(
   host: Host,
 ): Promise<Subject> {
   const modules = await loadModules(options, host.folder);
-  const ticket = subjectOfTicket(typed, options, modules, host);
-  if (ticket !== undefined) return ticket;
+  const replayed = subjectOfReplayId(typed, options, modules, host);
+  if (replayed !== undefined) return replayed;
   return subjectOfFile(typed, options, engineOf(modules), host);
 }
 
-/** The run of a ticket; undefined when the text is none. Errors: a `UsageError` when it is a damaged one. */
-function subjectOfTicket(
+/** The run of a replay id; undefined when the text is none. Errors: a `UsageError` when it is a damaged one. */
+function subjectOfReplayId(
   typed: string,
   options: DiagramOptions,
   modules: Modules,
   host: Host,
 ): Subject | undefined {
-  if (!looksLikeTicket(typed)) return undefined;
-  const { spec } = openTicket(typed, options, modules, host);
+  if (!looksLikeReplayId(typed)) return undefined;
+  const { spec } = openReplayId(typed, options, modules, host);
   const start = (): InstanceType<Modules['RandomRun']> =>
     new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = start();

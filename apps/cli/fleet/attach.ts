@@ -23,7 +23,7 @@ export async function attach(
   address: Address,
   instance: string,
   subject: Subject,
-  { campaign, options, host, reporter }: Pick<Tools, 'campaign' | 'options' | 'host' | 'reporter'>,
+  { session, options, host, reporter }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter'>,
 ): Promise<Fleet> {
   const { adapter, adapterTimeout, bug, bail = false } = options;
   const identity = await identityOf(subject);
@@ -54,7 +54,7 @@ export async function attach(
   const head = {
     version: VERSION,
     identity,
-    campaign: portable(campaign),
+    campaign: portable(session),
     bail,
     patterns,
   } as const;

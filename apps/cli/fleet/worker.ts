@@ -1,4 +1,4 @@
-// `whitewater worker`: does the jobs of all campaigns that test what it tests, until it is stopped.
+// `whitewater worker`: does the jobs of all fuzz sessions that test what it tests, until it is stopped.
 
 import { availableParallelism, hostname } from 'node:os';
 import { type EngineOptions, loadModules } from '../../system/engine-loader.ts';
@@ -33,14 +33,17 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const stop = (): void => pools.forEach((pool) => pool.stop());
   signal.addEventListener('abort', stop, { once: true });
   const done = { runs: 0, shrunk: 0 };
-  const campaigns = new Set<string>();
+  const sessions = new Set<string>();
 
   const resultOf = async (job: Job): Promise<Result | null> => {
-    const { campaign, bail } = job;
+    const { campaign: session, bail } = job;
     const patterns = job.patterns.map((pattern) => ({ ...pattern, path: '', test: '' }));
     const [workers, second] = pools.map((pool) => workersOn(pool, { ...subject.tested, patterns }));
-    const auditors = campaign.audit ? second : null;
-    const runner = new ThreadRunner({ campaign, bail }, { workers, auditors, jobs, signal });
+    const auditors = session.audit ? second : null;
+    const runner = new ThreadRunner(
+      { campaign: session, bail },
+      { workers, auditors, jobs, signal },
+    );
     if ('shrink' in job) {
       const text = await runner.shrink(job.shrink);
       if (text !== null) done.shrunk += 1;
@@ -58,8 +61,8 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     }
     const { profile, seed } = (data as Job).campaign;
     const line = `works on a campaign: profile ${profile}, seed ${seed}`;
-    if (!campaigns.has(line)) say(line, { type: 'campaign', profile, seed });
-    campaigns.add(line);
+    if (!sessions.has(line)) say(line, { type: 'campaign', profile, seed });
+    sessions.add(line);
     const answer = await resultOf(data as Job).catch((error: unknown) => {
       stop();
       throw cannotWork(error);

@@ -37,7 +37,7 @@ export function reachOf(about = CORE.about): Reach {
  * A planted bug may make some of it impossible.
  */
 export function missingIn(
-  campaign: FuzzSession,
+  session: FuzzSession,
   totals: Totals,
   reach = reachOf(),
 ): MissingCoverage {
@@ -50,9 +50,9 @@ export function missingIn(
             .missing()
             .filter((id) => reach.situations.includes(id)),
     missingFaults: reach.faults.filter(
-      (fault) => faults[fault] === undefined && isDrawnIn(EDITIONS[campaign.edition], fault),
+      (fault) => faults[fault] === undefined && isDrawnIn(EDITIONS[session.edition], fault),
     ),
-    reason: reasonOf(campaign, runs),
+    reason: reasonOf(session, runs),
   };
 }
 

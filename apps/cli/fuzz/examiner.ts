@@ -29,9 +29,9 @@ export interface Examiner {
 /** Runs scenarios on this machine. Errors: a `UsageError` if pages cannot be written. */
 export async function localExaminer(
   { modules }: Subject,
-  tools: { campaign: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
+  tools: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
 ): Promise<Examiner> {
-  const { campaign, options, workers, host } = tools;
+  const { session, options, workers, host } = tools;
   const { known, raft } = modules;
   const keepPage = await pageKeeper(options, engineOf(modules), host);
   const run = (file: string): Promise<SavedRun> =>
@@ -41,7 +41,7 @@ export async function localExaminer(
     run,
     async examine(file, bug) {
       const ran = await run(file);
-      const [signature = bug.signature] = signaturesOf(ran, campaign);
+      const [signature = bug.signature] = signaturesOf(ran, session);
       return { signature, outcome: ran.kind === 'ran' ? (ran.outcomes[0] ?? null) : null };
     },
     async withPage(outcome) {
@@ -55,6 +55,6 @@ export async function localExaminer(
 }
 
 /** The ways in which the tests of a file fail. */
-export function signaturesOf(run: SavedRun, campaign: FuzzSession): string[] {
-  return failingIn(run).map(({ result }) => signatureIn(campaign, result));
+export function signaturesOf(run: SavedRun, session: FuzzSession): string[] {
+  return failingIn(run).map(({ result }) => signatureIn(session, result));
 }

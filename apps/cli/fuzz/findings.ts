@@ -24,9 +24,9 @@ export class Findings {
     this.tools = tools;
   }
 
-  /** A bug that an earlier campaign has saved needs no search. */
+  /** A bug that an earlier fuzz session has saved needs no search. */
   async runEarlier(names: readonly string[]): Promise<void> {
-    const { campaign, examiner, folder, host, reporter } = this.tools;
+    const { session, examiner, folder, host, reporter } = this.tools;
     for (const name of names) {
       if (host.interrupted.aborted) return;
       if (!folder.has(name)) continue;
@@ -40,7 +40,7 @@ export class Findings {
       const failing = failingIn(run);
       if (failing.length > 0) this.savedFailing += 1;
       this.failures.push(...failing);
-      for (const signature of signaturesOf(run, campaign)) {
+      for (const signature of signaturesOf(run, session)) {
         if (!this.savedAs.has(signature)) this.savedAs.set(signature, file);
       }
     }
@@ -75,10 +75,10 @@ export class Findings {
   }
 
   private async saveAll(bugs: readonly Bug[]): Promise<void> {
-    const { campaign, folder, host, options, reporter, runner } = this.tools;
+    const { session, folder, host, options, reporter, runner } = this.tools;
     const plans = bugs.flatMap(({ smallest }) => {
       const { plan: text, property, index } = smallest;
-      return text === null ? [] : [{ text, property, index, names: filesOf(smallest, campaign) }];
+      return text === null ? [] : [{ text, property, index, names: filesOf(smallest, session) }];
     });
     for (const { text, names } of plans) folder.keep(names.plan, text);
     // Without a property, the implementation did not answer, and each candidate would wait as long.
@@ -97,9 +97,9 @@ export class Findings {
 
   /** How a bug looks once it is small. */
   private async reportOf(bug: Bug): Promise<BugReport> {
-    const { campaign, examiner, folder, host } = this.tools;
+    const { session, examiner, folder, host } = this.tools;
     const { signature, runs, smallest } = bug;
-    const names = filesOf(smallest, campaign);
+    const names = filesOf(smallest, session);
     const [plan, shrunk] = [names.plan, names.shrunk].map((name) =>
       folder.has(name) ? folder.shownFile(name) : null,
     ) as [string | null, string | null];

@@ -6,14 +6,14 @@ import { type Heartbeat, serve } from '../../system/workers/index.ts';
 import { type Asked, doTask } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
-/** Those of the current task, because a worker on a queue serves several campaigns. */
+/** Those of the current task, because a worker on a queue serves several fuzz sessions. */
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
-export default serve(async (asked: Asked, pulse: Heartbeat) => {
-  isStopped = () => pulse.isStopped;
+export default serve(async (asked: Asked, heartbeat: Heartbeat) => {
+  isStopped = () => heartbeat.isStopped;
   patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
   const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
   modules ??= loadModules(tested, undefined, () => isStopped());
-  return doTask(await modules, asked, pulse);
+  return doTask(await modules, asked, heartbeat);
 });

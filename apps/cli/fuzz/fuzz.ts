@@ -37,7 +37,7 @@ export async function fuzzCommand(
   const loaded = await folder.load({ edition, fresh: options.fresh });
   const { instance = randomUUID() } = loaded;
   const before = queue === undefined ? loaded : { ...loaded, instance };
-  const campaign: FuzzSession = { version: packageVersion(), edition: before.edition, ...settings };
+  const session: FuzzSession = { version: packageVersion(), edition: before.edition, ...settings };
   const warnings = options.fresh ? [] : folder.warnings();
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   refuseFewer(before, options);
@@ -57,16 +57,16 @@ export async function fuzzCommand(
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {
-    const examiner = await localExaminer(subject, { campaign, options, workers, host });
-    const tools = { campaign, options, host, folder, reporter, examiner, command };
-    // Loaded only now, so that a plain campaign starts without them.
+    const examiner = await localExaminer(subject, { session, options, workers, host });
+    const tools = { session, options, host, folder, reporter, examiner, command };
+    // Loaded only now, so that a plain fuzz session starts without them.
     fleet =
       queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));
     const saveShard =
       shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
     const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
-    const runner = fleet?.runner ?? new ThreadRunner({ campaign, bail }, threads);
-    reporter.begin({ campaign, ...options, resumed: before.totals.runs, warnings });
+    const runner = fleet?.runner ?? new ThreadRunner({ campaign: session, bail }, threads);
+    reporter.begin({ session, ...options, resumed: before.totals.runs, warnings });
     fleet?.greet();
     return await runSession({ ...tools, runner, journal: folder, saveShard }, before);
   } finally {

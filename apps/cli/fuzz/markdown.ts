@@ -23,10 +23,10 @@ export function markdownReporter(_engine: unknown, { out }: Host): FuzzReporter 
     bug: (report) => bugs.push(report),
     coverage: nothing,
     end: (summary) => {
-      const { campaign, totals, interrupted, status } = summary;
+      const { session, totals, interrupted, status } = summary;
       const { skipped, accepted, continued } = totals;
       const isClean = bugs.length + failing.length === 0;
-      const { implementation } = campaign;
+      const { implementation } = session;
       const on = implementation === undefined ? '' : ` on ${escaped(implementation)}`;
       const made = `${counted(totals.runs - (isClean ? skipped + accepted + continued : 0), 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;

@@ -77,7 +77,7 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   const shard = readShard(typed, runs);
   return {
     ...typed,
-    ...campaignSeed(typed.seed),
+    ...sessionSeed(typed.seed),
     profile: profileOf(typed.profile),
     overrides: overridesOf(typed),
     runs,
@@ -89,7 +89,7 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   };
 }
 
-function campaignSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
+function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
   const drawn = drawnSeed(typed);
   if (isTicketSeed(drawn.seed) && drawn.seed.length <= SEED_LENGTH_MAX) return drawn;
   throw new UsageError(

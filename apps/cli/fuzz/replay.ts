@@ -1,4 +1,4 @@
-// `whitewater replay`: the run of a ticket once more, with its trace, and written down if that is wanted.
+// `whitewater replay`: the run of a replay id once more, with its trace, and written down if that is wanted.
 
 import { resolve } from 'node:path';
 import { callSaver } from '../../system/adapter/calls.ts';
@@ -32,7 +32,7 @@ import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
-import { openTicket } from '../replay-id.ts';
+import { openReplayId } from '../replay-id.ts';
 import { savedRun } from './saved-run.ts';
 import { statementsIn } from './tasks.ts';
 
@@ -44,9 +44,9 @@ export interface TypedReplayOptions extends TraceOptions, EngineOptions {
   readonly json?: boolean | undefined;
 }
 
-/** Makes the run of a ticket. */
+/** Makes the run of a replay id. */
 export async function replayCommand(
-  ticket: string,
+  replayId: string,
   typed: TypedReplayOptions,
   host: Host,
 ): Promise<ExitStatus> {
@@ -57,7 +57,7 @@ export async function replayCommand(
   const saveCalls = callSaver(typed, host);
   beginStderrFile(typed, host.folder);
   const modules = await loadModules(typed, host.folder);
-  const { spec, warnings } = openTicket(ticket, typed, modules, host);
+  const { spec, warnings } = openReplayId(replayId, typed, modules, host);
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);
@@ -82,13 +82,13 @@ export async function replayCommand(
     seed: null,
     line: null,
     name: null,
-    ticket: ticket.trim(),
+    ticket: replayId.trim(),
     tested: typed,
   };
   const progress = await createProgress(host);
   const known = modules.known?.match(result);
   const { interrupted } = host;
-  const plan = (): string => run.planText([`ticket ${ticket.trim()}`]);
+  const plan = (): string => run.planText([`ticket ${replayId.trim()}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
   const saved = isNews
     ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, progress)

@@ -36,10 +36,10 @@ import { hashText, heldIn } from './totals.ts';
 
 /** How a fuzz session begins. */
 export interface FuzzSessionHead extends FuzzOptions {
-  readonly campaign: FuzzSession;
+  readonly session: FuzzSession;
   /** Runs that were made before an interruption. */
   readonly resumed: number;
-  /** Why it does not continue a similar campaign. */
+  /** Why it does not continue a similar fuzz session. */
   readonly warnings: readonly string[];
   /** For `merge`: how many shards the fuzz session has. */
   readonly merged?: number;
@@ -55,7 +55,7 @@ export interface BugReport {
   readonly plan: string | null;
   /** The file that the plan was shrunk to. */
   readonly shrunk: string | null;
-  /** A file of an earlier campaign that fails in the same way. */
+  /** A file of an earlier fuzz session that fails in the same way. */
   readonly known: string | null;
   /** What its smallest scenario came to. */
   readonly outcome: SavedOutcome | null;
@@ -63,7 +63,7 @@ export interface BugReport {
 
 /** How a fuzz session ended. */
 export interface FuzzSessionSummary extends Account {
-  readonly campaign: FuzzSession;
+  readonly session: FuzzSession;
   /** The command that goes on with it. */
   readonly command: string;
   readonly totals: Totals;
@@ -100,11 +100,11 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = reporterOn(out, 'json', engine);
   return {
-    begin: ({ campaign, runs, timeMs, jobs, out: folder, resumed, warnings, ...head }) => {
+    begin: ({ session, runs, timeMs, jobs, out: folder, resumed, warnings, ...head }) => {
       // JSON has no Infinity: what has no bound is null.
       line({
         type: 'campaign',
-        ...campaign,
+        ...session,
         runs,
         milliseconds: timeMs,
         jobs: (head.merged ?? head.queue) === undefined ? jobs : null,
@@ -148,7 +148,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
         ...OLD_FIELDS.coverage(faults, missingFaults),
       });
     },
-    end: ({ campaign: _campaign, totals, ...rest }) => {
+    end: ({ session: _session, totals, ...rest }) => {
       const { runs, ticks, failed, skipped, accepted, continued } = totals;
       line({
         type: 'summary',
@@ -179,15 +179,15 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
   let tested: Tested = {};
   return {
     begin: (head) => {
-      const { campaign, isDrawn, resumed } = head;
+      const { session, isDrawn, resumed } = head;
       tested = head;
-      const seed = `seed ${campaign.seed}${isDrawn ? ', drawn for this campaign' : ''}`;
-      const facts = `profile ${campaign.profile}, ${seed}, ${placeText(head)}`;
-      const what = `${budgetText(head)}${whatIsTested(campaign)}`;
+      const seed = `seed ${session.seed}${isDrawn ? ', drawn for this campaign' : ''}`;
+      const facts = `profile ${session.profile}, ${seed}, ${placeText(head)}`;
+      const what = `${budgetText(head)}${whatIsTested(session)}`;
       print(...wrapped(printable(`${what}: ${facts}; what fails is saved in ${head.out}`), width));
       if (resumed > 0)
         print(
-          `goes on after ${counted(resumed, 'run')} that were made before, in edition ${campaign.edition}`,
+          `goes on after ${counted(resumed, 'run')} that were made before, in edition ${session.edition}`,
         );
     },
     saved: (file, run) => {
@@ -283,9 +283,9 @@ function stateOf(outcomes: readonly SavedOutcome[]): string | null {
 }
 
 function summaryLine(summary: FuzzSessionSummary, style: Style): string {
-  const { totals, bugs, savedFailing, different, interrupted, campaign, milliseconds } = summary;
+  const { totals, bugs, savedFailing, different, interrupted, session, milliseconds } = summary;
   const { runs, failed, skipped, accepted, continued, ticks } = totals;
-  const held = `${grouped(heldIn(totals))} of ${counted(runs, 'run')}${whatIsTested(campaign)} held`;
+  const held = `${grouped(heldIn(totals))} of ${counted(runs, 'run')}${whatIsTested(session)} held`;
   const parts = [style.good(held)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed by ${counted(bugs, 'bug')}`));
   if (accepted > 0) parts.push(style.remark(`${grouped(accepted)} ended by known findings`));
@@ -295,7 +295,7 @@ function summaryLine(summary: FuzzSessionSummary, style: Style): string {
     parts.push(style.bad(`${counted(savedFailing, 'saved file')} still failing`));
   }
   if (different > 0) parts.push(style.bad(`${counted(different, 'run')} not deterministic`));
-  else if (campaign.audit) parts.push('each made twice with the same hash');
+  else if (session.audit) parts.push('each made twice with the same hash');
   if (interrupted) parts.push(style.remark('interrupted'));
   const seconds = (milliseconds / 1_000).toFixed(milliseconds < 10_000 ? 1 : 0);
   const speed = speedText(summary.runsHere, milliseconds);

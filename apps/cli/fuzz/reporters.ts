@@ -27,15 +27,15 @@ function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
       if (run.kind === 'unreadable') tests.unreadable(file, run.problem);
       else for (const outcome of run.outcomes) tests.tested(outcome);
     },
-    differed(ticket, run) {
-      reporter.differed(ticket, run);
-      annotate(host, { title: 'not deterministic', lines: [run.difference.message, ticket] });
+    differed(replayId, run) {
+      reporter.differed(replayId, run);
+      annotate(host, { title: 'not deterministic', lines: [run.difference.message, replayId] });
     },
     bug(report) {
       reporter.bug(report);
-      const { property, message, ticket } = report.smallest;
+      const { property, message, ticket: replayId } = report.smallest;
       if (report.outcome !== null) tests.tested(report.outcome);
-      else annotate(host, { title: property, lines: [message, ticket] });
+      else annotate(host, { title: property, lines: [message, replayId] });
     },
   };
 }

@@ -6,7 +6,7 @@ import type { Host } from '../../system/host.ts';
 import { createProgress, speedText } from '../../system/progress.ts';
 import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
-import { type FuzzSessionFolder, ticketIn } from './session.ts';
+import { type FuzzSessionFolder, replayIdIn } from './session.ts';
 import { isMissing, missingIn } from './coverage.ts';
 import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
@@ -17,7 +17,7 @@ import { isLast, joined } from './summary.ts';
 
 /** What a fuzz session works with. */
 export interface Tools {
-  readonly campaign: FuzzSession;
+  readonly session: FuzzSession;
   readonly options: FuzzOptions;
   readonly host: Host;
   readonly folder: FuzzSessionFolder;
@@ -34,7 +34,7 @@ export interface Tools {
 
 /** Every step can be repeated: what was finished before an interruption is found done. */
 export async function runSession(tools: Tools, before: Progress): Promise<ExitStatus> {
-  const { campaign, command, examiner, host, journal, options, reporter, runner } = tools;
+  const { session, command, examiner, host, journal, options, reporter, runner } = tools;
   const findings = new Findings(tools);
   const isShard = options.shard !== undefined;
   journal.save(before);
@@ -46,10 +46,10 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const { totals, different } = summary;
   const bugs = await findings.show(totals.bugs, before.earlier);
   const { savedFailing, savedUnreadable, failures, smalls } = findings;
-  const missing = missingIn(campaign, totals, examiner.reach);
+  const missing = missingIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
-  const isUncovered = campaign.coverage && uncovered.reason === null && isMissing(uncovered);
-  if (campaign.coverage) reporter.coverage(totals, uncovered);
+  const isUncovered = session.coverage && uncovered.reason === null && isMissing(uncovered);
+  if (session.coverage) reporter.coverage(totals, uncovered);
   const interrupted = host.interrupted.aborted;
   const isListed = !interrupted && examiner.list(failures);
   const status = statusOf({
@@ -59,7 +59,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     usage: savedUnreadable > 0 || isEmpty(totals),
   });
   reporter.end({
-    campaign,
+    session,
     command,
     totals,
     interrupted,
@@ -80,7 +80,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
 
 /** Makes the runs that are left, and reports each new way to fail. */
 async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'smalls'>> {
-  const { campaign, options, host, journal, reporter, runner } = tools;
+  const { session, options, host, journal, reporter, runner } = tools;
   const { bail = false, range, timeMs } = options;
   const wanted = range.to - range.from;
   const bar = await createProgress(host);
@@ -103,7 +103,7 @@ async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'sma
     const found = totals.bugs.filter(({ signature }) => !has(old, signature));
     if (found.length + made.different.length > 0) bar.hide();
     for (const { first } of found) reporter.failed(first);
-    for (const run of made.different) reporter.differed(ticketIn(campaign, run.index), run);
+    for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
     journal.save({ ...before, totals, different, elapsedMs: elapsed() });
     bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
       [

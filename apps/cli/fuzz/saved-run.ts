@@ -1,4 +1,4 @@
-// A ticket has no text that its report could point at. So a failed run is saved as a scenario, in which
+// A replay id has no text that its report could point at. So a failed run is saved as a scenario, in which
 // each fault has a line, and the report is about that file.
 
 import { mkdirSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Saved scenarios, run once more: those of earlier campaigns, and those of this one.
+// Saved scenarios, run once more: those of earlier fuzz sessions, and those of this one.
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';

@@ -22,18 +22,18 @@ export function specOf({ seed, profile, overrides, edition }: FuzzSession, index
   return { seed: `${seed}.${index}`, profile, overrides, edition };
 }
 
-/** The ticket of that run. */
-export function ticketIn(campaign: FuzzSession, index: number): string {
-  const { version, implementation, bug } = campaign;
+/** The replay id of that run. */
+export function replayIdIn(session: FuzzSession, index: number): string {
+  const { version, implementation, bug } = session;
   return ticketOf(
     version,
-    specOf(campaign, index),
+    specOf(session, index),
     implementation,
     bug === null ? undefined : basename(bug),
   );
 }
 
-/** What tells campaigns in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
+/** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
 type Settings = Omit<FuzzSession, 'version' | 'edition'>;
 
 /** A shard of a fuzz session with so many runs. */
@@ -63,7 +63,7 @@ export class FuzzSessionFolder {
   constructor(shown: string, current: string, settings: Settings, share?: Share) {
     this.shown = shown;
     this.path = resolve(current, shown);
-    // Campaigns with other settings have files of their own, so they do not get in each other's way.
+    // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
     const key = { seed, profile, overrides, coverage, audit, bug, implementation, known, share };
@@ -117,7 +117,7 @@ export class FuzzSessionFolder {
     );
   }
 
-  /** A sentence for each unfinished campaign that a user may take for this one, if this one begins. */
+  /** A sentence for each unfinished fuzz session that a user may take for this one, if this one begins. */
   warnings(): string[] {
     if (this.has(this.progressFile)) return [];
     const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));

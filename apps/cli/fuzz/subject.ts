@@ -1,4 +1,4 @@
-// What a fuzz session tests: the implementation that ships, a planted bug or an adapter, with a list of known findings.
+// What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known findings.
 
 import { basename, resolve } from 'node:path';
 import { nameOf } from '../../../sim/index.ts';
@@ -61,6 +61,6 @@ export function identityText({ version, name, checksum }: Identity): string {
 }
 
 /** A fuzz session for other machines, on which the folder of a bug has another path. */
-export function portable(campaign: FuzzSession): FuzzSession {
-  return { ...campaign, bug: campaign.bug === null ? null : basename(campaign.bug) };
+export function portable(session: FuzzSession): FuzzSession {
+  return { ...session, bug: session.bug === null ? null : basename(session.bug) };
 }

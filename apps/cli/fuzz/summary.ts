@@ -4,7 +4,7 @@
 import { Coverage } from '../../../sim/index.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import type { FuzzSession, Range, Search, Summary, Totals } from './schemas.ts';
-import { specOf, ticketIn } from './session.ts';
+import { specOf, replayIdIn } from './session.ts';
 import { bugOf } from './tasks.ts';
 import { digestOf, heldIn, NOTHING, sumOf } from './totals.ts';
 
@@ -26,7 +26,7 @@ export function isLast({ totals, isSilent }: Summary, bail: boolean): boolean {
 export function contradictionIn(
   summary: Summary,
   { from, to }: Range,
-  { campaign, bail }: Search,
+  { campaign: session, bail }: Search,
 ): string | undefined {
   const { runs, failed, bugs, coverage } = summary.totals;
   if (runs === 0 || runs > to - from || (runs < to - from && !isLast(summary, bail)))
@@ -36,7 +36,7 @@ export function contradictionIn(
   const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';
-  if (failing.some(({ index, ticket }) => ticket !== ticketIn(campaign, index)))
+  if (failing.some(({ index, ticket }) => ticket !== replayIdIn(session, index)))
     return 'it has a ticket of another campaign';
   try {
     if (coverage !== null) Coverage.fromJSON(coverage);
@@ -77,17 +77,17 @@ export function reasonOf(answered: Lost): string {
   return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;
 }
 
-function lostRun(campaign: FuzzSession, index: number, answered: Lost): Totals {
+function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
   const reason = reasonOf(answered);
   const hash = '-'.repeat(16);
   const bug = bugOf({
     index,
     hash,
-    ticket: ticketIn(campaign, index),
+    ticket: replayIdIn(session, index),
     verdict: 'broken',
     property: 'broken',
     level: 'harm',
-    message: `the run of seed ${specOf(campaign, index).seed} ${reason}`,
+    message: `the run of seed ${specOf(session, index).seed} ${reason}`,
     signature: `broken: a run ${reason}`,
     ticks: 0,
     statements: 0,

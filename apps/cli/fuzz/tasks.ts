@@ -8,7 +8,7 @@ import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps } from '../report/account.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
-import { specOf, ticketIn } from './session.ts';
+import { specOf, replayIdIn } from './session.ts';
 import { brokenBy, signatureIn } from './signature.ts';
 import { digestOf, NOTHING, sumOf } from './totals.ts';
 
@@ -42,21 +42,21 @@ export const TASKS = { batch, repeat, trace, test, shrink };
 const SLICE_TICKS = 2_000;
 const SLICE_CANDIDATES = 20;
 
-function batch(modules: Modules, order: BatchOrder, pulse: Heartbeat): Batch | null {
-  const { campaign, from, to, bail } = order;
+function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
+  const { campaign: session, from, to, bail } = order;
   // A worker on a queue lives long, and its adapter may be built anew.
   const name = modules.raft && nameOf(modules.raft.about);
-  if (name !== campaign.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
+  if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
   const hashes: string[] = [];
   let totals = NOTHING;
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
-    const run = new modules.RandomRun(specOf(campaign, index), {
-      coverage: campaign.coverage,
+    const run = new modules.RandomRun(specOf(session, index), {
+      coverage: session.coverage,
       raft: modules.raft,
     });
-    if (!finish(run, pulse)) return null;
-    totals = sumOf(totals, totalsOf(campaign, index, run, modules.patterns));
+    if (!finish(run, heartbeat)) return null;
+    totals = sumOf(totals, totalsOf(session, index, run, modules.patterns));
     const result = run.result();
     hashes.push(result.hash);
     silent = isSilent(result) ? silent + 1 : 0;
@@ -66,10 +66,14 @@ function batch(modules: Modules, order: BatchOrder, pulse: Heartbeat): Batch | n
 }
 
 /** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
-function repeat(modules: Modules, order: BatchOrder, pulse: Heartbeat): readonly string[] | null {
+function repeat(
+  modules: Modules,
+  order: BatchOrder,
+  heartbeat: Heartbeat,
+): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
-    const run = trace(modules, { campaign: order.campaign, index }, pulse);
+    const run = trace(modules, { session: order.campaign, index }, heartbeat);
     if (run === null) return null;
     hashes.unshift(run.hash);
   }
@@ -78,12 +82,12 @@ function repeat(modules: Modules, order: BatchOrder, pulse: Heartbeat): readonly
 
 function trace(
   modules: Modules,
-  { campaign, index }: { readonly campaign: FuzzSession; readonly index: number },
-  pulse: Heartbeat,
+  { session, index }: { readonly session: FuzzSession; readonly index: number },
+  heartbeat: Heartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
-  const options = { coverage: campaign.coverage, trace: true, raft: modules.raft };
-  const run = new modules.RandomRun(specOf(campaign, index), options);
-  if (!finish(run, pulse)) return null;
+  const options = { coverage: session.coverage, trace: true, raft: modules.raft };
+  const run = new modules.RandomRun(specOf(session, index), options);
+  if (!finish(run, heartbeat)) return null;
   const { hash, verdict, ticks, trace: events = [] } = run.result();
   return { hash, verdict, ticks, trace: events };
 }
@@ -92,7 +96,7 @@ function trace(
 async function test(
   modules: Modules,
   order: TestOrder,
-  pulse: Heartbeat,
+  heartbeat: Heartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
   const engine = engineOf(modules);
@@ -101,8 +105,8 @@ async function test(
   if (found === undefined) throw new Error(`${path} has no test ${index} in a thread`);
   const stopping = new AbortController();
   const progress = (): void => {
-    pulse.beat();
-    if (pulse.isStopped) stopping.abort();
+    heartbeat.beat();
+    if (heartbeat.isStopped) stopping.abort();
   };
   const settings = { seed, trace: isTraced };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
@@ -114,29 +118,33 @@ async function test(
 }
 
 /** The smallest scenario that fails in the same way. */
-function shrink(modules: Modules, { text, runs }: ShrinkOrder, pulse: Heartbeat): string | null {
+function shrink(
+  modules: Modules,
+  { text, runs }: ShrinkOrder,
+  heartbeat: Heartbeat,
+): string | null {
   const shrinker = new modules.Shrinker(modules, text, { budgetRuns: runs, raft: modules.raft });
   do {
-    pulse.beat();
-    if (pulse.isStopped) return null;
+    heartbeat.beat();
+    if (heartbeat.isStopped) return null;
   } while (!shrinker.advance(SLICE_CANDIDATES));
   return shrinker.best.text;
 }
 
 /** Runs to the end. False when it was stopped before. */
-function finish(run: RunningTest, pulse: Heartbeat): boolean {
+function finish(run: RunningTest, heartbeat: Heartbeat): boolean {
   do {
-    pulse.beat();
-    if (pulse.isStopped) return false;
+    heartbeat.beat();
+    if (heartbeat.isStopped) return false;
   } while (!run.advance(SLICE_TICKS));
   // Stopping may have ended the adapter, which is no finding.
-  return !pulse.isStopped;
+  return !heartbeat.isStopped;
 }
 
 type RandomRun = InstanceType<Modules['RandomRun']>;
 
 function totalsOf(
-  campaign: FuzzSession,
+  session: FuzzSession,
   index: number,
   run: RandomRun,
   patterns: readonly KnownPattern[] = [],
@@ -144,7 +152,7 @@ function totalsOf(
   const result = run.result();
   const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
   const { entries, isAccepted } = matchOf(patterns, result);
-  const failed = failure === undefined || isAccepted ? null : failedRun(campaign, index, run);
+  const failed = failure === undefined || isAccepted ? null : failedRun(session, index, run);
   return {
     runs: 1,
     ticks,
@@ -167,14 +175,14 @@ export function bugOf(run: FailedRun): Totals['bugs'][number] {
   return { signature: run.signature, runs: 1, first, smallest: run };
 }
 
-function failedRun(campaign: FuzzSession, index: number, run: RandomRun): FailedRun {
+function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = brokenBy(result);
   const message = failure?.message ?? verdict;
-  const ticket = ticketIn(campaign, index);
+  const ticket = replayIdIn(session, index);
   const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
-  const signature = signatureIn(campaign, result);
+  const signature = signatureIn(session, result);
   const statements = statementsIn(plan);
   const { level, finding } = failure ?? {};
   return {

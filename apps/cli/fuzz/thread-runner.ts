@@ -104,8 +104,8 @@ export class ThreadRunner implements Runner {
     index: number,
     [first, second]: readonly [string, string],
   ): Promise<Difference> {
-    const { campaign } = this.search;
-    const order = { campaign, index };
+    const { campaign: session } = this.search;
+    const order = { session, index };
     const one = await this.threads.workers.ask('trace', order);
     const other = await this.threads.auditors?.ask('trace', order);
     const runs = [one, other].flatMap((each) => (each?.kind === 'answer' && each.answer) || []);
@@ -113,7 +113,7 @@ export class ThreadRunner implements Runner {
     if (a !== undefined && b !== undefined && a.hash !== b.hash) {
       return describeDifference(a, b);
     }
-    const message = `two runs with seed ${specOf(campaign, index).seed} come to different hashes`;
+    const message = `two runs with seed ${specOf(session, index).seed} come to different hashes`;
     return { message, first: `hash ${first}`, second: `hash ${second}` };
   }
 }

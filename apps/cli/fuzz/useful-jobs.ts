@@ -11,7 +11,7 @@ const USUAL_MILLISECONDS = 5;
 
 type Work = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | 'overrides'>;
 
-/** At most `jobs`. A short campaign on the core leaves half of the cores to the compiler. */
+/** At most `jobs`. A short fuzz session on the core leaves half of the cores to the compiler. */
 export function usefulJobs(work: Work, cores = availableParallelism()): number {
   const { jobs, adapter } = work;
   if (adapter !== undefined) return jobs;

@@ -81,8 +81,8 @@ export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSi
 }
 
 /** Does a task on the thread that calls. */
-export function doTask(modules: Modules, { task, order }: Asked, pulse: Heartbeat): unknown {
+export function doTask(modules: Modules, { task, order }: Asked, heartbeat: Heartbeat): unknown {
   // `Workers.ask` makes sure that task and order belong together.
-  const work = TASKS[task] as (modules: Modules, order: unknown, pulse: Heartbeat) => unknown;
-  return work(modules, order, pulse);
+  const work = TASKS[task] as (modules: Modules, order: unknown, heartbeat: Heartbeat) => unknown;
+  return work(modules, order, heartbeat);
 }

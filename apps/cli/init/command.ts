@@ -17,7 +17,7 @@ interface InitOptions {
   readonly json?: true | undefined;
 }
 
-/** Writes a test for the implementation that ships. */
+/** Writes a test for the built-in Raft. */
 export function firstTestCommand({ json }: InitOptions, host: Host): ExitStatus {
   const files = firstFiles();
   const next = `${commandName()} run ${FIRST_TEST}`;

@@ -23,40 +23,40 @@ const FILE_STEPS = 1_000_000;
 /** The most failures of a file whose cause is searched. */
 const CAUSES_MAX = 5;
 
-/** A pause, in which the job can be dropped. At `show`, the sheet is worth showing. */
+/** A pause, in which the job can be dropped. At `show`, the diagnostics are worth showing. */
 type Step = Reading | 'show' | undefined;
 
-/** Fills the sheet. Runs use the core and nothing else, so no text can start a program. */
-export function* analyse(job: Job, sheet: FileDiagnostics): Generator<Step, void, void> {
+/** Fills in the diagnostics. Runs use the core and nothing else, so no text can start a program. */
+export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step, void, void> {
   const { text } = job;
-  const { path } = sheet;
+  const { path } = diagnostics;
   const files = filesFor(job);
   const parsed = parseFile(path, text, files);
   const structure = structureOf(path, text, files);
   const targets = new Set(structure.references.map(({ target }) => target.file));
   const described = (file: string) =>
-    [file, { uri: sheet.uriOf(file), text: parsed.sources.get(file) ?? '' }] as const;
+    [file, { uri: diagnostics.uriOf(file), text: parsed.sources.get(file) ?? '' }] as const;
   yield { ...structure, uses: files.asked, files: new Map([...targets].map(described)) };
 
   const mistakes = parsed.diagnostics.concat(brokenSeal(path, text) ?? []);
-  sheet.addMistakes(mistakes, [...files.refusals], structure.references);
+  diagnostics.addMistakes(mistakes, [...files.refusals], structure.references);
   const hasErrors = mistakes.some(({ severity }) => severity === 'error');
   const { tests } = hasErrors ? readablePart(parsed, files) : parsed;
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
   const random = createRandomPort();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
   let left = FILE_STEPS;
-  sheet.expect(tests);
+  diagnostics.expect(tests);
   for (const test of tests.toSorted((a, b) => +(b.line === edited) - +(a.line === edited))) {
     if (left <= 0) break;
     const isIncomplete = hasErrors && test.line === tests.at(-1)?.line;
     const run = yield* runLive(test, { random, isIncomplete, budget: TEST_STEPS });
     left -= run.spent;
-    sheet.addRun(test, run);
+    diagnostics.addRun(test, run);
     if (run.result?.failure !== undefined && !failed.has(test.line))
       failed.set(test.line, { test, run });
   }
-  sheet.close();
+  diagnostics.close();
 
   for (const { test, run } of [...failed.values()].slice(0, CAUSES_MAX)) {
     if (run.result === undefined) continue;
@@ -64,7 +64,7 @@ export function* analyse(job: Job, sheet: FileDiagnostics): Generator<Step, void
     const search = findCause(test, run.result, { random });
     let step = search.next();
     for (; step.done !== true; step = search.next()) yield;
-    sheet.addCause(test, step.value);
+    diagnostics.addCause(test, step.value);
   }
 }
 

@@ -12,16 +12,16 @@ const NEXT_REPORT_MS = 1_000;
 export function takeJobs(port: MessagePort, cancelled: Int32Array): void {
   const send = (report: Report): void => port.postMessage(report);
   port.on('message', (job: Job) => {
-    const sheet = new FileDiagnostics(job);
+    const diagnostics = new FileDiagnostics(job);
     let due = performance.now() + FIRST_REPORT_MS;
-    for (const step of analyse(job, sheet)) {
+    for (const step of analyse(job, diagnostics)) {
       if (Atomics.load(cancelled, 0) !== 0) return send({ isDone: true });
       if (typeof step === 'object') send({ reading: step });
       else if (step === 'show' || performance.now() > due) {
-        send({ findings: sheet.findings() });
+        send({ findings: diagnostics.findings() });
         due = performance.now() + NEXT_REPORT_MS;
       }
     }
-    send({ findings: sheet.findings(), isDone: true });
+    send({ findings: diagnostics.findings(), isDone: true });
   });
 }

@@ -29,7 +29,7 @@ import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { finishReruns } from '../run/strict.ts';
-import { looksLikeTicket, openTicket } from '../replay-id.ts';
+import { looksLikeReplayId, openReplayId } from '../replay-id.ts';
 
 /** Options as they come from the command line. */
 export interface ViewOptions extends Tested {
@@ -108,9 +108,11 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
   const modules = await loadModules(options, host.folder);
   const engine = engineOf(modules);
   try {
-    const ticket = looksLikeTicket(typed) ? openTicket(typed, options, modules, host) : undefined;
-    const finished = ticket
-      ? await runTicket(typed, ticket.spec, options, modules, host)
+    const opened = looksLikeReplayId(typed)
+      ? openReplayId(typed, options, modules, host)
+      : undefined;
+    const finished = opened
+      ? await runReplayId(typed, opened.spec, options, modules, host)
       : await runFile(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {
@@ -123,15 +125,15 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
     return {
       run: await carriedRun(finished, engine, host.interrupted),
       result,
-      warnings: ticket?.warnings,
+      warnings: opened?.warnings,
     };
   } finally {
     engine.end?.();
   }
 }
 
-async function runTicket(
-  ticket: string,
+async function runReplayId(
+  replayId: string,
   spec: RunSpec,
   tested: Tested,
   modules: Modules,
@@ -141,7 +143,7 @@ async function runTicket(
   const { test, seed } = run;
   const engine = engineOf(modules);
   await executeTest({ ...engine, start: () => run }, test, { seed, trace: true }, host.interrupted);
-  const replay = { file: test.file, seed: null, line: null, name: null, ticket, tested };
+  const replay = { file: test.file, seed: null, line: null, name: null, ticket: replayId, tested };
   return asScenario(run, replay, engine, host.interrupted);
 }
 

@@ -16,7 +16,7 @@ export interface RunHeader {
   readonly seed: string;
   /** Whether the seed was drawn for this run, so that the report must name it. */
   readonly drawn: boolean;
-  /** What is tested, if not the implementation that ships. */
+  /** What is tested, if not the built-in Raft. */
   readonly implementation?: Implementation | undefined;
 }
 
@@ -32,7 +32,7 @@ export interface Difference {
 export interface TestOutcome {
   readonly result: TestResult;
   readonly replay: Replay;
-  /** Why it may not be the run that its ticket names. */
+  /** Why it may not be the run that its replay id names. */
   readonly warnings?: readonly string[];
   /** The text of the test's file and of all it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;

@@ -48,7 +48,7 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly output?: string | undefined;
   /** A folder for the pages of failures. */
   readonly html?: string | undefined;
-  /** Fail a test on every doubt, and look for more by leaving out lines. */
+  /** Fail a test on every warning, and look for more by leaving out lines. */
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;
   readonly watch?: true | undefined;

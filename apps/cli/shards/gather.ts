@@ -57,8 +57,8 @@ export async function gatherShards(paths: readonly string[], host: Host): Promis
 }
 
 /** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
-export function optionsOf({ campaign, runs, bail, shrinkRuns }: Whole) {
-  const { profile, seed, overrides, edition, coverage, audit } = campaign;
+export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) {
+  const { profile, seed, overrides, edition, coverage, audit } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   return {
     ...{ profile, seed, runs, edition, pace, unrestricted },

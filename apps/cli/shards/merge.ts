@@ -1,4 +1,4 @@
-// `whitewater merge`: conducts a fuzz session whose runs and shrinking the shards have done already.
+// `whitewater merge`: runs a fuzz session whose runs and shrinking the shards have done already.
 
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
@@ -38,27 +38,27 @@ export async function mergeCommand(
     ...optionsOf(whole),
     ...(lacking !== null && placeholdersOf(whole)),
   });
-  const campaign = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
-  const folder = new FuzzSessionFolder(options.out, host.folder, campaign);
+  const session = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
+  const folder = new FuzzSessionFolder(options.out, host.folder, session);
   const start = await folder.load({ edition, fresh: true });
   // Shards, or an earlier merge of them, may have written to the same folder.
   const own = all
     .flatMap(({ summary }) => summary.totals.bugs)
-    .flatMap(({ smallest }) => Object.values(filesOf(smallest, campaign)));
+    .flatMap(({ smallest }) => Object.values(filesOf(smallest, session)));
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
   const reporter = fuzzReporter(options, engineOf(subject.modules), host);
   const workers = spareWorker(setup, subject.tested, host.interrupted);
   try {
     const examiner =
       lacking === null
-        ? await localExaminer(subject, { campaign, options, workers, host })
+        ? await localExaminer(subject, { session, options, workers, host })
         : recordedExaminer(shards, lacking, host);
     const command = typedLine(`${commandName()} merge ${paths.map(quoted).join(' ')}`, {
       ...typed,
       cause: typed.cause === false ? false : undefined,
     });
-    const tools = { campaign, options, host, folder, reporter, examiner, command };
-    reporter.begin({ campaign, ...options, resumed: 0, warnings, merged: whole.shards });
+    const tools = { session, options, host, folder, reporter, examiner, command };
+    reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
     return await runSession(
       { ...tools, runner: shardRunner(gathered), journal: NOTHING_KEPT },
       before,

@@ -12,11 +12,11 @@ import type { Shard } from './share.ts';
 export async function shardSaver(
   { index, count }: Shard,
   subject: Subject,
-  { campaign, options, folder, examiner }: Omit<Tools, 'journal' | 'runner'>,
+  { session, options, folder, examiner }: Omit<Tools, 'journal' | 'runner'>,
 ): Promise<(ending: Ending) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {
-    ...{ campaign: portable(campaign), bail, identity: await identityOf(subject) },
+    ...{ campaign: portable(session), bail, identity: await identityOf(subject) },
     ...{ runs, shards: count, shrinkRuns: shrink === false ? 0 : shrinkRuns },
   };
   const name = `${folder.stem}${SHARD_ENDING}`;

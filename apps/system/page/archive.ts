@@ -1,4 +1,4 @@
-// The files of a page as one compressed file. The museum has an engine for each bug, and these are
+// The files of a page as one compressed file. The gallery has an engine for each bug, and these are
 // almost equal, so they take a twentieth of the space together.
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';

@@ -38,11 +38,11 @@ export interface Envelope<Order> {
 
 /** The default export of a thread's file: answers one order after another, by `work`. */
 export function serve<Order, Answer>(
-  work: (order: Order, pulse: Heartbeat) => Answer | Promise<Answer>,
+  work: (order: Order, heartbeat: Heartbeat) => Answer | Promise<Answer>,
 ): (envelope: Envelope<Order>) => Promise<Answer> {
   return async ({ order, cells }) => {
-    const pulse = new Heartbeat(cells);
-    pulse.beat();
-    return work(order, pulse);
+    const heartbeat = new Heartbeat(cells);
+    heartbeat.beat();
+    return work(order, heartbeat);
   };
 }

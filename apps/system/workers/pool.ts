@@ -62,12 +62,12 @@ export class WorkerPool<Order, Answer> {
 
   /** Has an order carried out by the next thread that is free. Never rejects. */
   async run(order: Order, patienceMs = this.patienceMs): Promise<Answered<Answer>> {
-    const pulse = new Heartbeat();
-    const first = await this.attempt(order, patienceMs, pulse);
+    const heartbeat = new Heartbeat();
+    const first = await this.attempt(order, patienceMs, heartbeat);
     if (first !== 'grown') return first;
     // Memory is the process's: it may have been another thread that took it.
     const again = new Heartbeat();
-    if (pulse.isStopped) again.stop();
+    if (heartbeat.isStopped) again.stop();
     const second = await this.attempt(order, patienceMs, again);
     if (second !== 'grown') return second;
     return { kind: 'stuck', megabytes: Math.round(this.growthMax / 2 ** 20) };
@@ -76,7 +76,7 @@ export class WorkerPool<Order, Answer> {
   private async attempt(
     order: Order,
     patienceMs: number,
-    pulse: Heartbeat,
+    heartbeat: Heartbeat,
   ): Promise<Answered<Answer> | 'grown'> {
     const ending = new AbortController();
     let why: 'stuck' | 'grown' | null = null;
@@ -84,10 +84,10 @@ export class WorkerPool<Order, Answer> {
       why ??= reason;
       ending.abort();
     };
-    const watching = watch(pulse, patienceMs, this.growthMax, giveUp);
-    this.working.add(pulse);
+    const watching = watch(heartbeat, patienceMs, this.growthMax, giveUp);
+    this.working.add(heartbeat);
     try {
-      const envelope = { order, cells: pulse.cells };
+      const envelope = { order, cells: heartbeat.cells };
       const answer = await this.threads.run(envelope, { signal: ending.signal });
       return { kind: 'answer', answer };
     } catch (error) {
@@ -95,13 +95,13 @@ export class WorkerPool<Order, Answer> {
       return { kind: 'lost', error: error instanceof Error ? error : new Error(String(error)) };
     } finally {
       clearInterval(watching);
-      this.working.delete(pulse);
+      this.working.delete(heartbeat);
     }
   }
 
   /** Asks all threads to answer soon with what they have. */
   stop(): void {
-    for (const pulse of this.working) pulse.stop();
+    for (const heartbeat of this.working) heartbeat.stop();
   }
 
   /** Ends all threads, whatever they do. */
@@ -112,7 +112,7 @@ export class WorkerPool<Order, Answer> {
 
 /** Gives up on a thread that gives no beat for so long, or while the process grows by more than so many bytes. */
 function watch(
-  pulse: Heartbeat,
+  heartbeat: Heartbeat,
   patienceMs: number,
   growthMax: number,
   giveUp: (reason: 'stuck' | 'grown') => void,
@@ -122,8 +122,8 @@ function watch(
   const look = (): void => {
     const bytes = process.memoryUsage.rss();
     // Without a beat it still waits for a thread.
-    const isSilent = pulse.beats > 0 && pulse.beats === beats;
-    beats = pulse.beats;
+    const isSilent = heartbeat.beats > 0 && heartbeat.beats === beats;
+    beats = heartbeat.beats;
     silentMs = isSilent ? silentMs + lookMs : 0;
     least = isSilent ? Math.min(least, bytes) : bytes;
     if (silentMs >= patienceMs) giveUp('stuck');

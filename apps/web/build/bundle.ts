@@ -52,7 +52,7 @@ export async function bundlePage(settings: object): Promise<Bundle> {
 }
 
 /** The worker with a planted bug. Errors: a `BugError` if its edits do not fit the sources. */
-export async function bundleExhibit(bug: string): Promise<Bundle> {
+export async function bundleGalleryBug(bug: string): Promise<Bundle> {
   const edited = plantedSources(loadBug(`${ROOT}/${OWN_BUGS}/${bug}`), ROOT);
   const plant: Plugin = {
     name: 'plant',

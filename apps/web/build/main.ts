@@ -1,6 +1,6 @@
 // `npm run page`: builds the playground as dist/page/, and for the command as dist/playground.br and
 // dist/viewer.br. An argument ends it earlier: after `libraries`, after the `viewer`, or with a `draft` of the
-// playground that keeps the museum as it is.
+// playground that keeps the gallery as it is.
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,7 +10,7 @@ import { archiveOf } from '../../system/page/archive.ts';
 import { stampOf } from '../../system/page/stamp.ts';
 import { licencesOf } from '../../../tools/build/index.ts';
 import { GALLERY } from '../content/index.ts';
-import { bundleExhibit, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
+import { bundleGalleryBug, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
 import { installLibraries } from './libraries.ts';
 import { playgroundHtml, viewerHtml } from './shell.ts';
 
@@ -58,9 +58,9 @@ async function main(goal = 'playground'): Promise<void> {
   if (goal === 'draft') return;
 
   for (const bug of bugs) {
-    const exhibit = await bundleExhibit(bug);
-    write(`page/museum/${bug}.js`, `/* Licences: ../LICENSES.txt */\n${exhibit.text}`);
-    inputs.push(...exhibit.inputs);
+    const galleryBug = await bundleGalleryBug(bug);
+    write(`page/museum/${bug}.js`, `/* Licences: ../LICENSES.txt */\n${galleryBug.text}`);
+    inputs.push(...galleryBug.inputs);
   }
   for (const file of find('dist/page/**/*.js')) {
     if (!written.has(file)) rmSync(join(ROOT, file), { force: true });

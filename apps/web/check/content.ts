@@ -1,4 +1,4 @@
-// Stories, the museum, and the scenarios that ship.
+// Stories, the gallery, and the scenarios that ship.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,8 +1,8 @@
 // Planted bugs that real implementations have had. Each `cost` says only what the linked report, or
 // another that it names, says.
 
-/** A real mistake, planted in the implementation that ships. */
-export interface Exhibit {
+/** A real mistake, planted in the built-in Raft. */
+export interface GalleryBug {
   /** Its folder in fixtures/bugs. */
   readonly bug: string;
   readonly title: string;
@@ -18,7 +18,7 @@ export interface Exhibit {
   readonly cost: string;
 }
 
-const EXHIBITS = [
+const BUGS = [
   {
     bug: 'leader-local-read-no-quorum',
     title: 'A replaced leader answers reads',
@@ -121,8 +121,8 @@ const EXHIBITS = [
 ];
 
 /** The easiest to understand come first. */
-export const GALLERY: readonly Exhibit[] = EXHIBITS.map((exhibit) => ({
-  ...exhibit,
-  path: `fixtures/bugs/${exhibit.bug}/scenario.raft`,
-  issue: exhibit.url.replace(/^.*github\.com\/(.*)\/(?:issues|pull)\//, '$1#'),
+export const GALLERY: readonly GalleryBug[] = BUGS.map((galleryBug) => ({
+  ...galleryBug,
+  path: `fixtures/bugs/${galleryBug.bug}/scenario.raft`,
+  issue: galleryBug.url.replace(/^.*github\.com\/(.*)\/(?:issues|pull)\//, '$1#'),
 }));

@@ -9,7 +9,7 @@ import type { EventWindow } from './event-window.ts';
 /** Marks the place of the packed run in the built viewer. */
 export const RUN_SLOT = '{{run}}';
 
-/** Everything that determines a run of the implementation that ships. */
+/** Everything that determines a run of the built-in Raft. */
 export interface Scenario {
   /** The path that `use` lines start from. */
   readonly file: string;
@@ -36,7 +36,7 @@ export interface Recorded {
 export interface CarriedRun {
   /** The version of Whitewater that ran it. */
   readonly version: string;
-  /** What was tested, in words. Null for the implementation that ships. */
+  /** What was tested, in words. Null for the built-in Raft. */
   readonly implementation: string | null;
   /** The command that repeats the run. */
   readonly reproduce: string;

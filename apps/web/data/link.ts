@@ -26,7 +26,7 @@ export interface Link {
   readonly at?: number | undefined;
   /** The tick of the moment, if it is later than that of its last event. */
   readonly tick?: number | undefined;
-  /** The id of a bug in the museum. */
+  /** The id of a bug in the gallery. */
   readonly bug?: string | undefined;
   readonly embed?: boolean | undefined;
 }

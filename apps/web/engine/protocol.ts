@@ -27,7 +27,7 @@ export interface Run extends Pick<
 /** A scenario on an engine. */
 export interface Subject {
   readonly scenario: Scenario;
-  /** A bug of the museum; undefined for the correct engine. */
+  /** A bug of the gallery; undefined for the correct engine. */
   readonly bug: string | undefined;
 }
 

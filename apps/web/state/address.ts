@@ -20,7 +20,7 @@ client 1 writes x = 1
 tick 30
 `;
 
-/** Whether this is a file with one run, which cannot load stories or the museum. */
+/** Whether this is a file with one run, which cannot load stories or the gallery. */
 export const isViewer = signal(false);
 
 /** Counts the links that were opened, so that a slow one does not replace a later one. */
@@ -70,16 +70,16 @@ async function openFragment(fragment: string): Promise<void> {
 
 async function openLink(link: Link): Promise<void> {
   const mine = (visits += 1);
-  const exhibit = GALLERY.find(({ bug }) => bug === link.bug);
+  const galleryBug = GALLERY.find(({ bug }) => bug === link.bug);
   const story = STORIES.find(({ id }) => id === link.story);
-  if (link.bug !== exhibit?.bug)
+  if (link.bug !== galleryBug?.bug)
     notify('The museum does not have the bug in this link, so the correct engine runs.');
   if (link.story !== story?.id) notify('This version does not have the story in this link.');
-  const path = link.shipped ?? story?.path ?? exhibit?.path ?? STORIES[0].path;
+  const path = link.shipped ?? story?.path ?? galleryBug?.path ?? STORIES[0].path;
   const scenario = link.scenario ?? (await shippedScenario(path));
   if (mine !== visits) return;
   origin.value = null;
-  const isGuided = (link.scenario ?? link.shipped ?? exhibit) === undefined;
+  const isGuided = (link.scenario ?? link.shipped ?? galleryBug) === undefined;
   // Also before the run is there, so that the panels do not flash up.
   hidesPanels.value = isGuided;
   const arrive = (): void => {
@@ -88,10 +88,10 @@ async function openLink(link: Link): Promise<void> {
       goTo(momentOf(timeline.value, link.at - 1 - timeline.value.skipped, link.tick));
     else if (isGuided) goToStep(0);
   };
-  // An exhibit runs on the correct engine first, so that both runs are there to compare.
-  if (exhibit === undefined || link.at !== undefined)
-    await open({ scenario, bug: exhibit?.bug }, arrive);
-  else if (await open({ scenario, bug: undefined })) await setBug(exhibit.bug);
+  // A bug of the gallery runs on the correct engine first, so that both runs are there to compare.
+  if (galleryBug === undefined || link.at !== undefined)
+    await open({ scenario, bug: galleryBug?.bug }, arrive);
+  else if (await open({ scenario, bug: undefined })) await setBug(galleryBug.bug);
 }
 
 async function shippedScenario(path: string): Promise<Scenario> {

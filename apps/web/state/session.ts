@@ -106,7 +106,7 @@ function compute(
     diagnostics.value = found;
     if (made === null) return batch(showErrors);
     batch(() => show(made));
-    // On an engine of the museum, the cause is its bug and not a line.
+    // On an engine of the gallery, the cause is its bug and not a line.
     if (made.explanation === null || subject.bug !== undefined) return;
     activity.value = 'explaining';
     const explanation = await simulator.call('findCause', seconds);

@@ -1,4 +1,4 @@
-// Why a run failed, how it differs from the run before the last change, and the story of a bug in the museum.
+// Why a run failed, how it differs from the run before the last change, and the story of a bug in the gallery.
 
 import { computed } from '@preact/signals';
 import { grouped } from '../../../sim/index.ts';
@@ -20,7 +20,7 @@ import {
 import { classes, pressable, Prose, verdictSign, verdictText } from './common.tsx';
 import { versionName } from './controls.tsx';
 
-const exhibit = computed(
+const galleryBug = computed(
   () =>
     GALLERY.find(({ bug }) => bug === shown.value?.bug) ??
     GALLERY.find(({ path }) => path === shown.value?.scenario.file && !isRecorded.value),
@@ -28,7 +28,7 @@ const exhibit = computed(
 
 /** Whether the panel has anything to say. */
 export const hasWhy = computed(() =>
-  Boolean(run.value?.explanation ?? other.value ?? exhibit.value ?? run.value?.notes.length),
+  Boolean(run.value?.explanation ?? other.value ?? galleryBug.value ?? run.value?.notes.length),
 );
 
 export function Why() {
@@ -45,7 +45,7 @@ export function Why() {
         <Headline {...explanation} />
       )}
       {explanation?.property && <p>The rule: {explanation.property.statement}</p>}
-      <Exhibit />
+      <GalleryBug />
       <Comparison />
       {explanation !== null && (
         <Failure {...explanation} verdict={verdictText(run.value)} ticks={run.value.ticks} />
@@ -224,9 +224,9 @@ function Comparison() {
   );
 }
 
-function Exhibit() {
-  if (exhibit.value === undefined) return null;
-  const { bug, title, path, project, issue, url, mistake, cost } = exhibit.value;
+function GalleryBug() {
+  if (galleryBug.value === undefined) return null;
+  const { bug, title, path, project, issue, url, mistake, cost } = galleryBug.value;
   return (
     <div class="exhibit">
       <h3>From the museum: {title}</h3>

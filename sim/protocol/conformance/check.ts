@@ -1,4 +1,4 @@
-// What a conversation with an adapter is, and the steps that many of them share.
+// What a conformance check is, and the steps that many of them share.
 
 import { implementationOf } from '../hello.ts';
 import type { Capability, HelloAnswer, Members } from '../messages.ts';
@@ -43,7 +43,7 @@ export function takesGivenLogs({ hello }: ConformanceHost): boolean {
   return implementationOf(hello).can.has('given-logs');
 }
 
-/** For conversations that begin with a leader. They also get the ids of the other voters. */
+/** For conformance checks that begin with a leader. They also get the ids of the other voters. */
 export function withLeader<Result>(
   run: (cluster: ConformanceHost, leader: ConformanceNode, others: readonly number[]) => Result,
 ): (cluster: ConformanceHost) => Result {

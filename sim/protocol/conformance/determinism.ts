@@ -1,4 +1,4 @@
-// Conversations that are held twice: answers may depend on nothing but a node's own calls.
+// Conformance checks that run twice: answers may depend on nothing but a node's own calls.
 
 import { type ConformanceCheck, nextLeader, propose, ticksToCampaign } from './check.ts';
 import type { ConformanceHost } from './host.ts';

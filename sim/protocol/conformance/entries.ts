@@ -1,4 +1,4 @@
-// Conversations about the log: commands, writes, and what a node has after a restart.
+// Conformance checks about the log: commands, writes, and what a node has after a restart.
 
 import type { AdapterEntry } from '../messages.ts';
 import {

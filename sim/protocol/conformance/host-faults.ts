@@ -1,4 +1,4 @@
-// Conversations about what an adapter has offered for harsher hosts. One that offers none of it has none.
+// Conformance checks about what an adapter has offered for harsher hosts. One that offers none of it has none.
 
 import type { Capability, HelloAnswer } from '../messages.ts';
 import { type ConformanceCheck, ensureTaken, propose, withCommit } from './check.ts';

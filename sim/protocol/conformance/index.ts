@@ -1,4 +1,4 @@
-// Checks an adapter by conversations, from the simplest to the hardest. Each is about one duty of an
+// The conformance checks of an adapter, from the simplest to the hardest. Each is about one duty of an
 // adapter, because that is where most of them go wrong.
 
 import { AdapterFailure, type Connection } from '../connection.ts';
@@ -21,7 +21,7 @@ import { VOTES } from './votes.ts';
 
 export { type Exchange, transcript } from './transcript.ts';
 
-/** How a conversation went. */
+/** How a conformance check went. */
 export interface ConformanceResult extends Pick<ConformanceCheck, 'name' | 'required' | 'section'> {
   readonly outcome: 'passed' | 'skipped' | 'failed';
   /** What it was skipped for. */
@@ -30,7 +30,7 @@ export interface ConformanceResult extends Pick<ConformanceCheck, 'name' | 'requ
   readonly answered?: string;
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
-  /** Why the adapter cannot continue. No other conversation follows. */
+  /** Why the adapter cannot continue. No other conformance check follows. */
   readonly failure?: AdapterFailure;
   readonly exchanges: readonly Exchange[];
 }
@@ -50,7 +50,7 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
 ];
 
 /**
- * Holds all conversations, or those whose name contains a text, one after the other. `pause` lets real
+ * Runs all conformance checks, or those whose name contains a text, one after the other. `pause` lets real
  * time pass, which must not change any answer.
  */
 export function* checkConformance(

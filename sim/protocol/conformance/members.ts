@@ -1,4 +1,4 @@
-// Conversations about members, and about requests that only a leader can answer.
+// Conformance checks about members, and about requests that only a leader can answer.
 
 import {
   change,

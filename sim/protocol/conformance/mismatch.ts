@@ -1,8 +1,8 @@
-// How a conversation compares what it gets, and how it ends if that is not what is required.
+// How a conformance check compares what it gets, and how it ends if that is not what is required.
 
 import type { Members } from '../messages.ts';
 
-/** Ends a conversation that does not go as required. The message says what was answered. */
+/** Ends a conformance check that does not go as required. The message says what was answered. */
 export class Mismatch extends Error {
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice: string | undefined;

@@ -1,4 +1,4 @@
-// What the host of a rehearsal keeps of one node: its disk, its state machine, and what it reported.
+// What the host of a conformance check keeps of one node: its disk, its state machine, and what it reported.
 
 import type {
   AdapterEntry,

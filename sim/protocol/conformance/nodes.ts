@@ -1,4 +1,4 @@
-// Conversations with one node: how it starts, and how its time passes.
+// Conformance checks with one node: how it starts, and how its time passes.
 
 import { type ConformanceCheck, takesGivenLogs, ticksToCampaign } from './check.ts';
 import { SAME_CALLS } from './determinism.ts';

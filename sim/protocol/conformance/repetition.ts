@@ -1,4 +1,4 @@
-// Makes the calls of a conversation again, to new nodes, and finds the first answer that differs.
+// Makes the calls of a conformance check again, to new nodes, and finds the first answer that differs.
 
 import type { Connection } from '../connection.ts';
 import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
@@ -7,7 +7,7 @@ import type { Exchange } from './transcript.ts';
 
 /** What a repetition needs. */
 export interface Stage {
-  /** The calls of the conversation so far. Those of `recorded` are added. */
+  /** The calls of the conformance check so far. Those of `recorded` are added. */
   readonly exchanges: readonly Exchange[];
   readonly recorded: Pick<Connection, 'call'>;
   readonly unrecorded: Pick<Connection, 'call'>;

@@ -1,4 +1,4 @@
-// Conversations about snapshots.
+// Conformance checks about snapshots.
 
 import {
   change,

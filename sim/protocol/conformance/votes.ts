@@ -1,4 +1,4 @@
-// Conversations about votes and elections.
+// Conformance checks about votes and elections.
 
 import { campaignUntil, type ConformanceCheck, propose, withCommit, withLeader } from './check.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';

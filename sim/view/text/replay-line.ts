@@ -7,7 +7,7 @@ import { PLAIN } from './style.ts';
 /** The name of standard input in messages. */
 export const STANDARD_INPUT = '<stdin>';
 
-/** What is tested, if not the implementation that ships. */
+/** What is tested, if not the built-in Raft. */
 export interface Tested {
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
@@ -33,7 +33,7 @@ export interface Replay {
   readonly tested?: Tested | undefined;
   /** Whether its result is that of a strict run. */
   readonly isStrict?: boolean;
-  /** The ticket of a random run, which has no file. */
+  /** The replay id of a random run, which has no file. */
   readonly ticket?: string;
   /** The HTML file that shows it, if one was written. */
   readonly page?: string;
@@ -71,7 +71,7 @@ export function replayLine(replay: Replay): string {
   return `${reproduceLine(replay)} --trace`;
 }
 
-/** The command that repeats the test or the ticket. `command` replaces `run` or `replay`. */
+/** The command that repeats the test or the replay id. `command` replaces `run` or `replay`. */
 export function reproduceLine(replay: Replay, command?: string): string {
   const { tested, ticket, program = commandName() } = replay;
   if (ticket === undefined) return runLine(replay, command);

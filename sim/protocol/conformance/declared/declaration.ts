@@ -1,5 +1,5 @@
 // The checks believe what an adapter declares in `contract` and `fixed`. So each field has a
-// conversation that watches what the library does, and says what to declare if that differs.
+// conformance check that watches what the library does, and says what to declare if that differs.
 
 import type { HelloAnswer } from '../../messages.ts';
 import type { ConformanceCheck } from '../check.ts';
@@ -45,7 +45,7 @@ interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'voters'> {
   readonly watch: (cluster: ConformanceHost, newCluster: () => ConformanceHost) => Seen<Value>;
 }
 
-/** The conversation about one field. */
+/** The conformance check about one field. */
 export function declaration<Field extends keyof Fields>(
   field: Field,
   { says, watch, ...rest }: About<Fields[Field]>,
@@ -71,7 +71,7 @@ export function declaration<Field extends keyof Fields>(
   };
 }
 
-/** Two conversations about a setting, of which one is held: it is fixed, or a test can choose it. */
+/** Two conformance checks about a setting, of which one runs: it is fixed, or a test can choose it. */
 export function setting(option: keyof Fixed, about: About<boolean>): ConformanceCheck[] {
   const { says, watch, ...rest } = about;
   const chosen: ConformanceCheck = {
