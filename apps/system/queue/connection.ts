@@ -40,6 +40,8 @@ export class Connection {
       // ioredis goes on in database 0 if it cannot select another.
       await redis.select(options.address.options().db ?? 0);
       await connection.probe();
+      // BullMQ's scripts use several keys at once, which a cluster refuses.
+      await redis.exists(`${PREFIX}:probe`, `${PREFIX}:workers`);
     });
     try {
       if (!(await endsWithin(ready, limit))) throw new Error('it does not answer');
@@ -104,6 +106,12 @@ export class Connection {
       return new UsageError(
         `${redis} is full`,
         'delete other data there, or raise its limit: redis-cli config set maxmemory 1gb',
+      );
+    }
+    if (/\b(CLUSTERDOWN|CROSSSLOT)\b|^(MOVED|ASK) |in cluster mode/.test(message)) {
+      return new UsageError(
+        `${redis} runs in cluster mode, which the queue does not support`,
+        'use a single server: redis-server --cluster-enabled no --appendonly yes',
       );
     }
     if (/CERT|SELF_SIGNED|UNABLE_TO_VERIFY/.test(code)) {

@@ -1,7 +1,7 @@
 // The command's side of a queue: adds jobs, and waits for what becomes of them. A job is removed when its result has
 // arrived. Events bring results at once, and a regular look finds those that were missed and jobs that Redis has lost.
 
-import type { Queue, QueueEvents } from 'bullmq';
+import type { Job, Queue, QueueEvents } from 'bullmq';
 import { counted } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
 import { Connection, isRefusal, PREFIX, type QueueOptions } from './connection.ts';
@@ -13,6 +13,10 @@ const LOOK_MS = 1_000;
 const EVENTS_KEPT = 1_000;
 /** Jobs that no command has collected: how many are kept, and for how many seconds. */
 const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
+/** How often Redis may lose one job before the command gives up. */
+const LOSSES_MAX = 5;
+const KEEP_KEYS =
+  'if it evicts keys, turn that off: redis-cli config set maxmemory-policy noeviction';
 /** BullMQ's words for a job whose workers vanished. */
 const STALLED = 'job stalled more than allowable limit';
 
@@ -36,6 +40,7 @@ interface Pending {
   readonly reject: (error: unknown) => void;
   /** Whether a look has come across it. */
   isOld: boolean;
+  losses: number;
 }
 
 export class Dispatcher {
@@ -49,6 +54,7 @@ export class Dispatcher {
   private readonly timer: NodeJS.Timeout;
   private failure: UsageError | undefined;
   private isLooking = false;
+  private hasLostJobs = false;
   /** Counted in looks, so that a machine that slept does not give up when it wakes. */
   private silentMs = 0;
   private unservedMs = 0;
@@ -79,7 +85,7 @@ export class Dispatcher {
     }).on('error', onError);
     this.events = new QueueEvents(options.name, { ...common, lastEventId })
       .on('completed', ({ jobId, returnvalue }) => this.end(jobId, answerOf(returnvalue)))
-      .on('failed', ({ jobId, failedReason }) => this.end(jobId, failureOf(failedReason)))
+      .on('failed', ({ jobId }) => void this.lookAt(jobId).catch(onError))
       .on('duplicated', ({ jobId }) => void this.lookAt(jobId).catch(onError))
       .on('error', onError);
     const lookMs = Math.min(LOOK_MS, options.patienceMs / 10);
@@ -93,7 +99,7 @@ export class Dispatcher {
   ask(id: string, data: object): Promise<JobOutcome> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
     return new Promise((resolve, reject) => {
-      this.pending.set(id, { data, resolve, reject, isOld: false });
+      this.pending.set(id, { data, resolve, reject, isOld: false, losses: 0 });
       this.add(id, data).catch((error: unknown) => this.judge(error));
     });
   }
@@ -162,11 +168,25 @@ export class Dispatcher {
   private async lookAt(id: string): Promise<void> {
     if (!this.pending.has(id)) return;
     const job = await this.queue.getJob(id);
-    const data = this.pending.get(id)?.data;
-    if (data === undefined) return;
-    if (job === undefined) return this.add(id, data);
+    if (job === undefined || (await isOrphan(job))) return this.addAgain(id);
     if (!job.finishedOn) return;
     this.end(id, job.failedReason ? failureOf(job.failedReason) : answerOf(job.returnvalue));
+  }
+
+  private async addAgain(id: string): Promise<void> {
+    // A job cannot be removed while a worker has its lock, so it waits for a later look.
+    if (!this.pending.has(id) || (await this.queue.remove(id)) === 0) return;
+    const job = this.pending.get(id);
+    if (job === undefined) return;
+    const { address, note } = this.options;
+    const lost = `Redis at ${address.shown} has lost`;
+    job.losses += 1;
+    if (job.losses >= LOSSES_MAX) {
+      return this.fail(new UsageError(`${lost} the job ${id} ${job.losses} times`, KEEP_KEYS));
+    }
+    if (!this.hasLostJobs) note(`${lost} jobs, which are added again; ${KEEP_KEYS}`);
+    this.hasLostJobs = true;
+    await this.add(id, job.data);
   }
 
   /** Anything but a refusal is left to the next look. */
@@ -180,6 +200,15 @@ export class Dispatcher {
     for (const { reject } of this.pending.values()) reject(this.failure);
     this.pending.clear();
   }
+}
+
+/**
+ * Redis evicts key by key, and a job is a record and an id in a list. A record that no list names is never taken. A worker
+ * that takes an id without a record makes an empty one, which has no name.
+ */
+async function isOrphan(job: Job): Promise<boolean> {
+  if (job.name !== PREFIX) return true;
+  return !job.finishedOn && (await job.getState()) === 'unknown';
 }
 
 function answerOf(answer: unknown): JobOutcome {
