@@ -1,6 +1,7 @@
 // The real surroundings: this process and its terminal.
 
 import { once } from 'node:events';
+import { statSync } from 'node:fs';
 import type { WriteStream } from 'node:tty';
 import { EXIT, systemReason } from '../system/exit.ts';
 import { decoded, type FileText } from '../system/files/read.ts';
@@ -20,12 +21,21 @@ export function createProcessHost(options: ProcessHostOptions): Host {
   return {
     folder: process.cwd(),
     workspace: process.env.GITHUB_ACTIONS === 'true' ? process.env.GITHUB_WORKSPACE : undefined,
+    summaryBytes,
     out: outputOf(process.stdout, options.colours, interruption.signal),
     err: outputOf(process.stderr, options.colours, interruption.signal),
     interrupted: interruption.signal,
     now: () => performance.now(),
     readInput,
   };
+}
+
+function summaryBytes(): number {
+  try {
+    return statSync(process.env.GITHUB_STEP_SUMMARY ?? '').size;
+  } catch {
+    return 0;
+  }
 }
 
 /** The first signal asks for an orderly end; the second one does not ask. */

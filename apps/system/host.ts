@@ -44,6 +44,8 @@ export interface Host {
   readonly script?: string;
   /** In a job of GitHub Actions, the absolute path of its repository. */
   readonly workspace?: string | undefined;
+  /** In such a job, how many bytes the summary of the step has so far. */
+  readonly summaryBytes?: () => number;
   readonly out: Output;
   readonly err: Output;
   /** Aborted when the user wants the command to end, or when its output can no longer be written. */

@@ -4,12 +4,15 @@
 /** Blanks, invisible characters and colours, which may stand before a command. */
 const LEAD = String.raw`(?:[\t\v\f\u0085\p{Zs}\p{Cf}]|\x1b\[[\d;]*[A-Za-z])*`;
 
+/** Unlike `^`, not after U+2028, which JSON leaves in its strings. */
+const LINE_START = String.raw`(?<![^\r\n])`;
+
 /** Each kind of command, and what is printed in its place. */
 const COMMANDS: readonly (readonly [RegExp, string])[] = [
   // GitHub, Gitea and Forgejo: `::error::`, at the start of a line. A carriage return starts one, too.
-  [new RegExp(`^(${LEAD})::`, 'gmu'), '$1∷'],
+  [new RegExp(`${LINE_START}(${LEAD})::`, 'gu'), '$1∷'],
   // Buildkite: the headings of groups.
-  [/^(?=(?:---|\+\+\+|~~~|\^\^\^) \S)/gm, '·'],
+  [new RegExp(String.raw`${LINE_START}(?=(?:---|\+\+\+|~~~|\^\^\^) \S)`, 'g'), '·'],
 ];
 
 /** Anywhere in a line: `##[` of GitHub, `##vso[` of Azure, `##teamcity[`, and the folds of GitLab and Travis. */
@@ -20,10 +23,13 @@ export function inert(text: string): string {
   const begun = COMMANDS.reduce((changed, [command, by]) => changed.replace(command, by), text);
   if (begun.search(MARKS) < 0) return begun;
   const lines = begun.split('\n');
-  return lines.map((line) => line.replace(MARKS, line.startsWith('{"') ? escaped : dot)).join('\n');
+  return lines
+    .map((line) => line.replace(MARKS, line.startsWith('{"') ? jsonEscape : dot))
+    .join('\n');
 }
 
-function escaped(character: string): string {
+/** One UTF-16 code unit, as a JSON string can have it. */
+export function jsonEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 

@@ -95,7 +95,11 @@ describe('a trace', () => {
 
   test('and --update exclude each other', async () => {
     const { status, err } = await whitewater(folderWith({}), ['run', '--trace', '--update']);
-    expect(err).toContain("'-u, --update' cannot be used with option '--trace'");
+    expect(err).toMatchInlineSnapshot(`
+      "whitewater: option '-u, --update' cannot be used with option '--trace'
+      hint: type whitewater run --help
+      "
+    `);
     expect(status).toBe(2);
   });
 });
@@ -150,12 +154,9 @@ describe('--trace-out', () => {
     expect(events.map(({ i }) => i)).toEqual(events.map((_, i) => i));
   });
 
-  test.each([
-    ['', 'It must not be empty'],
-    ['a.raft', 'That is a scenario'],
-  ])('cannot be written to %j', async (file, message) => {
+  test.each(['', 'a.raft'])('cannot be written to %j', async (file) => {
     const { status, err } = await whitewater(folderWith({}), ['run', '--trace-out', file]);
-    expect(err).toContain(message);
+    expect(err).toMatchSnapshot();
     expect(status).toBe(2);
   });
 
@@ -163,7 +164,10 @@ describe('--trace-out', () => {
     const folder = folderWith({ 'a.raft': SHORT });
     const { status, err } = await whitewater(folder, ['run', '--trace-out', 'none/trace.jsonl']);
     expect(status).toBe(2);
-    expect(err).toMatch(/^whitewater: cannot write none\/trace.jsonl: /);
+    expect(err).toMatchInlineSnapshot(`
+      "whitewater: cannot write none/trace.jsonl: there is no such file or folder
+      "
+    `);
   });
 });
 
@@ -184,11 +188,10 @@ const systemOutOf = (out: string): string[] =>
 describe('--request', () => {
   test('shows only the path of one request', async () => {
     const { out } = await run(hostIn(folderWith({ 'a.raft': SHORT })), { request: 'c1.1' });
-    expect(out).toMatch(/^ {4}tick +\d+ +c1 {2}asks n0: x = 5$/m);
-    expect(out).toMatch(/^ {4}c1\.1 is done after \d+ ticks/m);
+    expect(out.split('\n\n')[0]).toMatchSnapshot();
     expect(out).not.toContain('#0');
     const other = await run(hostIn(folderWith({ 'a.raft': SHORT })), { request: 'c7.1' });
-    expect(other.out).toContain('    c7.1 was never made');
+    expect(other.out.split('\n')[1]).toMatchInlineSnapshot(`"    c7.1 was never made"`);
   });
 
   test('is a part of the JSON report', async () => {
@@ -223,7 +226,7 @@ describe('--request', () => {
     const folder = folderWith({ 'a.raft': SHORT });
     const { status, err } = await whitewater(folder, ['run', '--request', request]);
     expect(status).toBe(2);
-    expect(err).toContain('no request can be called');
+    expect(err).toMatchSnapshot();
   });
 });
 
@@ -245,7 +248,9 @@ describe('a traced run', () => {
     host.interrupt();
     const { status, out } = await ended;
     expect(status).toBe(130);
-    expect(out).toContain('interrupted: long');
+    expect(out.trimEnd().split('\n').at(-1)).toMatchInlineSnapshot(
+      `"0 passed, interrupted  (1 file, default seed 1, 0.00 s)"`,
+    );
   });
 });
 

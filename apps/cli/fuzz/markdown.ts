@@ -3,12 +3,14 @@
 import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { counted, grouped } from '../../../sim/view/index.ts';
-import { accountSection, alsoLine, escaped, markdown, storyOf } from '../report/markdown.ts';
+import { escaped } from '../report/markdown-text.ts';
+import { alsoLine, storyOf } from '../report/markdown.ts';
+import { summaryPage } from '../report/summary-page.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
 import { failingIn } from './saved.ts';
 
 /** Markdown on the output, written at the end. */
-export function markdownReporter(_engine: unknown, { out }: Host): FuzzReporter {
+export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
   const bugs: BugReport[] = [];
   const failing: string[] = [];
   const nothing = (): void => undefined;
@@ -41,14 +43,11 @@ export function markdownReporter(_engine: unknown, { out }: Host): FuzzReporter 
         ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
       ].join(', ');
-      out.write(
-        markdown([
-          `### ${title}`,
-          ...(first === undefined ? [] : linesOf(first)),
-          ...alsoLine([...new Set([...names, ...failing])]),
-          ...accountSection(summary),
-        ]),
-      );
+      const blocks = [
+        ...(first === undefined ? [] : linesOf(first)),
+        ...alsoLine([...new Set([...names, ...failing])]),
+      ];
+      host.out.write(summaryPage({ title, blocks, account: summary }, host));
     },
   };
 }

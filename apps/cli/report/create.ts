@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import type { Engine } from '../../system/engine-loader.ts';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
+import { inert } from '../../system/inert.ts';
 import { paintFor } from '../paint.ts';
 import type { ReporterName, RunOptions, TraceForm } from '../run/options.ts';
 import { annotator } from './annotations.ts';
@@ -25,7 +26,9 @@ export interface OpenReporter {
 export function openReporter(options: RunOptions, engine: Engine, host: Host): OpenReporter {
   const { output, json, reporter = json ? 'json' : 'text', traceForm } = options;
   const onOutput = (out: Output, name: ReporterName): Reporter =>
-    reporterOn(out, name, engine, traceForm);
+    name === 'markdown'
+      ? createMarkdownReporter(out, host)
+      : reporterOn(out, name, engine, traceForm);
   if (output === undefined) {
     return { reporter: annotated(host, onOutput(host.out, reporter)), close: () => undefined };
   }
@@ -37,7 +40,7 @@ export function openReporter(options: RunOptions, engine: Engine, host: Host): O
 /** A reporter on an output. */
 export function reporterOn(
   out: Output,
-  name: ReporterName,
+  name: Exclude<ReporterName, 'markdown'>,
   engine: Engine,
   traceForm?: TraceForm,
 ): Reporter {
@@ -50,12 +53,10 @@ export function reporterOn(
       return new JunitReporter(out);
     case 'tap':
       return new TapReporter(out);
-    case 'markdown':
-      return createMarkdownReporter(out);
   }
 }
 
-/** A file as an output. Errors: a `UsageError` if it cannot be written. */
+/** A file as an output, which a job may print into its log. Errors: a `UsageError` if it cannot be written. */
 export function openFile(shown: string, { folder }: Host): { output: Output; close: () => void } {
   const tried = <T>(attempt: () => T): T => {
     try {
@@ -66,7 +67,7 @@ export function openFile(shown: string, { folder }: Host): { output: Output; clo
   };
   const descriptor = tried(() => openSync(resolve(folder, shown), 'w'));
   const ready = (): Promise<void> => Promise.resolve();
-  const write = (text: string): void => tried(() => writeAll(descriptor, Buffer.from(text)));
+  const write = (text: string): void => tried(() => writeAll(descriptor, Buffer.from(inert(text))));
   return {
     output: { write, ready, terminal: false, columns: 100, colours: 0 },
     close: () => tried(() => closeSync(descriptor)),

@@ -173,7 +173,11 @@ function caseLines(file: string, item: TimedCase): string[] {
 }
 
 function escaped(text: string): string {
-  return legal(text).replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;');
+  return legal(text)
+    .replace(/&/g, '&amp;')
+    .replace(/</g, '&lt;')
+    .replace(/>/g, '&gt;')
+    .replace(/[\u007f-\u009f]/g, (control) => `&#${control.charCodeAt(0)};`);
 }
 
 function attribute(text: string): string {

@@ -3,7 +3,7 @@
 
 import { nameOf, type Step } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
-import type { Output } from '../../system/host.ts';
+import type { Host, Output } from '../../system/host.ts';
 import {
   counted,
   stepsOf,
@@ -13,15 +13,13 @@ import {
   replayLine,
   shortened,
 } from '../../../sim/view/index.ts';
-import { type Account, accountLines } from './account.ts';
+import { code, escaped, fenced } from './markdown-text.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 import { suiteLines } from './suite.ts';
-
-/** The length at which a line becomes hard to read. */
-const LENGTH_MAX = 300;
+import { summaryPage } from './summary-page.ts';
 
 /** Markdown on an output, written at the end. */
-export function createMarkdownReporter(out: Output): Reporter {
+export function createMarkdownReporter(out: Output, host: Host): Reporter {
   const problems: string[] = [];
   const failed: TestOutcome[] = [];
   let tested = '';
@@ -42,24 +40,20 @@ export function createMarkdownReporter(out: Output): Reporter {
     end: (summary) => {
       const [first, ...others] = failed;
       const [problem] = problems;
-      out.write(
-        markdown([
-          `### ${titleOf(summary, failed.length)}${tested}`,
-          ...(problem === undefined ? [] : ['', escaped(problem)]),
-          ...(first === undefined ? [] : storyOf(first)),
-          ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
-          ...suiteSection(summary),
-          ...accountSection(summary),
-        ]),
-      );
+      const title = `${titleOf(summary, failed.length)}${tested}`;
+      const blocks = [
+        ...(problem === undefined ? [] : ['', escaped(problem)]),
+        ...(first === undefined ? [] : storyOf(first)),
+        ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
+        ...suiteSection(summary),
+      ];
+      out.write(summaryPage({ title, blocks, account: summary }, host));
     },
   };
 }
 
 function suiteSection({ suite }: RunSummary): string[] {
-  return suite === undefined
-    ? []
-    : ['', '```text', ...suiteLines(suite, PLAIN, 120).slice(0, -1), '```'];
+  return suite === undefined ? [] : ['', fenced(suiteLines(suite, PLAIN, 120).slice(0, -1))];
 }
 
 function titleOf(summary: RunSummary, failed: number): string {
@@ -96,7 +90,7 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
     ...Object.entries(facts).flatMap(([name, text = '']) =>
       text === '' ? [] : [`- ${name}: ${escaped(text)}`],
     ),
-    ...(told.length === 0 ? [] : ['```text', ...told.map(stepLine), '```']),
+    ...(told.length === 0 ? [] : [fenced(told.map(stepLine))]),
     again,
   ];
 }
@@ -110,34 +104,4 @@ export function alsoLine(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
   return [`- also failed: ${[...names.slice(0, 3).map(code), ...more].join(', ')}`];
-}
-
-/** What was not tested and what is known, folded, so that it takes one line of the page. */
-export function accountSection(account: Account): string[] {
-  const lines = accountLines(account).map((line) => `- ${escaped(line)}`);
-  if (lines.length === 0) return [];
-  const { gaps, knownFindings: known } = account;
-  const parts = [
-    `${counted(gaps.length, 'thing')} not tested in some runs`,
-    ...(known
-      ? [counted(known.seen.length, 'known finding'), counted(known.stale.length, 'stale case')]
-      : []),
-  ];
-  return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...lines, '', '</details>'];
-}
-
-/** Lines of Markdown as text. */
-export function markdown(lines: readonly string[]): string {
-  return `${lines.join('\n')}\n`;
-}
-
-/** Text in which nothing is Markdown or HTML. */
-export function escaped(text: string): string {
-  return shortened(printable(text), LENGTH_MAX).replace(/[\\`*_[\]<>#|]/g, '\\$&');
-}
-
-/** Text as it is typed. */
-function code(text: string): string {
-  const fence = text.includes('`') ? '``' : '`';
-  return `${fence}${printable(text)}${fence}`;
 }

@@ -4,7 +4,8 @@
 import { nameOf, pathLines } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
-import { replayLine } from '../../../sim/view/index.ts';
+import { jsonEscape } from '../../system/inert.ts';
+import { printable, replayLine } from '../../../sim/view/index.ts';
 import { accountLines } from './account.ts';
 import {
   acceptedText,
@@ -114,9 +115,8 @@ export class TapReporter implements Reporter {
     this.hasFailed ||= !ok;
     this.write(`${ok ? 'ok' : 'not ok'} ${this.count} - ${escaped(name)}`);
     this.write('  ---');
-    // A JSON string is a YAML string.
     for (const [key, value] of Object.entries(facts)) {
-      if (typeof value !== 'object') this.write(`  ${key}: ${JSON.stringify(value)}`);
+      if (typeof value !== 'object') this.write(`  ${key}: ${scalar(value)}`);
       else {
         this.write(`  ${key}:`);
         for (const line of value) this.write(`    - ${item(line)}`);
@@ -130,15 +130,19 @@ export class TapReporter implements Reporter {
   }
 }
 
+/** A JSON string is a YAML string. JSON escapes only some of the control characters. */
+function scalar(value: string | number): string {
+  return JSON.stringify(value).replace(/[^ -~]/gu, (character) =>
+    printable(character) === character ? character : jsonEscape(character),
+  );
+}
+
 /** `prove` takes an item for a table if its first or second word is followed by a colon. */
 function item(text: string): string {
-  return JSON.stringify(text).replace(/^(\S*\s*):(?=\s)/, '$1\\u003a');
+  return scalar(text).replace(/^(\S*\s*):(?=\s)/, '$1\\u003a');
 }
 
 /** `#` would start a directive, and a line ending a new line. */
 function escaped(text: string): string {
-  return text
-    .replace(/\\/g, '\\\\')
-    .replace(/#/g, '\\#')
-    .replace(/[\r\n]+/g, ' ');
+  return printable(text.replace(/[\r\n]+/g, ' ')).replace(/[\\#]/g, '\\$&');
 }
