@@ -25,6 +25,13 @@ inputs:
   working-directory:
     description: The folder in which all commands run, from the top of the repository
     default: '.'
+outputs:
+  scenarios-artifact:
+    description: The name of the artifact with the saved scenarios
+    value: whitewater-scenarios-${{ steps.job.outputs.name }}
+  pages-artifact:
+    description: The name of the artifact with a page for each failure, which exists if something failed
+    value: whitewater-pages-${{ steps.job.outputs.name }}
 runs:
   using: composite
   steps:
@@ -33,18 +40,49 @@ runs:
       shell: bash
       env:
         MATRIX: ${{ toJSON(matrix) }}
-        SETTING: ${{ runner.os }} ${{ runner.arch }} ${{ inputs.working-directory }} ${{ inputs.build }} ${{ inputs.adapter }}
+        PLACE: ${{ runner.os }} ${{ runner.arch }} ${{ inputs.working-directory }}
+        BUILD: ${{ inputs.build }}
+        ADAPTER: ${{ inputs.adapter }}
         FOLDER: ${{ inputs.working-directory }}
       run: |
+        sum() { printf %s "$1" | cksum | cut -d ' ' -f 1; }
         words=$(printf %s "$GITHUB_JOB ${MATRIX#null}" | tr -cs 'A-Za-z0-9._' - | cut -c 1-60)
-        mark=$(printf %s "$GITHUB_WORKFLOW $GITHUB_JOB $MATRIX $SETTING" | cksum | cut -d ' ' -f 1)
-        printf 'name=%s-%s\nfolder=%s\n' "${words%-}" "$mark" "$(cd "$FOLDER" && pwd)" >>"$GITHUB_OUTPUT"
-    # Scenarios that failed before are run first.
-    - uses: actions/cache/restore@v5
+        job="$GITHUB_WORKFLOW $GITHUB_JOB $MATRIX $PLACE"
+        any_adapter="whitewater-saved-${words%-}-$(sum "$job")-"
+        any_build="$any_adapter$(sum "$ADAPTER")-"
+        {
+          echo "name=${words%-}-$(sum "$job $BUILD $ADAPTER")"
+          echo "folder=$(cd "$FOLDER" && pwd)"
+          if [[ $FOLDER -ef . ]]; then echo top=true; fi
+          echo "any_adapter=$any_adapter"
+          echo "any_build=$any_build"
+          echo "this_build=$any_build$(sum "$BUILD")-"
+        } >>"$GITHUB_OUTPUT"
+    # Scenarios that failed before are run first. The job's newest cache outlasts an edit of `build` or `adapter`.
+    - id: newest
+      uses: actions/cache/restore@v5
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
-        key: whitewater-${{ steps.job.outputs.name }}-${{ github.run_id }}-${{ github.run_attempt }}
-        restore-keys: whitewater-${{ steps.job.outputs.name }}-
+        key: ${{ steps.job.outputs.any_build }}
+        restore-keys: |
+          ${{ steps.job.outputs.any_build }}
+          ${{ steps.job.outputs.any_adapter }}
+    # Calls of a reusable workflow may differ only in `build`, and then the newest is another's. The last key is that of 0.6.0.
+    - id: own
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ steps.job.outputs.folder }}/whitewater-out
+        key: ${{ steps.job.outputs.this_build }}${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: |
+          ${{ steps.job.outputs.this_build }}
+          whitewater-${{ steps.job.outputs.name }}-
+    # The cache of 0.5.0. A cache is found only by the path that saved it, letter for letter, so this key matches no later one.
+    - uses: actions/cache/restore@v5
+      if: ${{ steps.job.outputs.top == 'true' && !steps.newest.outputs.cache-matched-key && !steps.own.outputs.cache-matched-key }}
+      with:
+        path: whitewater-out
+        key: whitewater-${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: whitewater-
     - run: bash "$GITHUB_ACTION_PATH/integrations/github/test-adapter.sh" "$ADAPTER" "$MINUTES" "$BUILD" "$KNOWN"
       shell: bash
       working-directory: ${{ steps.job.outputs.folder }}
@@ -60,7 +98,7 @@ runs:
       if: ${{ always() && steps.job.outputs.folder != '' }}
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
-        key: whitewater-${{ steps.job.outputs.name }}-${{ github.run_id }}-${{ github.run_attempt }}
+        key: ${{ steps.job.outputs.this_build }}${{ github.run_id }}-${{ github.run_attempt }}
     - uses: actions/upload-artifact@v7
       if: ${{ always() && steps.job.outputs.folder != '' }}
       with:

@@ -11,7 +11,6 @@ set -uo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 adapter=${1:?name the adapter} minutes=${2:-10} build=${3:-true} known=${4:-}
 test -n "$known" || ! grep -qs 'whitewater known findings' known.json || known=known.json
-test -n "${WHITEWATER_TESTS:-}" || test ! -d scenarios || WHITEWATER_TESTS=scenarios
 read -rd '' -a tests <<<"${WHITEWATER_TESTS:-}"
 options=(--adapter "$adapter" ${known:+--known "$known"} --html whitewater-pages --reporter markdown)
 scratch=$(mktemp -d)
@@ -30,6 +29,11 @@ ln -s "$home/bin/whitewater.js" "$scratch/whitewater"
 whitewater() { PATH=$scratch:$PATH node "$scratch/whitewater" "$@"; }
 say() { tee -a "${GITHUB_STEP_SUMMARY:-/dev/null}"; }
 
+# A folder `scenarios` may be about something else. The command knows which files count.
+if [[ -z ${tests[*]:-} && -d scenarios && $(whitewater check scenarios 2>&1) != *'whitewater: no .raft files in '* ]]; then
+  tests=(scenarios)
+fi
+
 whitewater check-adapter "$adapter"
 status=$?
 if ((status > 1)); then
@@ -39,15 +43,25 @@ elif ((status == 1)); then
   printf '### ✗ check-adapter failed, which may cause what follows. The log says why.\n\n' | say
 fi
 
-# One story is enough: every other report gives only its title, and what was not tested.
+# GitHub keeps the first ten errors of a step, so the annotations of the suite wait until all others are out.
+hold_annotations() {
+  local line
+  while IFS= read -r line || [[ -n $line ]]; do
+    if [[ $line == ::* ]]; then printf '%s\n' "$line" >>"$scratch/annotations"; else printf '%s\n' "$line" >&2; fi
+  done
+}
+
+# One story is enough: every other report gives only its title, what was not tested, and what was cut.
 failed=0
 part() {
-  local title=$1 ended=0 lines='1p; /^<details>/,/^<\/details>/p' report=$scratch/report.md
+  local title=$1 ended=0 lines='1p; /^> /p; /^<details>/,/^<\/details>/p' report=$scratch/report.md
   shift
   : >"$report"
   if [[ $1 == fuzz ]]; then
     whitewater "$@" "${options[@]}" >"$report" || ended=$?
     cat "$report"
+  elif [[ $1 == suite ]]; then
+    { whitewater "$@" "${options[@]}" --output "$report" 2>&1 >&3 3>&- | hold_annotations; } 3>&1 || ended=$?
   else
     whitewater "$@" "${options[@]}" --output "$report" || ended=$?
   fi
@@ -62,10 +76,11 @@ part 'The suite' suite
 if [[ -n ${tests[*]:-} ]]; then
   part 'Your tests' run "${tests[@]}"
 else
-  printf '### Your tests: none, because there is no folder "scenarios"\n\n' >>"$scratch/summary.md"
+  printf '### Your tests: none, because there are no .raft files in a folder "scenarios"\n\n' >>"$scratch/summary.md"
 fi
 part 'Random runs' fuzz --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "$WHITEWATER_RUNS"} \
   --seed "${WHITEWATER_SEED:-random}"
+test ! -f "$scratch/annotations" || cat "$scratch/annotations" >&2
 if ((failed == 1)); then
   echo "To accept a failure until it is fixed, repeat it with \`--known ${known:-known.json} --update-known\`." \
     >>"$scratch/summary.md"

@@ -101,9 +101,11 @@ export async function checkAction(shell: Shell): Promise<void> {
   await project.run('ls whitewater-pages/new-*.html');
 
   // The jobs of a matrix share no artifact and no cache, and leave Node as it is.
-  const namesIn = ({ used }: Job): string[] =>
-    used.flatMap((step) => step.with.name ?? step.with.key ?? []);
-  assert.equal(namesIn(later).length, 4);
+  const namesIn = ({ outputs, caches }: Job): string[] => [
+    ...Object.values(outputs),
+    ...caches.map(({ key }) => key),
+  ];
+  assert.equal(namesIn(later).length, 3);
   for (const name of namesIn(later)) assert.match(name, /^whitewater-[a-z-]*raft-node-24-[\d-]+$/);
   for (const name of namesIn(first)) assert.match(name, /raft-node-22-/);
   assert(!later.used.some(({ uses }) => uses.includes('setup-node')));

@@ -1,5 +1,5 @@
 // A stand-in for GitHub's runner. It runs the shell steps of a job and of a local action, and notes
-// the steps that use the actions of others.
+// the steps that use the actions of others. Of caches, it has the keys but no files.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
@@ -22,7 +22,13 @@ export interface Step {
 
 export interface Action {
   readonly inputs: Readonly<Record<string, { readonly default?: string }>>;
+  readonly outputs: Readonly<Record<string, { readonly value: string }>>;
   readonly runs: { readonly steps: readonly Step[] };
+}
+
+export interface Cache {
+  readonly key: string;
+  readonly path: string;
 }
 
 export class Job {
@@ -30,6 +36,12 @@ export class Job {
   log = '';
   /** The steps that were not run, with their inputs. */
   readonly used: { readonly uses: string; readonly with: Values }[] = [];
+  /** Those of the repository, the oldest first. */
+  readonly caches: Cache[] = [];
+  /** The keys of the caches that were found. */
+  readonly restored: string[] = [];
+  /** Of the last action. */
+  outputs: Values = {};
   private readonly workspace: Shell;
   private readonly files: Shell;
   private readonly matrix: Values;
@@ -53,15 +65,27 @@ export class Job {
     return existsSync(file) ? readFileSync(file, 'utf8') : '';
   }
 
-  async run(steps: readonly Step[], inputs: Values = {}, action?: string): Promise<this> {
+  async run(steps: readonly Step[]): Promise<this> {
+    await this.runSteps(steps, {});
+    return this;
+  }
+
+  /** Returns what fills in expressions after the last step. */
+  private async runSteps(
+    steps: readonly Step[],
+    inputs: Values,
+    action?: string,
+  ): Promise<(values: Values) => Values> {
     const outputs: Record<string, { outputs: Values }> = {};
+    for (const { id = '' } of steps) outputs[id] = { outputs: {} };
     const filled = (values: Values = {}): Values =>
       Object.fromEntries(
         Object.entries(values).map(([name, text]) => [name, this.fill(text, inputs, outputs)]),
       );
     for (const step of steps) {
-      const condition = step.if === undefined ? this.status === 0 : filled({ if: step.if }).if;
-      if (String(condition) !== 'true') continue;
+      const { if: condition = 'true' } = step;
+      if (this.status !== 0 && !condition.includes('always()')) continue;
+      if (filled({ condition }).condition !== 'true') continue;
       if (step.run !== undefined) {
         const { folder } = filled({ folder: step['working-directory'] ?? '.' });
         const shell = this.workspace.in(
@@ -71,16 +95,34 @@ export class Job {
         outputs[step.id ?? ''] = { outputs: await this.runScript(step.run, shell.with(env)) };
       } else if (step.uses?.startsWith('./')) {
         await this.runAction(this.workspace.path(step.uses), filled(step.with));
-      } else this.used.push({ uses: step.uses ?? '', with: filled(step.with) });
+      } else outputs[step.id ?? ''] = { outputs: this.use(step.uses ?? '', filled(step.with)) };
     }
-    return this;
+    return filled;
+  }
+
+  /** Source: GitHub's manual, "Dependency caching reference". */
+  private use(uses: string, given: Values): Values {
+    this.used.push({ uses, with: given });
+    const { key, path, 'restore-keys': others = '' } = given;
+    if (uses.startsWith('actions/cache/save')) this.caches.push({ key, path });
+    if (!uses.startsWith('actions/cache/restore')) return {};
+    for (const prefix of [key, ...others.split('\n').filter(Boolean)]) {
+      const found = this.caches.findLast((one) => one.path === path && one.key.startsWith(prefix));
+      if (found === undefined) continue;
+      this.restored.push(found.key);
+      return { 'cache-matched-key': found.key };
+    }
+    return {};
   }
 
   async runAction(folder: string, given: Values): Promise<void> {
-    const { inputs, runs } = parse(readFileSync(`${folder}/action.yml`, 'utf8')) as Action;
+    const { inputs, outputs, runs } = parse(readFileSync(`${folder}/action.yml`, 'utf8')) as Action;
     for (const name of Object.keys(given)) assert(name in inputs, `there is no input ${name}`);
     const all = Object.entries(inputs).map(([name, input]) => [name, given[name] ?? input.default]);
-    await this.run(runs.steps, Object.fromEntries(all) as Values, folder);
+    const filled = await this.runSteps(runs.steps, Object.fromEntries(all) as Values, folder);
+    this.outputs = filled(
+      Object.fromEntries(Object.entries(outputs).map(([name, { value }]) => [name, value])),
+    );
   }
 
   private async runScript(script: string, shell: Shell): Promise<Values> {
@@ -105,7 +147,7 @@ export class Job {
       toJSON: JSON.stringify,
     };
     return String(text).replace(/\$\{\{(.*?)\}\}/g, (_, expression: string) => {
-      const code = expression.replace(/inputs\.([\w-]+)/g, "inputs['$1']");
+      const code = expression.replace(/(inputs|outputs)\.([\w-]+)/g, "$1['$2']");
       return String(runInNewContext(code, context));
     });
   }

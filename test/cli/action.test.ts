@@ -1,0 +1,96 @@
+// The steps of the GitHub action, around a stand-in for the command. `check:install` runs them with the real one.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { type Cache, Job } from '../install/runner.ts';
+import { Shell } from '../install/shell.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+const SCRIPT = 'integrations/github/test-adapter.sh';
+
+/** `answers` has the shell lines of each command. Without it, the script does nothing. */
+function repository(files: Record<string, string> = {}, answers?: Record<string, string>): Shell {
+  const cases = Object.entries(answers ?? {}).map(([name, lines]) => `${name}) ${lines};;`);
+  const folder = folderWith({
+    ...files,
+    'action/action.yml': readFileSync('action.yml', 'utf8'),
+    [`action/${SCRIPT}`]: answers === undefined ? '' : readFileSync(SCRIPT, 'utf8'),
+    'action/dist/command/main.js': '',
+    'action/node.sh': `node() { case $2 in ${cases.join('\n')} esac; }`,
+  });
+  return new Shell(folder).with({ BASH_ENV: `${folder}/action/node.sh` });
+}
+
+function ran(shell: Shell, inputs = {}, caches: readonly Cache[] = [], go = '1'): Promise<Job> {
+  const job = new Job(shell, shell.in('job'), { go });
+  job.caches.push(...caches);
+  return job.run([{ uses: './action', with: { adapter: './a', build: ': a', ...inputs } }]);
+}
+
+describe.skipIf(process.platform === 'win32')('the action', () => {
+  /** What 0.6.0 calls this job. */
+  const NAME = 'raft-go-1-1381272506';
+
+  test('names its artifacts as 0.6.0 does, and has the names as outputs', async () => {
+    const { outputs, used } = await ran(repository());
+    expect(outputs).toEqual({
+      'scenarios-artifact': `whitewater-scenarios-${NAME}`,
+      'pages-artifact': `whitewater-pages-${NAME}`,
+    });
+    expect(used.flatMap((step) => step.with.name ?? [])).toEqual(Object.values(outputs));
+  });
+
+  test('restores a cache of 0.6.0, or else one of 0.5.0', async () => {
+    const shell = repository();
+    const of5 = { key: 'whitewater-3-1', path: 'whitewater-out' };
+    const of6 = { key: `whitewater-${NAME}-4-1`, path: shell.path('whitewater-out') };
+    expect((await ran(shell, {}, [of5])).restored).toEqual([of5.key]);
+    expect((await ran(shell, {}, [of5, of6])).restored).toEqual([of6.key]);
+  });
+
+  test('keeps its cache after an edit, and shares none within a matrix', async () => {
+    const shell = repository();
+    const { caches } = await ran(shell);
+    const edited = await ran(shell, { build: ': b' }, caches);
+    const [a, b] = edited.caches.map(({ key }) => key);
+    expect(edited.restored).toEqual([a]);
+    expect((await ran(shell, {}, edited.caches)).restored).toEqual([b, a]);
+    expect((await ran(shell, { adapter: './b' }, caches)).restored).toEqual([a]);
+    expect((await ran(shell, {}, caches, '2')).restored).toEqual([]);
+  });
+
+  test.each<[Record<string, string>, boolean]>([
+    [{ 'scenarios/login.feature': '' }, false],
+    [{ 'scenarios/a.raft': '', 'scenarios/.whitewaterignore': 'a.raft' }, false],
+    [{ 'scenarios/deep/a.raft': 'cluster of 1\n' }, true],
+    [{ 'scenarios/a.raft': 'clutser of 1\n' }, true],
+  ])('with %j, runs `scenarios`: %s', async (files, isRun) => {
+    const { out, err, status } = await whitewater(folderWith(files), ['check', 'scenarios']);
+    const answers = { check: `cat said >&2; return ${status}`, run: 'echo "ran $3"; return 2' };
+    const job = await ran(repository({ ...files, said: out + err }, answers));
+    expect([job.log.includes('ran scenarios'), job.status]).toEqual([isRun, isRun ? 2 : 0]);
+  });
+
+  test('annotates the suite last, and keeps its status and its other output', async () => {
+    const { log, status } = await ran(
+      repository(
+        {},
+        {
+          suite: 'echo said; echo warned >&2; printf "::error::suite %s\\n" 1 2 >&2; return 1',
+          run: 'echo ::error::run >&2',
+          fuzz: 'echo ::error::fuzz >&2',
+        },
+      ),
+      { tests: 'a.raft' },
+    );
+    expect(status).toBe(1);
+    expect(log.match(/^(said|warned)$|(?<=^::error::).*/gm)).toEqual([
+      'said',
+      'warned',
+      'run',
+      'fuzz',
+      'suite 1',
+      'suite 2',
+    ]);
+  });
+});
