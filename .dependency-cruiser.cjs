@@ -87,6 +87,8 @@ const LOADS_QUEUE = '^apps/system/queue/connection\\.ts$';
 
 /** The parts of web/ that run in Node, in a clone. */
 const WEB_TOOLS = '^apps/web/(build|check)/';
+/** They describe the inside of the layers, so they may import any file. */
+const GENERATORS = '^tools/(docs|kits)/';
 /** What the command and the page exchange. */
 const WEB_DATA = '^apps/web/data/index\\.ts$';
 
@@ -149,7 +151,10 @@ const doorRules = layers
     name: 'through-the-door',
     severity: 'error',
     comment: "Another layer is imported through its index.ts, which is the layer's door.",
-    from: { path: layers.map(filesOf), pathNot: [filesOf(layer), LOADS_TOOLS, filesOf('public')] },
+    from: {
+      path: layers.map(filesOf),
+      pathNot: [filesOf(layer), LOADS_TOOLS, GENERATORS, filesOf('public')],
+    },
     to: { path: filesOf(layer), pathNot: [doorOf(layer), '^tools/[^/]+/index\\.ts$', WEB_DATA] },
   }));
 

@@ -18,7 +18,7 @@ import type * as Language from '../../dsl/index.ts';
 import { parseFile } from '../../dsl/index.ts';
 import type * as Protocol from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { blocksOf } from './pages.ts';
+import { blocksOf } from '../../tools/docs/pages.ts';
 
 const copy = mkdtempSync(join(tmpdir(), 'whitewater-'));
 for (const folder of ['core', 'sim', 'dsl'])

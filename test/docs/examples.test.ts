@@ -11,7 +11,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { parseFile, renderDiagnostic, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
-import { type Block, blocksOf, PAGES } from './pages.ts';
+import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 
 const WITHIN = 'cluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
 

@@ -4,10 +4,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { CONFORMANCE_CHECKS } from '../../sim/protocol/conformance/index.ts';
-import * as glossary from './glossary.ts';
-import { codeIn, PAGES, read } from './pages.ts';
-import { protocolSchema } from './protocol.ts';
-import { drawn, generated, GENERATED, PICTURES } from './tables.ts';
+import * as glossary from '../../tools/docs/glossary.ts';
+import { codeIn, PAGES, read } from '../../tools/docs/pages.ts';
+import { protocolSchema } from '../../tools/docs/protocol.ts';
+import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
 
 test.each(GENERATED)('%s is up to date; otherwise run `npm run docs`', async (page) => {
   expect(read(page)).toBe(await generated(page));

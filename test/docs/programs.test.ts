@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Block, blocksOf, PAGES } from './pages.ts';
+import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 
 /** Between the outputs of two examples. */
 const MARK = '\u0001';

@@ -17,7 +17,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from '../../tools/editors/client.ts';
-import { blocksOf } from '../docs/pages.ts';
+import { blocksOf } from '../../tools/docs/pages.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'whitewater-'));
 after(() => rmSync(home, { recursive: true, force: true }));

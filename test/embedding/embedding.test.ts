@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
-import { blocksOf } from '../docs/pages.ts';
+import { blocksOf } from '../../tools/docs/pages.ts';
 import { home, useExample } from './built-example.ts';
 
 useExample();

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
 import { judgeReason, judgeStep, judgeViolation } from './oracle.ts';
 

@@ -5,7 +5,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
 import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
-import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
 
 const TWO_LEADERS = `${PLAIN}; never 0.state is leader and 1.state is leader; explore 2 terms, partitions`;

@@ -5,7 +5,7 @@ import { copyFileSync, readFileSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { blocksOf, PAGES } from '../docs/pages.ts';
+import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';
 import { type Action, Job, type Step } from './runner.ts';
 import { programsOf, type Shell } from './shell.ts';

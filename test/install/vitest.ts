@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readXml } from '../cli/xml.ts';
-import { blocksOf } from '../docs/pages.ts';
+import { blocksOf } from '../../tools/docs/pages.ts';
 import { runIn } from '../web/carried.ts';
 import type { Shell } from './shell.ts';
 

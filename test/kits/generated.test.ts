@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { TSchema } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { expect, test } from 'vitest';
-import { kitFiles } from './generated.ts';
-import { samples } from './samples.ts';
-import { ANSWER_SCHEMAS, CALL_SCHEMAS } from './schema.ts';
+import { kitFiles } from '../../tools/kits/generated.ts';
+import { samples } from '../../tools/kits/samples.ts';
+import { ANSWER_SCHEMAS, CALL_SCHEMAS } from '../../tools/kits/schema.ts';
 
 test.each(await kitFiles())('%s is up to date; otherwise run `npm run docs`', (path, text) => {
   expect(readFileSync(path, 'utf8')).toBe(text);

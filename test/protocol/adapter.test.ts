@@ -5,7 +5,7 @@ import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts
 import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { Raft, RaftFactory } from '../../sim/index.ts';
-import { createAdapter } from './javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 
 const HELLO = {
   protocol: 1,

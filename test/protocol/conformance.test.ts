@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.ts';
-import { createAdapter } from './javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { type Answer, answering, failuresOf, type Mistake, starting } from './mistakes.ts';
 
 let starts = 0;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
-import { createAdapter } from './javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 
 const [SCENARIO] = parseFile(
   'a.raft',

@@ -8,7 +8,7 @@ import { Adapter, type Call, type Connection, connectionTo } from '../../sim/pro
 import type { RaftFactory } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';
-import { createAdapter } from './javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import type { Answer } from './mistakes.ts';
 
 /** An adapter that passes for a process, in which each answer has so many characters. */

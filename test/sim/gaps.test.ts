@@ -8,7 +8,7 @@ import { CORE, SITUATIONS, situationsOn, uncheckedOn } from '../../sim/index.ts'
 import { createDesign } from '../../tools/designs/designs.ts';
 import { runText } from '../designs/run-text.ts';
 import { run } from '../dsl/helpers.ts';
-import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 
 const skeleton = () => new Adapter(() => connectionTo(createAdapter));
 const design = (name: string) => new Adapter(() => connectionTo(() => createDesign(name)));

@@ -16,7 +16,7 @@ import { commands, parseFile, Session } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { PLAIN, stepLine } from '../../../sim/view/index.ts';
-import { blocksOf } from '../../docs/pages.ts';
+import { blocksOf } from '../../../tools/docs/pages.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];

@@ -2,7 +2,7 @@
 
 import type { TObject, TSchema } from '@sinclair/typebox';
 import { format, resolveConfig } from 'prettier';
-import { createAdapter } from '../protocol/javascript-adapter.ts';
+import { createAdapter } from '../kits/javascript-adapter.ts';
 import { connectionTo } from '../../sim/protocol/index.ts';
 import { ConformanceHost } from '../../sim/protocol/conformance/host.ts';
 import { type Exchange, transcript } from '../../sim/protocol/conformance/transcript.ts';

@@ -22,7 +22,6 @@ import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES, EXCUSES, OMISSIONS, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
 import { EXIT } from '../../apps/system/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
-import { hostIn } from '../cli/surroundings.ts';
 import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
@@ -286,7 +285,20 @@ export const PICTURES = PAGES.flatMap((page) =>
 
 /** The picture that a command draws. */
 export async function drawn(command: string): Promise<string> {
-  const host = hostIn(process.cwd());
-  await runCommandLine([...command.split(' '), '--format', 'svg'], host);
-  return host.out.text();
+  const written: string[] = [];
+  const plain = {
+    ready: () => Promise.resolve(),
+    terminal: false,
+    columns: 80,
+    colours: 0,
+  } as const;
+  await runCommandLine([...command.split(' '), '--format', 'svg'], {
+    folder: process.cwd(),
+    out: { ...plain, write: (text) => void written.push(text) },
+    err: { ...plain, write: () => undefined },
+    interrupted: new AbortController().signal,
+    now: () => 0,
+    readInput: () => Promise.resolve({ ok: true, text: '' }),
+  });
+  return written.join('');
 }
