@@ -35,9 +35,14 @@ export { type ParsedFile, parseFile, parseStatement } from './syntax/parse-file.
 export { printStatements } from './syntax/printer.ts';
 export {
   FAULT_HELP,
+  FAULT_RECORDS,
+  type FaultFamily,
   RANDOM_FAULTS,
-  RANDOM_PROFILES,
   type RandomFault,
+  VARIED_OPTIONS,
+} from './run/random-faults.ts';
+export {
+  RANDOM_PROFILES,
   type RandomOrder,
   type RandomPort,
   type RandomProfile,

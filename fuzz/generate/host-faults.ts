@@ -1,6 +1,12 @@
 // What harsh hosts do in a random run. Only editions that vary their hosts draw these.
 
-import { canLeave, partsOf, type Server, type WriteParts } from '../../sim/index.ts';
+import { VARIED_OPTIONS } from '../../dsl/index.ts';
+import {
+  canLeave,
+  partsOf,
+  type Server,
+  type WriteParts,
+} from '../../sim/index.ts';
 import { type Context, ids, pair, present, running, type Step, victim } from './context.ts';
 import {
   election,
@@ -99,16 +105,6 @@ export function unreachablePeers(context: Context): Step {
     `report ${peer} unreachable to ${id}`,
   ];
 }
-
-/** The options that nodes restart with other values of. */
-export const VARIED_OPTIONS = [
-  'preVote',
-  'checkQuorum',
-  'noOp',
-  'batchEntriesMax',
-  'batchSizeMax',
-  'inflightMax',
-] as const;
 
 /** Nodes restart one after the other with another option or setting, as in an upgrade. */
 export function otherOptions(context: Context): Step {
