@@ -185,7 +185,8 @@ export type { OtherMessage } from './common/packet.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
-export { type Design, designOf } from './common/design.ts';
+export { HELLO_DEFAULTS } from './common/contract.ts';
+export { type Design, designIn, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
   DEFAULT_EDITION,

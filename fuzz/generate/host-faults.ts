@@ -2,6 +2,7 @@
 
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
 import {
+  HELLO_DEFAULTS,
   canLeave,
   partsOf,
   type Server,
@@ -66,7 +67,7 @@ function crashKeeping(context: Context, { id, disk }: Server): Step {
       })),
     )
     .filter((kept) => NAMES.every((name) => all[name] || !kept[name]))
-    .filter((kept) => canLeave(world.raft.about.writeOrder ?? 'atomic', all, kept))
+    .filter((kept) => canLeave(world.raft.about.writeOrder ?? HELLO_DEFAULTS.writeOrder, all, kept))
     .map(partsText)
     .filter((text) => text !== '');
   if (choices.length === 0) return null;

@@ -1,6 +1,7 @@
 // The choices of an implementation where Raft allows several safe designs. A choice selects another
 // rule for the checks, and never turns one off. What can be seen from messages and writes is not here.
 
+import { HELLO_DEFAULTS } from './contract.ts';
 import type { Implementation } from './implementation.ts';
 
 export interface Design {
@@ -28,17 +29,27 @@ export interface Design {
 /** Which parts of a write a crash can leave: see sim/server/partial-writes.ts. */
 export type WriteOrder = 'atomic' | 'entries-first' | 'state-first' | 'any';
 
+/** The part of a contract that is a design. */
+export function designIn(
+  contract: Omit<Design, 'termStart'>,
+  termStart: Design['termStart'],
+): Design {
+  const { removedLeader, commitQuorum, joiners, firstEntry } = contract;
+  const { snapshots, rpcTimeout, heartbeatsPerTimeout } = contract;
+  return {
+    removedLeader,
+    commitQuorum,
+    joiners,
+    firstEntry,
+    termStart,
+    snapshots,
+    rpcTimeout,
+    heartbeatsPerTimeout,
+  };
+}
+
 /** The design of the paper. */
-const PAPER: Design = {
-  removedLeader: 'steps-down',
-  commitQuorum: 'majority',
-  joiners: 'empty',
-  firstEntry: 'none',
-  termStart: 'command',
-  snapshots: 'host',
-  rpcTimeout: 0,
-  heartbeatsPerTimeout: 0,
-};
+const PAPER = designIn({ ...HELLO_DEFAULTS.contract, joiners: 'empty' }, 'command');
 
 const KEEPS_LEADING: Design = { ...PAPER, removedLeader: 'keeps-leading' };
 

@@ -2,6 +2,7 @@
 // the storage, report peers as unreachable, and choose the library's own settings.
 
 import type { NodeId } from '../../core/index.ts';
+import { HELLO_DEFAULTS } from '../common/contract.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { Unsupported } from '../common/implementation.ts';
 import type { Range } from '../common/latency.ts';
@@ -67,7 +68,7 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
   const { core, disk } = server;
   const all = partsOf(disk);
   if (core === null || all === undefined || kept.entries > all.entries) return false;
-  const { writeOrder = 'atomic' } = world.raft.about;
+  const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
   if (!canLeave(writeOrder, all, kept))
     throw new Unsupported(
       `its \`writeOrder\` is \`${writeOrder}\`, so no crash leaves only these parts`,

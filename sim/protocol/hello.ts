@@ -1,6 +1,12 @@
 // What the answer to `hello` means for the checks, and which answers contradict themselves.
 
-import { type Capability, type Design, type Implementation, SETTING_MAX } from '../index.ts';
+import {
+  type Capability,
+  designIn,
+  HELLO_DEFAULTS,
+  type Implementation,
+  SETTING_MAX,
+} from '../index.ts';
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
 
@@ -14,20 +20,31 @@ const UNREPORTED = [
   'source-lost',
 ];
 
+/** A contract with all of its fields. */
+export type Contract = Required<NonNullable<HelloAnswer['contract']>>;
+
+/** What an adapter declares, and the defaults for the rest. */
+export function contractOf({ contract = {} }: HelloAnswer): Contract {
+  const stated = Object.entries(contract).filter(([, value]) => value !== undefined);
+  const implied = contract.firstEntry === 'members' && { joiners: 'empty' as const };
+  return { ...HELLO_DEFAULTS.contract, ...implied, ...Object.fromEntries(stated) };
+}
+
 /** Errors: throws an `AdapterFailure` if the answer contradicts itself. */
 export function implementationOf(hello: HelloAnswer): Implementation {
   const contradiction = contradictionIn(hello);
   if (contradiction !== undefined) {
     throw new AdapterFailure('unclear', `the adapter’s answer to \`hello\` ${contradiction}`);
   }
-  const { name, version, options, contract = {} } = hello;
-  const { configuration = 'apply' } = contract;
-  const design = designIn(hello);
+  const { name, version, options } = hello;
+  const contract = contractOf(hello);
+  const { configuration } = contract;
+  const design = designIn(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
   const fixed = fixedOptions(hello);
   return {
     name,
     version,
-    can: capabilitiesOf(hello, fixed),
+    can: capabilitiesOf(hello, contract, fixed),
     unreported: new Set([
       ...UNREPORTED,
       ...(configuration === 'append' ? [] : ['configuration-rolled-back']),
@@ -45,32 +62,18 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     isAlwaysCurrent: false,
     design,
     settings: hello.settings ?? [],
-    writeOrder: hello.writeOrder ?? 'atomic',
-  };
-}
-
-function designIn({ contract = {}, fixed }: HelloAnswer): Design {
-  const { firstEntry = 'none' } = contract;
-  return {
-    removedLeader: contract.removedLeader ?? 'steps-down',
-    commitQuorum: contract.commitQuorum ?? 'majority',
-    joiners: contract.joiners ?? (firstEntry === 'none' ? 'first-members' : 'empty'),
-    firstEntry,
-    termStart: fixed?.noOp === true ? 'no-op' : 'command',
-    snapshots: contract.snapshots ?? 'host',
-    rpcTimeout: contract.rpcTimeout ?? 0,
-    heartbeatsPerTimeout: contract.heartbeatsPerTimeout ?? 0,
+    writeOrder: hello.writeOrder ?? HELLO_DEFAULTS.writeOrder,
   };
 }
 
 function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation['fixed'] {
+  const { noOp, jointConsensus, ...defaults } = HELLO_DEFAULTS.fixed;
   const all = {
-    noOp: true,
+    noOp,
     leaseReads: false,
-    preVote: false,
-    checkQuorum: false,
+    ...defaults,
     // Version 1 cannot say whether a change of one voter is joint.
-    ...(protocol === 1 ? {} : { jointConsensus: false }),
+    ...(protocol === 1 ? {} : { jointConsensus }),
     ...fixed,
   };
   const adjustable = new Set<string>(options);
@@ -78,7 +81,8 @@ function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation
 }
 
 function capabilitiesOf(
-  { can, options, contract = {} }: HelloAnswer,
+  { can, options }: HelloAnswer,
+  contract: Contract,
   fixed: Implementation['fixed'],
 ): ReadonlySet<Capability> {
   const all = new Set<Capability>(can.filter((capability) => capability !== 'lost-messages'));

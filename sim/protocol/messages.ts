@@ -2,6 +2,7 @@
 // the checks and docs/protocol.schema.json all follow from the definitions here.
 
 import { type Static, type TObject, type TProperties, Type } from '@sinclair/typebox';
+import { HELLO_DEFAULTS } from '../index.ts';
 
 /** The newest version of the protocol that this simulator speaks. */
 export const PROTOCOL = 2;
@@ -331,6 +332,10 @@ export const ADJUSTABLE = [
   ...SENT_IF_LISTED,
 ] as const;
 
+function byDefault(value: string | boolean): string {
+  return typeof value === 'string' ? `Default \`${value}\`` : `Default: ${value ? 'on' : 'off'}`;
+}
+
 export const HelloAnswerSchema = object(
   {
     protocol: Type.Union([Type.Literal(1), Type.Literal(PROTOCOL)], {
@@ -364,17 +369,19 @@ export const HelloAnswerSchema = object(
     ),
     writeOrder: choice(
       ['atomic', 'entries-first', 'state-first', 'any'],
-      'In which order the library’s manual lets a host store the parts of one write. Default `atomic`.',
+      `In which order the library’s manual lets a host store the parts of one write. ${byDefault(HELLO_DEFAULTS.writeOrder)}.`,
     ),
     fixed: Type.Optional(
       object(
         {
-          preVote: flag('Default: off.'),
-          checkQuorum: flag('Default: off.'),
+          preVote: flag(`${byDefault(HELLO_DEFAULTS.fixed.preVote)}.`),
+          checkQuorum: flag(`${byDefault(HELLO_DEFAULTS.fixed.checkQuorum)}.`),
           noOp: flag(
-            'Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of made-up logs begin with one too.',
+            `Whether a new leader appends an empty entry. ${byDefault(HELLO_DEFAULTS.fixed.noOp)}. If you declare \`true\`, the terms of made-up logs begin with one too.`,
           ),
-          jointConsensus: flag('Whether even a change of one voter is joint. Default: off.'),
+          jointConsensus: flag(
+            `Whether even a change of one voter is joint. ${byDefault(HELLO_DEFAULTS.fixed.jointConsensus)}.`,
+          ),
         },
         'Settings that are not in `options`, because they are always like this.',
       ),
@@ -384,51 +391,49 @@ export const HelloAnswerSchema = object(
         {
           configuration: Type.Optional(
             Type.Union([Type.Literal('append'), Type.Literal('apply')], {
-              description:
-                'When new members count: as soon as their entry is in the log, or once it is applied. Default `apply`.',
+              description: `When new members count: as soon as their entry is in the log, or once it is applied. ${byDefault(HELLO_DEFAULTS.contract.configuration)}.`,
             }),
           ),
           applies: Type.Optional(
             Type.Union([Type.Literal('after-write'), Type.Literal('during-write')], {
-              description:
-                'Whether entries may be handed out in `committed` while this node is still writing them. Default `after-write`.',
+              description: `Whether entries may be handed out in \`committed\` while this node is still writing them. ${byDefault(HELLO_DEFAULTS.contract.applies)}.`,
             }),
           ),
           removedLeader: choice(
             ['steps-down', 'steps-down-later', 'keeps-leading'],
-            'What a leader does once its own removal is committed. If it keeps leading, Whitewater stops it, as its host would. Default `steps-down`.',
+            `What a leader does once its own removal is committed. If it keeps leading, Whitewater stops it, as its host would. ${byDefault(HELLO_DEFAULTS.contract.removedLeader)}.`,
           ),
           removedNodes: choice(
             ['not-told', 'told'],
-            'Whether a leader goes on replicating to a removed node until that knows of its removal. Default `not-told`.',
+            `Whether a leader goes on replicating to a removed node until that knows of its removal. ${byDefault(HELLO_DEFAULTS.contract.removedNodes)}.`,
           ),
           ids: choice(
             ['reusable', 'never-reused'],
-            'Whether a removed node can be added again. Default `reusable`.',
+            `Whether a removed node can be added again. ${byDefault(HELLO_DEFAULTS.contract.ids)}.`,
           ),
           demotions: choice(
             ['possible', 'impossible'],
-            'Whether a voter can become a learner. Default `possible`.',
+            `Whether a voter can become a learner. ${byDefault(HELLO_DEFAULTS.contract.demotions)}.`,
           ),
           commitQuorum: choice(
             ['majority', 'half'],
-            'With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`.',
+            `With \`half\`, 2 of 4 voters commit, while an election needs 3. ${byDefault(HELLO_DEFAULTS.contract.commitQuorum)}.`,
           ),
           joiners: choice(
             ['first-members', 'empty'],
-            'Whether a node that joins starts with the first members, or with none. Default `first-members`, or `empty` with a `firstEntry`.',
+            `Whether a node that joins starts with the first members, or with none. ${byDefault(HELLO_DEFAULTS.contract.joiners)}, or \`empty\` with a \`firstEntry\`.`,
           ),
           firstEntry: choice(
             ['none', 'members'],
-            'With `members`, each of the first nodes writes a `configuration` entry with index 1 in its first answer to `start`. Default `none`.',
+            `With \`members\`, each of the first nodes writes a \`configuration\` entry with index 1 in its first answer to \`start\`. ${byDefault(HELLO_DEFAULTS.contract.firstEntry)}.`,
           ),
           snapshots: choice(
             ['host', 'library'],
-            'With `library`, the calls `snapshot` and `compact` are offers, and only `write.taken` and `write.compact` change the disk. Default `host`.',
+            `With \`library\`, the calls \`snapshot\` and \`compact\` are offers, and only \`write.taken\` and \`write.compact\` change the disk. ${byDefault(HELLO_DEFAULTS.contract.snapshots)}.`,
           ),
           terms: choice(
             ['plain', 'mapped'],
-            'With `mapped`, a term of the library can have several leaders, and each gets a term of its own here. Default `plain`.',
+            `With \`mapped\`, a term of the library can have several leaders, and each gets a term of its own here. ${byDefault(HELLO_DEFAULTS.contract.terms)}.`,
           ),
           rpcTimeout: Type.Optional(
             Type.Integer({

@@ -1,7 +1,9 @@
 // A small host for an adapter. It stores what nodes write and delivers what they send, as the
 // simulator does, so that `check-adapter` can ask for one thing at a time.
 
+import { HELLO_DEFAULTS } from '../../index.ts';
 import type { Connection } from '../connection.ts';
+import { contractOf } from '../hello.ts';
 import type {
   AdapterMessage,
   AdapterOutput,
@@ -90,7 +92,8 @@ export class ConformanceHost {
     members: Members,
     takeNumber: (id: number) => number,
   ) {
-    const { preVote = false, checkQuorum = false } = hello.fixed ?? {};
+    const usual = HELLO_DEFAULTS.fixed;
+    const { preVote = usual.preVote, checkQuorum = usual.checkQuorum } = hello.fixed ?? {};
     this.connection = connection;
     this.hello = hello;
     this.members = members;
@@ -117,11 +120,11 @@ export class ConformanceHost {
 
   /** The ticks that a leader gets for a task, which may begin with a lost message. */
   get patience(): number {
-    return (6 + 3 * (this.hello.contract?.rpcTimeout ?? 0)) * this.options.electionTimeoutTicksMin;
+    return (6 + 3 * contractOf(this.hello).rpcTimeout) * this.options.electionTimeoutTicksMin;
   }
 
   get leavesSnapshotsToLibrary(): boolean {
-    return this.hello.contract?.snapshots === 'library';
+    return contractOf(this.hello).snapshots === 'library';
   }
 
   start(

@@ -1,34 +1,15 @@
 // The checks believe what an adapter declares in `contract` and `fixed`. So each field has a
 // conformance check that watches what the library does, and says what to declare if that differs.
 
+import { HELLO_DEFAULTS } from '../../../index.ts';
+import { type Contract, contractOf } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
 import type { ConformanceCheck } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { Mismatch, shown } from '../mismatch.ts';
 
-type Contract = Required<NonNullable<HelloAnswer['contract']>>;
 type Fixed = Required<NonNullable<HelloAnswer['fixed']>>;
 type Fields = Contract & Fixed;
-
-/** What a field means if it is left out. A number is 0 then. */
-const DEFAULTS: { readonly contract: Contract; readonly fixed: Fixed } = {
-  contract: {
-    configuration: 'apply',
-    applies: 'after-write',
-    removedLeader: 'steps-down',
-    removedNodes: 'not-told',
-    ids: 'reusable',
-    demotions: 'possible',
-    commitQuorum: 'majority',
-    joiners: 'first-members',
-    firstEntry: 'none',
-    snapshots: 'host',
-    terms: 'plain',
-    rpcTimeout: 0,
-    heartbeatsPerTimeout: 0,
-  },
-  fixed: { preVote: false, checkQuorum: false, noOp: true, jointConsensus: false },
-};
 
 const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLeader'];
 
@@ -50,7 +31,7 @@ export function declaration<Field extends keyof Fields>(
   field: Field,
   { says, watch, ...rest }: About<Fields[Field]>,
 ): ConformanceCheck {
-  const name = `${field in DEFAULTS.fixed ? 'fixed' : 'contract'}.${field}`;
+  const name = `${field in HELLO_DEFAULTS.fixed ? 'fixed' : 'contract'}.${field}`;
   return {
     name,
     required: `\`${name}\` says ${says}`,
@@ -101,6 +82,5 @@ function statedIn({ contract, fixed }: HelloAnswer): Partial<Fields> {
 }
 
 function declaredIn(hello: HelloAnswer): Fields {
-  const implied = hello.contract?.firstEntry === 'members' && { joiners: 'empty' as const };
-  return { ...DEFAULTS.contract, ...DEFAULTS.fixed, ...implied, ...statedIn(hello) };
+  return { ...contractOf(hello), ...HELLO_DEFAULTS.fixed, ...hello.fixed };
 }

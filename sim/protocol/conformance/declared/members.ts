@@ -1,5 +1,6 @@
 // What an adapter declares about changes of members.
 
+import { contractOf } from '../../hello.ts';
 import {
   askForChange,
   change,
@@ -29,9 +30,10 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       const entry = leader.disk.entries.find(({ index }) => index > before);
       if (entry === undefined) ensureTaken(refusal);
       ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
-      const { protocol, contract } = cluster.hello;
+      const { protocol } = cluster.hello;
+      const { configuration } = contractOf(cluster.hello);
       ensure(
-        entry.members !== undefined || protocol === 1 || contract?.configuration !== 'append',
+        entry.members !== undefined || protocol === 1 || configuration !== 'append',
         'members count once appended, but the `configuration` entry in `write` has no `members`',
       );
       return { value: 'append', because: 'a change waited for a majority of the new voters' };

@@ -1,6 +1,7 @@
 // What an adapter declares about time. Liveness checks allow as much time as is declared, so a
 // number must cover what the library takes, and must not be far more generous than that.
 
+import { contractOf } from '../../hello.ts';
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts';
 import { ensure } from '../mismatch.ts';
@@ -39,7 +40,7 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
       let wait = 0;
       cluster.reportsLosses = false;
       // One lost request, and then enough of them for a back-off to reach its limit.
-      for (const timeouts of [0, 20 + 10 * (cluster.hello.contract?.rpcTimeout ?? 0)]) {
+      for (const timeouts of [0, 20 + 10 * contractOf(cluster.hello).rpcTimeout]) {
         const data = `5.${timeouts + 1} lost`;
         cluster.isolate(peer);
         propose(cluster, leader, data, [peer]);
