@@ -35,7 +35,7 @@ function blockFor(file: string): string {
 
 async function bundled(name: string): Promise<typeof Language & typeof Protocol> {
   const outfile = join(copy, `${name}.mjs`);
-  const contents = "export * from './dsl/index.ts'; export * from './protocol/index.ts';";
+  const contents = "export * from './dsl/index.ts'; export * from './sim/protocol/index.ts';";
   await build({
     stdin: { contents, resolveDir: copy },
     outfile,

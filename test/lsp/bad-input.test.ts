@@ -129,7 +129,7 @@ test('without --stdio, the command says what it is for', async () => {
   expect([status, err]).toEqual([2, expect.stringContaining('lsp --stdio')]);
 });
 
-test('no other command loads the library of the server', async () => {
+test('a plain run loads neither the library of the server nor TypeBox', async () => {
   save('list.cjs', "process.on('exit', () => console.log(Object.keys(require.cache).join()))");
   save('plain.raft', 'cluster of 1');
   const env = { NODE_OPTIONS: '--require ./list.cjs' };
@@ -137,5 +137,5 @@ test('no other command loads the library of the server', async () => {
     'vscode-languageserver',
   );
   const { status, out } = await runProcess(folder, ['run', 'plain.raft'], env);
-  expect([status, out]).toEqual([0, expect.not.stringContaining('vscode-')]);
+  expect([status, out]).toEqual([0, expect.not.stringMatching(/vscode-|typebox/)]);
 });
