@@ -3,9 +3,12 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { observeAction } from '../../tools/released/action.ts';
 import { accept, outcomesOf } from '../../tools/released/corpus.ts';
+import { contentsOf } from '../../tools/released/junit.ts';
 import { compareSignatures } from '../../tools/released/signatures.ts';
+import { type Observed, Workspace } from '../../tools/released/workspace.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,4 +62,44 @@ test('an expected value changes only with a reason', () => {
   expect(breaks()).toEqual([flag]);
   accept(folder, flag, ' ');
   expect(breaks).toThrow('changes.jsonl:2');
+});
+
+test('a JUnit report may gain attributes and reword messages, but not lose or change one', () => {
+  const was = '<suite tests="1"><case line="3" time="0.1"><failure message="a"/></case></suite>';
+  const lost = (is: string) => contentsOf(was).filter((each) => !contentsOf(is).includes(each));
+  expect(lost(was.replace('"a"', '"b" type="c"').replace('0.1', '0.2'))).toEqual([]);
+  expect(lost(was.replace(' line="3"', ''))).toEqual(['/suite[1]/case[1]@line=3']);
+  expect(lost(was.replace('"1"', '"2"'))).toEqual(['/suite[1]@tests=1']);
+});
+
+test('the action may gain optional inputs, but keeps its defaults, outputs and artifacts', () => {
+  const project = mkdtempSync(join(folder, 'action-'));
+  const user = new Workspace(mkdtempSync(join(folder, 'corpus-')), project);
+  onTestFinished(() => rmSync(user.folder, { recursive: true }));
+  const observed = (text: string): Observed => {
+    writeFileSync(join(project, 'action.yml'), text);
+    user.observed = { names: {}, results: {} };
+    observeAction(user);
+    return user.observed;
+  };
+  const action = `
+inputs:
+  minutes: { default: '10' }
+outputs:
+  pages: {}
+runs:
+  steps:
+    - { id: job, run: 'echo "name=$GITHUB_JOB" >>"$GITHUB_OUTPUT"' }
+    - { uses: actions/upload-artifact@v7, with: { name: 'pages-\${{ steps.job.outputs.name }}' } }
+`;
+  const expected = observed(action);
+  const breaks = (from: string, to: string) =>
+    outcomesOf(project, expected, observed(action.replace(from, to)))
+      .filter(({ was, is }) => was !== is)
+      .map(({ what }) => what.split(': ').at(-1));
+  expect(breaks('inputs:', 'inputs:\n  seed: {}')).toEqual([]);
+  expect(breaks('inputs:', 'inputs:\n  seed: { required: true }')).toEqual(['input seed']);
+  expect(breaks("'10'", "'5'")).toEqual(['minutes=10']);
+  expect(breaks('pages:', 'site:')).toEqual(['pages']);
+  expect(breaks('GITHUB_JOB', 'GITHUB_RUN_ID')).toEqual(['pages-raft', 'pages-raft']);
 });

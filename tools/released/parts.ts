@@ -1,10 +1,15 @@
 // The parts of the check. Each uses one kind of thing that users wrote or stored.
 
+import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
 import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
+import type { KnownSummary } from '../../apps/system/known/list.ts';
+import { observeAction } from './action.ts';
 import { entriesOf } from './declarations.ts';
+import { contentsOf } from './junit.ts';
 import { compareSignatures } from './signatures.ts';
-import { fieldsOf, type Line, type Workspace } from './workspace.ts';
+import { fieldsOf, type Line, type Printed, type Workspace } from './workspace.ts';
 
 export type Part = (user: Workspace) => void | Promise<void>;
 
@@ -12,6 +17,9 @@ const ADAPTER = 'node adapter/main.mjs';
 export const FORGETFUL = 'node adapter/forgetful.mjs';
 export const CAMPAIGN = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
 export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --adapter';
+export const FORGETFUL_RUNS = 'fuzz -j 1 -n 12 -p crash --ticks 300 --no-shrink --no-cause';
+
+const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
 /** So many tickets go through `replay`. The others save the start of a process. */
 const REPLAYED_TICKETS = 7;
@@ -112,7 +120,95 @@ export const PARTS: Record<string, Part> = {
     const { stdout } = user.node('servers.mjs', user.project, user.path('server-data'));
     user.gives('data of the example server', stdout.trim());
   },
+  junit(user) {
+    for (const [name, words] of Object.entries({
+      tests: ['passing.raft', 'failing.raft'],
+      'a mistake': ['mistaken.raft'],
+      'an adapter': ['one-write.raft', 'passing.raft', '--adapter', ADAPTER],
+    })) {
+      const { stdout } = user.node(user.command, 'run', ...words, '--reporter', 'junit');
+      user.has(`JUnit of ${name}`, contentsOf(stdout));
+    }
+  },
+  action: observeAction,
+  known(user) {
+    const listed = ['--known', 'known.json', '--adapter', FORGETFUL];
+    runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...listed);
+    session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...listed);
+  },
+  lists(user) {
+    // Their libraries are not here. On the built-in Raft, a case that was read is reported as stale.
+    for (const name of user.list('adapters/known')) {
+      const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
+      const implementation = { name: 'whitewater' };
+      writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
+      const { of, stderr } = user.whitewater(`run one-write.raft --known ${name}`);
+      user.gives(`list ${name}`, staleText(of('summary').at(0)) ?? firstLine(stderr));
+    }
+  },
+  shards(user) {
+    for (const name of user.list('shards')) {
+      const merged = user.whitewater(`merge shards/${name} --out merged-${name}`);
+      totals(user, `shards ${name}`, merged);
+    }
+  },
+  etcd(user) {
+    buildEtcd(user);
+    const adapter = ['--adapter', './etcd'];
+    runs(user, 'etcd', 'run old-heartbeat.raft one-write.raft', ...adapter);
+    const line = 'fuzz -j 1 -n 16 --ticks 300 --no-shrink --no-cause';
+    session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
+    // Lists began with 0.6.0.
+    if (existsSync(user.path(ETCD_LIST))) {
+      adapter.push('--known', ETCD_LIST);
+      runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
+    }
+    session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
+  },
 };
+
+function buildEtcd(user: Workspace): void {
+  const words = ['build', '-trimpath', '-buildvcs=false', '-o', user.path('etcd')];
+  const options = { cwd: user.path('adapters/etcd'), encoding: 'utf8' } as const;
+  const { error, status, stderr } = spawnSync('go', words, options);
+  if (error !== undefined)
+    throw new Error("etcd's adapter needs Go: install 1.26 or newer from https://go.dev/dl");
+  if (status !== 0) throw new Error(`Go cannot build the etcd adapter of this release: ${stderr}`);
+}
+
+/** Unlike `verdicts`, with hashes. That needs an adapter that is frozen with the release. */
+function runs(user: Workspace, group: string, line: string, ...more: string[]): void {
+  for (const test of user.whitewater(line, ...more).of('test')) {
+    const accepted = test.accepted ? ', accepted' : '';
+    user.gives(`${group} ${test.file}: ${test.test}`, runText(test) + accepted);
+  }
+}
+
+/** A fuzz session in the edition that was the newest in the release. */
+function session(user: Workspace, name: string, line: string, ...more: string[]): void {
+  totals(user, name, user.whitewater(`${line} --edition ${user.read('edition.txt')}`, ...more));
+}
+
+function totals(user: Workspace, name: string, { of, stderr }: Printed): void {
+  const summary = of('summary').at(0);
+  if (summary === undefined) throw new Error(`${name}: ${firstLine(stderr)}`);
+  const { runs, failed, accepted = 0, ticks, hash } = summary;
+  user.gives(`${name}: verdicts`, `${runs} runs, ${failed} failed, ${accepted} accepted`);
+  user.gives(`${name}: hash`, `${ticks} ticks, hash ${hash}`);
+  for (const run of of('run'))
+    user.gives(`${name}: run ${run.index}`, `${run.property}, ${runText(run)}`);
+  const stale = staleText(summary);
+  if (stale !== undefined) user.gives(`${name}: list`, stale);
+}
+
+function staleText(summary: Record<string, unknown> | undefined): string | undefined {
+  const list = summary?.knownFindings as KnownSummary | undefined;
+  return list && `${list.stale.length} stale cases`;
+}
+
+function firstLine(text: string): string {
+  return text.split('\n')[0];
+}
 
 function verdicts(user: Workspace, group: string, line: string, ...more: string[]): void {
   for (const { file, test, verdict, property } of user.whitewater(line, ...more).of('test')) {

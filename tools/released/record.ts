@@ -14,11 +14,12 @@ import {
 } from 'node:fs';
 import { join, relative } from 'node:path';
 import { transformSync } from 'esbuild';
+import { globSync } from 'tinyglobby';
 import type * as Whitewater from '../../index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
-import { CAMPAIGN, FAILURES, FORGETFUL, PARTS } from './parts.ts';
+import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, PARTS } from './parts.ts';
 import { type Observed, Workspace } from './workspace.ts';
 
 const TICKETS = 210;
@@ -32,6 +33,14 @@ const OVERRIDES: readonly Whitewater.Overrides[] = [
   { ticks: 300, branches: [{ tick: 100, seed: 'b' }] },
 ];
 
+/** What builds etcd's adapter, and the lists of known findings. Go fetches the library. */
+const ADAPTER_FILES = [
+  'adapters/{etcd,go,go/protocol}/{*.go,go.mod,go.sum}',
+  'adapters/{etcd,raft-rs}/findings/*.raft',
+  'adapters/known/*.json',
+  '!**/*_test.go',
+];
+
 /** Returns the new folder in `corpora`. Inputs such as histories come from the release before. */
 export async function record(project: string, corpora: string): Promise<string> {
   const user = new Workspace(join(CORPORA, releases().at(-1) ?? ''), project);
@@ -42,10 +51,14 @@ export async function record(project: string, corpora: string): Promise<string> 
     for (const name of names) rmSync(user.path(name), { recursive: true, force: true });
   };
   remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
+  remove('known.json', 'known', 'shards');
   copyShipped(user);
+  packAdapters(user);
   await writeStored(user);
+  writeKnown(user);
+  writeShards(user);
   await interruptSession(user);
-  remove('node_modules', 'types');
+  remove('node_modules', 'types', 'adapters', 'known-out');
 
   const later = new Workspace(user.folder, project);
   const expected: Record<string, Observed> = {};
@@ -89,6 +102,12 @@ function copyShipped(user: Workspace): void {
   }
   const filter = (file: string) => !file.endsWith('.md');
   cpSync(join(project, 'adapters/javascript'), user.path('adapter'), { recursive: true, filter });
+}
+
+function packAdapters(user: Workspace): void {
+  const cwd = user.project;
+  const files = globSync(ADAPTER_FILES, { cwd }).sort();
+  execFileSync('tar', ['czf', user.path('adapters.tar.gz'), '--numeric-owner', ...files], { cwd });
 }
 
 async function writeStored(user: Workspace): Promise<void> {
@@ -136,6 +155,25 @@ async function writeStored(user: Workspace): Promise<void> {
     )
       rmSync(file, { force: true });
   }
+}
+
+/** A list with a failed statement and the failures of random runs, and the edition of those runs. */
+function writeKnown(user: Workspace): void {
+  const update = ['--known', 'known.json', '--update-known', '--adapter', FORGETFUL];
+  user.whitewater('run failing.raft', ...update);
+  const { of } = user.whitewater(`${FORGETFUL_RUNS} --out known-out`, ...update);
+  if (!existsSync(user.path('known')))
+    throw new Error(`\`whitewater ${FORGETFUL_RUNS}\` found no bug in \`${FORGETFUL}\``);
+  writeFileSync(user.path('edition.txt'), `${of('campaign')[0].edition}\n`);
+}
+
+function writeShards(user: Workspace): void {
+  for (const index of [1, 2]) {
+    const shard = (name: string) => `--shard ${index}/2 --out shards/${name}/${index}`;
+    user.whitewater(`fuzz -j 1 -n 9 --ticks 100 --coverage ${shard('passing')}`);
+    user.whitewater(`${FORGETFUL_RUNS} ${shard('failing')} --adapter`, FORGETFUL);
+  }
+  for (const name of globSync('shards/**/*.raft', { cwd: user.folder })) rmSync(user.path(name));
 }
 
 async function interruptSession(user: Workspace): Promise<void> {

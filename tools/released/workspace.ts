@@ -19,6 +19,13 @@ import { entriesOf } from './declarations.ts';
 /** A line of `--json`. Only fields with plain values are read by name. */
 export type Line = Record<string, string | number>;
 
+/** What a command printed with `--json`. */
+export interface Printed {
+  readonly lines: Line[];
+  readonly stderr: string;
+  readonly of: (type: string) => Line[];
+}
+
 /** What one part of the check saw. */
 export interface Observed {
   /** By group, the names that exist. More names are no break. */
@@ -84,10 +91,7 @@ export class Workspace {
   }
 
   /** Runs a command with `--json`, and notes its status and fields. `more` may contain spaces. */
-  whitewater(
-    line: string,
-    ...more: string[]
-  ): { lines: Line[]; stderr: string; of: (type: string) => Line[] } {
+  whitewater(line: string, ...more: string[]): Printed {
     const words = line.split(' ');
     const { stdout, stderr, status } = this.node(this.command, ...words, ...more, '--json');
     this.has(`JSON field of ${words[0]}`, fieldsOf(stdout));
