@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
-import { SITUATIONS } from '../../../sim/index.ts';
+import { isNewer, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/list.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -90,7 +90,7 @@ export function readShardFile(text: string, shown: string): ShardFile {
   if (version !== FORMAT.version) throw damaged('it has no version');
   if (checksum !== checksumOf(rest, sorted)) throw damaged('its checksum is wrong');
   const file = rest as unknown as ShardFile;
-  refuseOtherRelease(file, shown);
+  refuseNewerRelease(file, shown);
   const problem = problemIn(file) ?? contradictionOf(file);
   if (problem !== undefined) throw damaged(problem);
   return file;
@@ -104,13 +104,13 @@ function parsed(text: string): Record<string, unknown> | undefined {
   }
 }
 
-/** Comes before the schema, because another release may know other faults and situations. */
-function refuseOtherRelease(file: { whole?: Partial<Whole> }, shown: string): void {
+/** Comes before the schema, because a newer release may know other faults and situations. */
+function refuseNewerRelease(file: { whole?: Partial<Whole> }, shown: string): void {
   const [theirs, ours] = [file.whole?.identity?.version, packageVersion()];
-  if (typeof theirs !== 'string' || theirs === ours) return;
+  if (typeof theirs !== 'string' || !isNewer(theirs, ours)) return;
   throw new UsageError(
     `${shown} was made by Whitewater ${theirs}, and this is ${ours}`,
-    'make and merge all shards with one version',
+    `merge it with version ${theirs} or newer`,
   );
 }
 

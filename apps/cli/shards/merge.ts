@@ -78,12 +78,15 @@ async function lackingFor(
   subject: Subject,
   { adapter, bug, known, html }: TypedMergeOptions,
 ): Promise<string | null> {
-  const [ours, theirs] = [await identityOf(subject), whole.identity].map(identityText);
-  if (ours === theirs && subject.names.known === whole.campaign.known) return null;
+  const own = await identityOf(subject);
+  const [ours, theirs] = [own, whole.identity].map(identityText);
+  // Shards of an earlier version name their edition, so their scenarios run the same here.
+  const isSame = identityText({ ...own, version: whole.identity.version }) === theirs;
+  if (isSame && subject.names.known === whole.campaign.known) return null;
   const needed = typedLine('', placeholdersOf(whole)).trim();
   if ((adapter ?? bug ?? known ?? html) === undefined) return needed;
   const hint = `give it what the shards had: ${needed || 'no --adapter, --bug or --known'}`;
-  if (ours !== theirs)
+  if (!isSame)
     throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
   throw new UsageError('the shards had other known findings than this command', hint);
 }

@@ -148,3 +148,15 @@ test('a shard that is given twice counts once', async () => {
   );
   expect([status, out]).toEqual([0, expect.stringContaining('7 of 7 runs held')]);
 });
+
+test('the shards of an earlier version merge, but not with those of another', async () => {
+  const folder = folderWith({});
+  cpSync('fixtures/released/0.6.0/shards/passing', join(folder, 'old'), { recursive: true });
+  const merged = await merge(folder, ['old'], { json: true });
+  expect(merged).toMatchObject({ status: 0, err: '' });
+  expect(resultOf(merged).at(-1)).toMatchObject({ runs: 9, hash: 'f20b1fd9fa6a61da' });
+  const options = { runs: 9, ticks: '100', coverage: true, edition: '0.6' } as const;
+  await campaign(hostIn(folder), { ...options, shard: '2/2', out: 'new' }, localSetup());
+  const mixed = await merge(folder, ['old/1', 'new']);
+  expect([mixed.status, mixed.err.includes('0.6.0')]).toEqual([2, true]);
+});
