@@ -37,7 +37,14 @@ async function check(release: string): Promise<void> {
   const user = new Workspace(corpus, PROJECT);
   for (const [name, expected] of Object.entries(expectedOf(corpus))) {
     if (chosen.length > 0 && !chosen.includes(name)) continue;
-    const outcomes = outcomesOf(corpus, expected, await observe(user, name, PARTS[name]));
+    const observed = await observe(user, name, PARTS[name]);
+    const ending = observed.results[`check of ${name}`];
+    if (ending !== 'completes') {
+      console.log(`${release} ${name}: FAILED before its end: ${ending}`);
+      process.exitCode = 1;
+      continue;
+    }
+    const outcomes = outcomesOf(corpus, expected, observed);
     let breaks = 0;
     for (const outcome of outcomes.filter(({ was, is }) => was !== is)) {
       const { what, was, is } = outcome;
