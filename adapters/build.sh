@@ -14,7 +14,7 @@ has() {
   return 1
 }
 
-if has go 'https://go.dev/dl, 1.26' "etcd's raft and hashicorp/raft"; then
+if has go 'https://go.dev/dl, 1.26 or 1.27' "etcd's raft and hashicorp/raft"; then
   go build -C etcd -trimpath -o ../bin/etcd-3.7.0
   for version in 3.5.4 3.6.0; do
     go build -C etcd -trimpath -modfile "$version.mod" -tags "v$version" -o "../bin/etcd-$version"

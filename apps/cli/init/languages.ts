@@ -41,7 +41,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     programs: [
       { for: PLAIN, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
       {
-        for: 'a Raft from a university lab, or any other with goroutines (Go 1.25 or 1.26)',
+        for: 'a Raft from a university lab, or any other with goroutines (Go 1.25 to 1.27)',
         edit: 'lab/raft',
         build: 'go run ./goroutines/simgo build -o bin/lab ./lab',
         adapter: 'bin/lab',

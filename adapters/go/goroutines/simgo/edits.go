@@ -12,7 +12,13 @@ import (
 
 // versions are those with which the tests of the kit have passed. It is not enough that the edits
 // apply, because a new runtime can have a new source of chance.
-var versions = []string{"1.25", "1.26"}
+var versions = []version{{"1.25", before127}, {"1.26", before127}, {"1.27", since127}}
+
+// A version has edits of its own, besides those that all have.
+type version struct {
+	name  string
+	edits []edit
+}
 
 //go:embed _runtime/sim.go
 var addition string
@@ -34,8 +40,6 @@ var edits = []edit{
 	// their hashes, which differ by address and by processor.
 	{"runtime/rand.go", "func rand() uint64 {", "$ if b := getg().bubble; b != nil { return b.sim.salt }"},
 	{"internal/runtime/maps/map.go", "return h >> 7", "return 0"},
-	{"runtime/alg.go", "uintptr(bootstrapRand())", "uintptr(i+1) * 0x1e3779b1"},
-	{"runtime/alg.go", "key[i] = bootstrapRand()", "key[i] = uint64(i+1) * 0x9e3779b97f4a7c15"},
 
 	// Which goroutine is next. None is interrupted.
 	{"runtime/proc.go", "func runqput(pp *p, gp *g, next bool) {", "$ if simPut(gp) { return }"},
@@ -54,20 +58,38 @@ var edits = []edit{
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "$; gp.simSema = addr"},
 }
 
+var before127 = append(fixedHashKeys("runtime/alg.go"),
+	// An old go.mod turns on timers that bubbles do not support.
+	edit{"runtime/sim.go", "GOMAXPROCS(1)", "$; debug.asynctimerchan.Store(0)"},
+)
+
+var since127 = fixedHashKeys("internal/runtime/maps/runtime_alg.go")
+
+// fixedHashKeys gives the keys of maps the same hashes in every process.
+func fixedHashKeys(file string) []edit {
+	return []edit{
+		{file, "uintptr(bootstrapRand())", "uintptr(i+1) * 0x1e3779b1"},
+		{file, "key[i] = bootstrapRand()", "key[i] = uint64(i+1) * 0x9e3779b97f4a7c15"},
+	}
+}
+
 // toolchain is what `go env` says.
 type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
 
 // editedFiles returns the new texts by path.
 func (t toolchain) editedFiles() (map[string]string, error) {
-	advice := fmt.Sprintf("install Go %s from https://go.dev/dl, and put it first in PATH", strings.Join(versions, " or "))
-	if !slices.Contains(versions, regexp.MustCompile(`\d+\.\d+`).FindString(t.GOVERSION)) {
+	advice := fmt.Sprintf("install a Go from %s to %s (https://go.dev/dl), and put it first in PATH",
+		versions[0].name, versions[len(versions)-1].name)
+	name := regexp.MustCompile(`\d+\.\d+`).FindString(t.GOVERSION)
+	known := slices.IndexFunc(versions, func(v version) bool { return v.name == name })
+	if known < 0 {
 		return nil, fmt.Errorf("this kit does not know the runtime of %s: %s", t.GOVERSION, advice)
 	}
 	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
 		return nil, fmt.Errorf("%s is in the module cache, where go allows no overlay: %s", t.GOVERSION, advice)
 	}
 	files := map[string]string{filepath.Join(t.GOROOT, "src/runtime/sim.go"): addition}
-	for _, e := range edits {
+	for _, e := range slices.Concat(edits, versions[known].edits) {
 		path := filepath.Join(t.GOROOT, "src", e.file)
 		if files[path] == "" {
 			text, err := os.ReadFile(path)

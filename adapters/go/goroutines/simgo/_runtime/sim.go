@@ -37,7 +37,6 @@ type simState struct {
 // SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
 func SimStart(spentMax int64, memoryMax uint64) {
 	GOMAXPROCS(1)
-	debug.asynctimerchan.Store(0)
 	sim.spentMax, sim.memoryMax = spentMax, memoryMax
 	sim.isOn.Store(true)
 }
