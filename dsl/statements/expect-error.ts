@@ -74,7 +74,7 @@ function needsOperation(verb: string, span: Statement['span'], by: OperandChecke
 function expectAnswer(statement: Statement, error: string, run: Run): Problem | undefined {
   const { action } = statement;
   if (IMMEDIATE.includes(action.kind)) {
-    const problem = run.perform(statement);
+    const problem = run.perform(statement, [error]);
     if (typeof problem === 'object') return problem.refusal === error ? undefined : problem;
     return {
       message: `this did not fail with ${error}`,

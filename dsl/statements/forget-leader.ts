@@ -2,7 +2,11 @@ import { faults } from '../../sim/index.ts';
 import { instruct } from '../run/each-node.ts';
 import { refusal } from '../run/members.ts';
 import type { Problem } from '../run/result.ts';
+import type { Run } from '../run/run.ts';
 import { nodes, statement } from '../syntax/index.ts';
+
+const KEPT =
+  'the lease of its leader may count on it; turn `leaseReads` off, or use `campaign … by force`';
 
 export const forgetLeader = statement({
   family: 'nodes',
@@ -16,13 +20,19 @@ export const forgetLeader = statement({
       if (faults.forget(run.world, id)) return true;
       const { core, isLive } = run.world.node(id);
       if (!isLive || core?.role.kind !== 'follower' || core.leaderId < 0) return false;
-      refused ??= refusal(
-        id,
-        'to forget its leader',
-        'the lease of its leader may count on it; turn `leaseReads` off, or use `campaign … by force`',
-      );
+      if (isOnlyNoted(run)) run.world.note(`n${id} keeps its leader`, KEPT);
+      else refused ??= refusal(id, 'to forget its leader', KEPT);
       return true;
     };
     return instruct(nodes, run, 'follows a leader', forget, () => 'no-change') ?? refused;
   },
 });
+
+/**
+ * Tests of the first editions were written when the built-in Raft always obeyed. They still see the
+ * refusal if they name an error, and random runs skip the statement in every edition.
+ */
+function isOnlyNoted({ world, state, place }: Run): boolean {
+  if (world.edition.failsOnKeptLeader || world.raft.library !== undefined) return false;
+  return !state.isPlan && place.isGenerated !== true && (place.allowed ?? []).length === 0;
+}

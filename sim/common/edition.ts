@@ -22,6 +22,10 @@ export interface Edition {
   readonly stopsRemovedLeadersAtOnce: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
+  /** A test fails if a lease keeps the built-in Raft from forgetting its leader. Otherwise it gets a note. */
+  readonly failsOnKeptLeader: boolean;
+  /** If a leader behind version 1 of the protocol rejects a read during a write, the client is redirected. */
+  readonly redirectsReadsDuringWrites: boolean;
   /** Sequences of random faults use `elect` if an implementation cannot be told to campaign. */
   readonly electsWithoutCampaigns: boolean;
   /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
@@ -49,6 +53,8 @@ const EDITION_0_5: Edition = {
   fitsClusters: false,
   stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
+  failsOnKeptLeader: false,
+  redirectsReadsDuringWrites: true,
   electsWithoutCampaigns: false,
   stopsEndlessExchanges: false,
   variesHosts: false,
@@ -65,6 +71,8 @@ const EDITION_0_6: Edition = {
   fitsClusters: true,
   stopsRemovedLeadersAtOnce: true,
   campaignsBreakLeases: false,
+  failsOnKeptLeader: true,
+  redirectsReadsDuringWrites: false,
   electsWithoutCampaigns: true,
   stopsEndlessExchanges: true,
   variesHosts: true,

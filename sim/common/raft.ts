@@ -1,6 +1,7 @@
 // What the world needs from an implementation of Raft. The built-in Raft is the first one.
 
 import * as core from '../../core/index.ts';
+import type { Edition } from './edition.ts';
 import type { ClientRequest } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
 import type { Library } from './library.ts';
@@ -26,6 +27,7 @@ export interface Boot {
   readonly settings?: SettingValues;
   /** The members as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
+  readonly edition?: Edition;
 }
 
 /** What a node can get ahead of its turn. */

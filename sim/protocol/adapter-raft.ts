@@ -37,6 +37,7 @@ import { AdapterFailure } from './connection.ts';
 import { standsStill } from './former-names.ts';
 import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
+import { Extent } from './mirror/extent.ts';
 import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
@@ -58,6 +59,7 @@ export class AdapterRaft implements Raft {
   private readonly isFirstVersion: boolean;
   /** The past of its nodes before they start. */
   private readonly root: Past;
+  private readonly extent = new Extent();
 
   constructor(adapter: Adapter, root: Past) {
     this.root = root;
@@ -68,7 +70,7 @@ export class AdapterRaft implements Raft {
   }
 
   restoreNode(...parameters: Parameters<Raft['restoreNode']>): Node {
-    return startNode(this.adapter, this.root, ...parameters);
+    return startNode(this.adapter, this.root, this.extent, ...parameters);
   }
 
   stopNode(node: Node): void {
@@ -157,6 +159,7 @@ export class AdapterRaft implements Raft {
   changeConfiguration(node: Node, members: Members, by: RequestId, out: Output) {
     const { voters, learners, joint } = members;
     const target = configurationOf(voters, learners);
+    this.extent.addNodes(target);
     if (node.role.kind === 'leader' && !isChanging(node) && joint !== 'leave') {
       if (this.isFirstVersion && voters.length === 0)
         return { ok: false, reason: 'no-voters' } as const;
@@ -197,7 +200,9 @@ export class AdapterRaft implements Raft {
     const why = act(node, call, out, id);
     if (why === undefined) return { ok: true };
     remote.endRead(request);
-    if (node.role.kind !== 'leader')
+    // During a write, the status may be held back, so the node may have stepped down unseen.
+    const isWriting = mirror.writesAsked > mirror.writesDurable;
+    if (node.role.kind !== 'leader' || (isWriting && mirror.redirectsReadsDuringWrites))
       return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may refuse reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });

@@ -10,6 +10,7 @@ import {
 import { type Boot, designOf, Unsupported, valueOfSetting } from '../index.ts';
 import type { Adapter } from './adapter.ts';
 import { type Call, type HelloAnswer, SENT_IF_LISTED } from './messages.ts';
+import type { Extent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
 import type { Past } from './past.ts';
@@ -20,6 +21,7 @@ import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.t
 export function startNode(
   adapter: Adapter,
   root: Past,
+  extent: Extent,
   id: NodeId,
   options: Options,
   initial: Configuration,
@@ -33,6 +35,9 @@ export function startNode(
   const isFirstVersion = adapter.hello.protocol === 1;
   const covered = snapshot?.index ?? 0;
   const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
+  extent.addNodes(members);
+  extent.addNodes({ voters: [id] });
+  extent.addIndex(Math.max(covered, (entries.at(-1) ?? base).index));
   const { refused, committed = [] } = remote.ask({
     call: 'start',
     id,
@@ -63,10 +68,16 @@ export function startNode(
       isMirror: true,
       waitingCommit: 0,
       remote,
-      mirror: new Mirror(adapter, incarnation, { currentTerm: term, votedFor: vote, state }),
+      mirror: new Mirror(adapter, extent, incarnation, {
+        currentTerm: term,
+        votedFor: vote,
+        state,
+      }),
     },
   );
   node.mirror.appliedAtStart = applied;
+  node.mirror.redirectsReadsDuringWrites =
+    isFirstVersion && boot.edition?.redirectsReadsDuringWrites === true;
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration);
   // Entries are handed out later, but their members count from the start.

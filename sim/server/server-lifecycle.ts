@@ -132,6 +132,7 @@ function bootOf(world: World, server: Server): Boot {
     incarnation: server.incarnation,
     state: server.disk.state,
     settings: server.ownSettings,
+    edition: world.edition,
     isVerbose: world.on.said.length > 0,
     // The core draws nothing by itself, and a salt takes a while.
     seed:

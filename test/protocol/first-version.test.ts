@@ -57,3 +57,29 @@ test.each<[string, AdapterOutput]>([
 ])('one that %s because of it still fails', (_, answer) => {
   expect(runWith(answer).failure?.finding?.rule).toBe('old-leader-obeyed');
 });
+
+test.each([
+  ['0.5', 1, 'not-leader'],
+  ['0.6', 1, 'refused'],
+  ['0.5', 2, 'refused'],
+])(
+  'edition %s, version %i: a read that is rejected during a write is %s',
+  (edition, protocol, error) => {
+    const create = () => {
+      const usual = createAdapter() as (call: Call) => object;
+      return (call: Call): unknown => {
+        if (call.call === 'hello') return { ...usual(call), protocol, can: ['campaign', 'reads'] };
+        return call.call === 'read' ? { refused: 'no leader', write: {} } : usual(call);
+      };
+    };
+    const text = `edition ${edition}
+no convergence
+cluster of 3
+campaign 0
+settle
+expect error ${error}: client 1 reads x from 0 without redirects
+`;
+    const raft = new Adapter(() => connectionTo(create));
+    expect(runTest(parseFile('a.raft', text).tests[0], { raft }).verdict).toBe('passed');
+  },
+);

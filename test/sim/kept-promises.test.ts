@@ -18,7 +18,7 @@ function expectPass(text: string): void {
 
 describe('while a lease runs', () => {
   it('a follower refuses to forget its leader', () => {
-    const { verdict, failure } = run(`${LED}isolate 0\nforget leader 1`);
+    const { verdict, failure } = run(`edition 0.6\n${LED}isolate 0\nforget leader 1`);
     expect(verdict).toBe('failed');
     expect(failure?.message).toContain('the lease of its leader may count on it');
   });

@@ -10,6 +10,8 @@ import {
 } from '../../../sim/protocol/index.ts';
 
 const BASE64 = /^[\w+/=]*$/;
+/** Levels of lists and objects in an answer. Writing one as JSON again takes the stack for each. */
+const DEPTH_MAX = 1000;
 const QUIET_TICK: TickAnswer = { ticks: 1 };
 
 /** Nine of ten calls are of the three kinds that are faster without `JSON.stringify`. */
@@ -30,7 +32,17 @@ export function answerIn<C extends Call>(line: string, call: C): AnswerTo<C['cal
   if (name === 'tick') {
     if (line === '{"ticks":1}') return QUIET_TICK as AnswerTo<C['call']>;
   } else if (line === '{}' && name !== 'hello') return NOTHING as AnswerTo<C['call']>;
-  return checkAnswer(call, parse(line));
+  const answer = parse(line);
+  if (line.length > 2 * DEPTH_MAX && isDeeper(answer, DEPTH_MAX)) {
+    const message = `the adapter’s answer to \`${name}\` nests lists and objects more than ${DEPTH_MAX} levels deep: send such a \`body\` as a string`;
+    throw new AdapterFailure('unclear', message);
+  }
+  return checkAnswer(call, answer);
+}
+
+function isDeeper(value: unknown, levels: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levels === 0 || Object.values(value).some((part) => isDeeper(part, levels - 1));
 }
 
 function parse(line: string): unknown {

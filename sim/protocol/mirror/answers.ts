@@ -43,6 +43,7 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
     mirror.hasStopped = true;
     return mirror.notify({ kind: 'stopped', why: stopped });
   }
+  mirror.extent.check(node.id, output);
   const next = node.handedOutIndex + 1;
   const { leaderId } = node;
   if (write !== undefined) takeWrite(node, write, out);

@@ -6,6 +6,7 @@ import type { Notice, Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
+import type { Extent } from './extent.ts';
 
 export interface MirroredNode extends Node {
   readonly remote: RemoteNode;
@@ -24,6 +25,7 @@ interface WaitingCommit {
 /** What a `Node` has no place for. Lists are replaced and never changed, so copies share them. */
 export class Mirror {
   readonly adapter: Adapter;
+  readonly extent: Extent;
   /** How often the node was started, including this time. */
   readonly incarnation: number;
   stored: Stored;
@@ -44,6 +46,8 @@ export class Mirror {
   notices: readonly Notice[] = [];
   unheardTicks = 0;
   wantsSnapshot = false;
+  /** See `Edition.redirectsReadsDuringWrites`. */
+  redirectsReadsDuringWrites = false;
   /** How far its durable state machine had come when it started. */
   appliedAtStart: LogIndex = 0;
   /** Whether it was told of a storage error, and whether it has given up because of one. */
@@ -55,8 +59,9 @@ export class Mirror {
   offeredSnapshot: LogIndex = 0;
   offeredCompaction: LogIndex = 0;
 
-  constructor(adapter: Adapter, incarnation: number, stored: Stored) {
+  constructor(adapter: Adapter, extent: Extent, incarnation: number, stored: Stored) {
     this.adapter = adapter;
+    this.extent = extent;
     this.incarnation = incarnation;
     this.stored = stored;
   }
@@ -66,6 +71,9 @@ export class Mirror {
   }
 
   copy(): Mirror {
-    return Object.assign(new Mirror(this.adapter, this.incarnation, this.stored), this);
+    return Object.assign(
+      new Mirror(this.adapter, this.extent, this.incarnation, this.stored),
+      this,
+    );
   }
 }

@@ -167,7 +167,8 @@ export function messageFrom(
 /** Entries are in the log of the node that sends them, so an adapter only says how many. */
 function entriesAfter(log: Log, index: number, count: number): readonly Entry[] {
   const entries: Entry[] = [];
-  for (let at = index + 1; at <= index + count; at++) {
+  const last = Math.min(index + count, log.lastIndex);
+  for (let at = index + 1; at <= last; at++) {
     const entry = log.entryAt(at);
     if (entry !== undefined) entries.push(entry);
   }

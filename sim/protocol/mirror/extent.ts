@@ -1,0 +1,77 @@
+// How many nodes a cluster has, and how long its logs have become. An answer that goes beyond that
+// cannot be true, and the mirror could not show it.
+
+import type { LogIndex, NodeId } from '../../../core/index.ts';
+import { AdapterFailure } from '../connection.ts';
+import type { AdapterOutput, Members, Status } from '../messages.ts';
+
+/** One for each cluster. It only grows. */
+export class Extent {
+  private lastId: NodeId = 0;
+  private lastIndex: LogIndex = 0;
+
+  /** Takes note of nodes that the host has named. */
+  addNodes({ voters, learners = [], outgoing = [] }: Nodes): void {
+    this.lastId = Math.max(this.lastId, ...voters, ...learners, ...outgoing);
+  }
+
+  /** Takes note of a log that reaches so far. */
+  addIndex(index: LogIndex = 0): void {
+    if (index > this.lastIndex) this.lastIndex = index;
+  }
+
+  /** Takes an answer of node `id`. Errors: throws an `AdapterFailure` that names the field. */
+  check(id: NodeId, output: AdapterOutput): void {
+    const { write, messages, messagesAfterWrite, status, statusAfterWrite, progress } = output;
+    if (write !== undefined) {
+      this.addIndex(write.snapshot?.index);
+      this.addIndex(write.entries?.at(-1)?.index);
+      this.checkMembers(id, 'write.snapshot', write.snapshot?.members);
+      this.checkMembers(id, 'write.taken', write.taken?.members);
+      for (const { members } of write.entries ?? [])
+        this.checkMembers(id, 'write.entries', members);
+    }
+    for (const { members } of output.committed ?? []) this.checkMembers(id, 'committed', members);
+    for (const { to } of messages ?? []) this.checkNode(id, 'messages.to', to);
+    for (const { to } of messagesAfterWrite ?? []) this.checkNode(id, 'messagesAfterWrite.to', to);
+    for (const peer of progress ?? []) this.checkNode(id, 'progress.id', peer.id);
+    if (status !== undefined) this.checkStatus(id, 'status', status);
+    if (statusAfterWrite !== undefined) this.checkStatus(id, 'statusAfterWrite', statusAfterWrite);
+    if (write?.vote !== undefined) this.checkNode(id, 'write.vote', write.vote);
+  }
+
+  /** A node may know of a commit before it writes the entries, so its own log is no bound. */
+  private checkStatus(id: NodeId, field: string, { vote, leader, commit }: Status): void {
+    if (vote > this.lastId) this.checkNode(id, `${field}.vote`, vote);
+    if (leader > this.lastId) this.checkNode(id, `${field}.leader`, leader);
+    if (commit <= this.lastIndex) return;
+    throw new AdapterFailure(
+      'unclear',
+      `\`${field}.commit\` of n${id} is ${commit}, but no node has written an entry after ${this.lastIndex}: report entries in \`write\` no later than the status that counts on them`,
+      // A library can cause this too, so a list of known findings needs a fact for it.
+      'it commits entries that no node has',
+    );
+  }
+
+  private checkMembers(id: NodeId, field: string, members: Members | undefined): void {
+    if (members === undefined) return;
+    for (const part of ['voters', 'outgoing', 'learners'] as const) {
+      for (const member of members[part] ?? [])
+        this.checkNode(id, `${field}.members.${part}`, member);
+    }
+  }
+
+  private checkNode(id: NodeId, field: string, named: NodeId): void {
+    if (named <= this.lastId) return;
+    throw new AdapterFailure(
+      'unclear',
+      `\`${field}\` of n${id} names node ${named}, but the last node of this cluster is ${this.lastId}: use the \`id\` of \`start\`, which begins at 0, and not its \`node\``,
+    );
+  }
+}
+
+interface Nodes {
+  readonly voters: readonly NodeId[];
+  readonly learners?: readonly NodeId[] | undefined;
+  readonly outgoing?: readonly NodeId[];
+}
