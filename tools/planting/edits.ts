@@ -20,7 +20,8 @@ export function editSources(bug: Bug, readSource: ReadSource): ReadonlyMap<strin
   const problems: string[] = [];
   const edited = new Map<string, string>();
   for (const file of new Set(bug.edits.map((edit) => edit.file))) {
-    const text = readSource(file);
+    // An edit has LF between its lines, whatever an editor has made of the source.
+    const text = readSource(file)?.replaceAll('\r\n', '\n');
     if (text === undefined) {
       problems.push(`there is no ${file}`);
       continue;

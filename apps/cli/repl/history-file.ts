@@ -52,7 +52,7 @@ export function openHistory(path: string): HistoryFile {
   if (typeof read === 'string') {
     return { lines: [], remarks: [`no history: ${path}: ${read}`], add: () => undefined };
   }
-  const written = read.text.split('\n');
+  const written = read.text.split(/\r?\n/);
   const sound = written.filter(isSound);
   const damaged = written.filter((line) => line !== '' && !isSound(line)).length;
   const lines = sound.slice(-LINES_MAX);
