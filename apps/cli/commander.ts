@@ -60,8 +60,9 @@ export async function runProgram(
 /** Makes reports name the command as it was started. Runs late, because `--help` must not wait for it. */
 export async function nameAsStarted({ folder, script }: Host): Promise<string | undefined> {
   if (script === undefined) return undefined;
-  const { commandIn } = await import('../system/started.ts');
-  const { nameCommand } = await import('../../sim/view/index.ts');
+  const { commandIn, shellOf } = await import('../system/started.ts');
+  const { nameCommand, quoteFor } = await import('../../sim/view/index.ts');
+  quoteFor(shellOf());
   const name = commandIn(folder, script);
   nameCommand(name);
   return name;

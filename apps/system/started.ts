@@ -2,7 +2,7 @@
 
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
-import { quoted } from '../../sim/view/index.ts';
+import { quoted, type Shell } from '../../sim/view/index.ts';
 
 const NAME = 'whitewater';
 
@@ -23,6 +23,11 @@ export function commandIn(folder: string, script: string, env = process.env): st
   const place = below.startsWith('..') || isAbsolute(below) ? start : below;
   const word = quoted(place.includes(sep) && !place.startsWith('-') ? place : `.${sep}${place}`);
   return start.endsWith('.js') ? `node ${word}` : word;
+}
+
+/** The kind of shell into which the user types. Git Bash and its like set `SHELL` or `MSYSTEM`. */
+export function shellOf(platform = process.platform, env = process.env): Shell {
+  return platform === 'win32' && (env.SHELL ?? env.MSYSTEM) === undefined ? 'windows' : 'sh';
 }
 
 /** The real path of the file in the first folder that has it. */

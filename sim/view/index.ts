@@ -15,7 +15,7 @@ export {
   stepsOf,
 } from './text/failure.ts';
 export { logsBeside, logText } from './text/library-lines.ts';
-export { commandName, nameCommand } from './text/command-name.ts';
+export { commandName, nameCommand, quoteFor, type Shell } from './text/command-name.ts';
 export {
   quoted,
   type Replay,

@@ -16,13 +16,14 @@ import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import type { Ended } from './surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
 
 /** A package with the command, built when first needed, and removed after the tests. */
 let home: string | undefined;
 
 function main(): string {
   home ??= build();
-  return join(home, 'path/whitewater');
+  return join(home, CAN_LINK ? 'path/whitewater' : 'bin/whitewater.js');
 }
 
 /** The command is on the PATH, so its reports call it `whitewater`. */
@@ -46,9 +47,9 @@ function build(): string {
     writeFileSync(join(folder, `dist/${form}.br`), archive);
   }
   for (const name of ['bin', 'scenarios']) cpSync(name, join(folder, name), { recursive: true });
-  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'dir');
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'path'));
-  symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));
+  if (CAN_LINK) symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));
   // Root can read everything, so some tests run the command as another user.
   chmodSync(folder, 0o755);
   return folder;

@@ -5,6 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { asNobody } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
 
 const GOOD =
   'test "one leader"\ncluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -36,20 +37,23 @@ describe('unreadable or misleading files', () => {
     expect(out).toContain('cannot read secret.raft: this user may not read it');
   });
 
-  test('`use` cannot leave the folder of the run through a path or a link', async () => {
-    const outside = folderWith({ 'secret.raft': 'define go\n  tick 1\nend\n' });
-    const folder = folderWith({
-      'up.raft': `use "../${basename(outside)}/secret.raft"\ncluster of 1\n`,
-      'link.raft': 'use "inner.raft"\ncluster of 1\n',
-    });
-    symlinkSync(join(outside, 'secret.raft'), join(folder, 'inner.raft'));
-    const up = await whitewater(folder, ['run', 'up.raft']);
-    expect(up.status).toBe(2);
-    expect(up.out).toContain('up.raft:1');
-    const link = await whitewater(folder, ['run', 'link.raft']);
-    expect(link.status).toBe(2);
-    expect(link.out).toContain('inner.raft is outside the folder of the run');
-  });
+  test.runIf(CAN_LINK)(
+    '`use` cannot leave the folder of the run through a path or a link',
+    async () => {
+      const outside = folderWith({ 'secret.raft': 'define go\n  tick 1\nend\n' });
+      const folder = folderWith({
+        'up.raft': `use "../${basename(outside)}/secret.raft"\ncluster of 1\n`,
+        'link.raft': 'use "inner.raft"\ncluster of 1\n',
+      });
+      symlinkSync(join(outside, 'secret.raft'), join(folder, 'inner.raft'));
+      const up = await whitewater(folder, ['run', 'up.raft']);
+      expect(up.status).toBe(2);
+      expect(up.out).toContain('up.raft:1');
+      const link = await whitewater(folder, ['run', 'link.raft']);
+      expect(link.status).toBe(2);
+      expect(link.out).toContain('inner.raft is outside the folder of the run');
+    },
+  );
 
   test.each(['', '.', './', 'lib/..'])(
     '`use "%s"` is refused, because it names a folder',

@@ -6,6 +6,7 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { commandIn } from '../../apps/system/started.ts';
 import { folderWith } from './surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
 
 const FILE = 'node_modules/whitewater/bin/whitewater.js';
 const LINKS = {
@@ -16,7 +17,7 @@ const LINKS = {
 };
 
 // In each row: the folder, the script, what npm has put on the PATH if it runs, and the answer.
-test.each([
+test.runIf(CAN_LINK).each([
   ['project', 'global/bin/whitewater', null, 'whitewater'],
   ['project', 'global/bin/whitewater', 'project', 'whitewater'],
   ['project', 'project/node_modules/.bin/whitewater', null, 'node_modules/.bin/whitewater'],

@@ -23,7 +23,7 @@ import { blocksOf } from '../../tools/docs/pages.ts';
 const copy = mkdtempSync(join(tmpdir(), 'whitewater-'));
 for (const folder of ['core', 'sim', 'dsl'])
   cpSync(folder, join(copy, folder), { recursive: true });
-symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
+symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction');
 afterAll(() => rmSync(copy, { recursive: true }));
 
 /** The block of the page that belongs to a file. */

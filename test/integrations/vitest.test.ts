@@ -11,6 +11,7 @@ import { raftFile, type FileSetup } from '../../integrations/vitest/runtime.ts';
 import { UseGraph } from '../../integrations/vitest/use-graph.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { folderWith } from '../cli/surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
 
 const FOLDER = '/project';
 const SETUP = { folder: FOLDER, seed: '1', limits: {} };
@@ -209,7 +210,7 @@ describe('a test that does not pass', () => {
 });
 
 describe('files', () => {
-  test('are called and reached as by the command', () => {
+  test.runIf(CAN_LINK)('are called and reached as by the command', () => {
     const folder = folderWith({ 'a/b.raft': 'x', 'c.raft': 'y', 'data.raft': '\0' });
     const outside = folderWith({ 'secret.raft': 'z' });
     expect(shownPath(join(folder, 'a/b.raft'), folder)).toBe('a/b.raft');

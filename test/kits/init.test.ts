@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -80,7 +81,7 @@ hint: name a new folder: whitewater init go whitewater-adapter-2\n`,
   expect(readFileSync(join(folder, 'go.mod'), 'utf8')).toBe('mine');
 });
 
-test('a link that leads nowhere is in the way, too', async () => {
+test.runIf(CAN_LINK)('a link that leads nowhere is in the way, too', async () => {
   const folder = folderWith({});
   symlinkSync('elsewhere', join(folder, 'main.go'));
   expect((await whitewater(folder, ['init', 'go', '.'])).status).toBe(2);

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type * as Lsp from 'vscode-languageserver';
 import { runProcess } from '../cli/built-command.ts';
 import { at, editorFor, marked } from './editor.ts';
+import { CAN_LINK } from '../platform.ts';
 
 const { client, folder, open, save } = editorFor();
 
@@ -84,22 +85,21 @@ describe('an endless test', () => {
 
 describe('`use` reads nothing outside the workspace', () => {
   save('../private.raft', 'confidential\n');
-  symlinkSync(join(folder, '../private.raft'), join(folder, 'link.raft'));
+  if (CAN_LINK) symlinkSync(join(folder, '../private.raft'), join(folder, 'link.raft'));
 
-  test.each(['../private.raft', join(folder, '../private.raft'), 'link.raft'])(
-    '%s',
-    async (path) => {
-      // Not even if the editor has it open.
-      await client.write('../private.raft', 'confidential\n');
-      await client.write('link.raft', 'confidential\n');
-      const { file, diagnostics } = await open(`use ${JSON.stringify(path)}; cluster of 3`);
-      expect(diagnostics).toMatchObject([
-        { message: expect.stringContaining('outside') as string },
-      ]);
-      expect(JSON.stringify(diagnostics)).not.toContain('confidential');
-      expect(await client.ask('definition', file, at(1, 6))).toBeNull();
-    },
-  );
+  test.each([
+    '../private.raft',
+    join(folder, '../private.raft'),
+    ...(CAN_LINK ? ['link.raft'] : []),
+  ])('%s', async (path) => {
+    // Not even if the editor has it open.
+    await client.write('../private.raft', 'confidential\n');
+    await client.write('link.raft', 'confidential\n');
+    const { file, diagnostics } = await open(`use ${JSON.stringify(path)}; cluster of 3`);
+    expect(diagnostics).toMatchObject([{ message: expect.stringContaining('outside') as string }]);
+    expect(JSON.stringify(diagnostics)).not.toContain('confidential');
+    expect(await client.ask('definition', file, at(1, 6))).toBeNull();
+  });
 });
 
 test('edits faster than runs get only results of their own text', async () => {

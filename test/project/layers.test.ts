@@ -92,7 +92,7 @@ function writeProject(files: Record<string, string>): string {
   folders.push(folder);
   for (const name of ['.dependency-cruiser.cjs', 'package.json', 'tsconfig.json'])
     cpSync(join(root, name), join(folder, name));
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
   for (const [file, code] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), `${code}\n`);

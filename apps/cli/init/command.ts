@@ -8,7 +8,7 @@ import { commandIn } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
-import { ALIASES, LANGUAGES } from './languages.ts';
+import { ALIASES, languageOn, LANGUAGES } from './languages.ts';
 import { checksOf, FIRST_TEST, firstFiles, projectFiles } from './project.ts';
 import { checkTool } from './toolchain.ts';
 import { writeProject } from './write.ts';
@@ -49,9 +49,9 @@ export function initCommand(
   host: Host,
 ): ExitStatus {
   const name = nameOf(typed);
-  const language = LANGUAGES[name];
+  const language = languageOn(process.platform, LANGUAGES[name]);
   const path = resolve(host.folder, folder);
-  const files = projectFiles(language);
+  const files = projectFiles(LANGUAGES[name]);
   const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 

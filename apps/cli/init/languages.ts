@@ -122,6 +122,27 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
 };
 
+/** Windows starts only programs that end in `.exe`, and its Python has no `python3`. */
+export function languageOn(platform: NodeJS.Platform, language: Language): Language {
+  if (platform !== 'win32') return language;
+  const fitted = (command: string): string =>
+    command.replace(/\bbin\/\w+/, '$&.exe').replace(/^python3\b/, 'python');
+  const programOn = ({ build, adapter, ...rest }: Program): Program => ({
+    ...rest,
+    ...(build !== undefined && { build: fitted(build) }),
+    adapter: fitted(adapter),
+  });
+  const [first, ...others] = language.programs;
+  return {
+    ...language,
+    tools: language.tools.map((tool) => {
+      const [program, ...words] = tool.command;
+      return { ...tool, command: [fitted(program), ...words] };
+    }),
+    programs: [programOn(first), ...others.map(programOn)],
+  };
+}
+
 /** Other names that people will try. */
 export const ALIASES: Readonly<Record<string, string>> = {
   golang: 'go',

@@ -1,10 +1,10 @@
 // The files of a new project.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import { packageRoot, packageVersion } from '../../system/version.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import type { Language, Program } from './languages.ts';
+import { type Language, languageOn, type Program } from './languages.ts';
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
 const LEFT_OUT =
@@ -13,8 +13,8 @@ const LEFT_OUT =
 export const FIRST_TEST = 'scenarios/first.raft';
 const WORKFLOW = '.github/workflows/whitewater.yml';
 
-/** The text of each file, by its path in the project. */
-export function projectFiles(language: Language): Map<string, string> {
+/** The text of each file, by its path in the project. The workflow is for Linux on every platform. */
+export function projectFiles(language: Language, platform = process.platform): Map<string, string> {
   const adapters = join(packageRoot(), 'adapters');
   const ignored = [...language.ignored, 'whitewater-out/', 'whitewater-pages/'];
   return new Map([
@@ -22,7 +22,7 @@ export function projectFiles(language: Language): Map<string, string> {
     ['.gitignore', `${ignored.join('\n')}\n`],
     [WORKFLOW, workflow(language)],
     ...firstFiles(),
-    ['WHITEWATER.md', guide(language)],
+    ['WHITEWATER.md', guide(languageOn(platform, language))],
   ]);
 }
 
@@ -46,7 +46,7 @@ function copies(root: string, folder: string): [path: string, text: string][] {
 function withoutLinksOutside(page: string, root: string, folder: string): string {
   return page.replace(/\[([^\]]+)\]\((\.\.[^)]*)\)/g, (link, text: string, target: string) => {
     if (!posix.join(folder, target).startsWith('..')) return link;
-    const place = posix.join('adapters', posix.basename(root), folder, target);
+    const place = posix.join('adapters', basename(root), folder, target);
     return place.startsWith(text)
       ? `Whitewater's \`${place}\``
       : `${text} (Whitewater's \`${place}\`)`;

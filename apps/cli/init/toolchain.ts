@@ -1,6 +1,7 @@
 // Whether the tools of a language are installed.
 
 import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import type { Tool } from './languages.ts';
 
@@ -15,7 +16,7 @@ export interface ToolResult {
 export function checkTool({ name, command, needed, from }: Tool): ToolResult {
   const [program, ...words] = command;
   // Not in the user's folder, where a project's files can make a tool download another version.
-  const { stdout, stderr, status, error } = spawnSync(program, words, {
+  const { stdout, stderr, status, error } = runner()(program, words, {
     cwd: tmpdir(),
     encoding: 'utf8',
     timeout: 60_000,
@@ -31,4 +32,11 @@ export function checkTool({ name, command, needed, from }: Tool): ToolResult {
     : `\`${command.join(' ')}\` ${found === null ? 'does not tell its version' : `says ${found}`}`;
   const problem = `the project needs ${name} ${needed} or newer, but ${but}; get it from ${from}`;
   return { ...result, problem };
+}
+
+/** On Windows, Node finds and starts only .exe files, but npm and Maven are npm.cmd and mvn.cmd. */
+function runner(): typeof spawnSync {
+  if (process.platform !== 'win32') return spawnSync;
+  const require = createRequire(import.meta.url);
+  return (require('cross-spawn') as { readonly sync: typeof spawnSync }).sync;
 }

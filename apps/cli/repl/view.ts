@@ -1,7 +1,7 @@
 // `view`: opens what was typed in the browser.
 
 import { mkdirSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { parseFile } from '../../../dsl/index.ts';
 import { portFor } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
@@ -14,7 +14,7 @@ export async function viewScenario(
   scenario: string,
   { session, host, tested, opensBrowser = false }: PromptTools,
 ): Promise<void> {
-  const shown = join(PAGES_FOLDER, 'prompt.raft');
+  const shown = `${PAGES_FOLDER}/prompt.raft`;
   const path = resolve(host.folder, shown);
   const back = relative(dirname(path), resolve(host.folder, dirname(session.settings.name)));
   const text = scenario.replace(/^\s*use\s+"/gim, (use) => `${use}${back.replaceAll('\\', '/')}/`);

@@ -1,5 +1,5 @@
 // `--adapter`: the program that runs another Raft implementation. Only the command line and the API
-// can name one, and it never passes through a shell.
+// can name one. No shell interprets it: Windows needs cmd.exe for a script, but gets every word escaped.
 
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';

@@ -5,8 +5,9 @@
 // short intervals, because the simulator blocks while it waits and could not measure time otherwise.
 // A last line says how the adapter ended. Both end in a NUL, which no line of JSON has.
 
-import { spawn } from 'node:child_process';
+import * as processes from 'node:child_process';
 import { appendFileSync, write, writeSync } from 'node:fs';
+import { join } from 'node:path';
 import { setInterval, setTimeout } from 'node:timers';
 import { linux, SameCore } from './same-core.js';
 
@@ -21,6 +22,10 @@ const KEPT = 200_000;
 const LOUD = 2 ** 21;
 const LOGGED_MAX = 2 ** 30;
 
+const isWindows = process.platform === 'win32';
+// There, Node finds and starts only .exe files, and no scripts such as npx.cmd.
+const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
+
 const [interval, log, thread, program, ...parameters] = process.argv.slice(2);
 let said = '';
 let written = 0;
@@ -34,9 +39,8 @@ for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => setTimeout(e
 // Standard input is open for as long as the simulator runs.
 process.stdin.on('close', endAll).resume();
 
-// Windows has no groups of processes, but ends those that are not detached with this one.
-const hasGroup = process.platform !== 'win32';
-const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: hasGroup });
+// Windows has no groups of processes.
+const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows });
 adapter.stderr.setEncoding('utf8').on('data', keep);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);
@@ -80,10 +84,19 @@ function keep(text) {
 
 function endAll() {
   try {
-    process.kill(hasGroup ? -adapter.pid : adapter.pid, 'SIGKILL');
+    if (isWindows) endTree();
+    process.kill(isWindows ? adapter.pid : -adapter.pid, 'SIGKILL');
   } catch {
     // It did not start, or none of its processes is left.
   }
+}
+
+/** A script runs below cmd.exe, which would end alone. */
+function endTree() {
+  if (adapter.pid === undefined || adapter.exitCode !== null || adapter.signalCode !== null) return;
+  // By its full path, because Windows looks in the current folder first.
+  const taskkill = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
+  processes.spawnSync(taskkill, ['/pid', String(adapter.pid), '/t', '/f'], { stdio: 'ignore' });
 }
 
 /** @param {object} how */

@@ -46,7 +46,12 @@ export function portFor(file: { readonly path: string }, folder: string): Guarde
 
 /** A path as reports write it: relative to the folder if it is in it, with `/` between its parts. */
 export function shownPath(path: string, folder: string): string {
-  return (isInside(folder, path) ? relative(folder, path) : path).split(sep).join('/');
+  return withSlashes(isInside(folder, path) ? relative(folder, path) : path);
+}
+
+/** A path of this system as the language needs it, which finds the folder of a file by its slashes. */
+export function withSlashes(path: string, separator = sep): string {
+  return path.replaceAll(separator, '/');
 }
 
 function realPath(path: string): string | undefined {

@@ -1,13 +1,13 @@
 // The scenarios of a list of known findings: where they are, and what they show today.
 
 import { createHash } from 'node:crypto';
-import { dirname, isAbsolute, join, parse, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { portFor, shownPath } from '../files/port.ts';
+import { portFor, shownPath, withSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import { breathe } from '../host.ts';
@@ -39,7 +39,7 @@ export class Scenarios {
     const path = resolve(this.folder, file);
     const inside = shownPath(path, this.shipped);
     const scenario = isAbsolute(inside)
-      ? relative(dirname(this.list), path).split(sep).join('/')
+      ? withSlashes(relative(dirname(this.list), path))
       : `${SHIPPED}${inside}`;
     return {
       scenario,
@@ -87,7 +87,7 @@ export class Scenarios {
     const read = readText(path, shown);
     if (!read.ok) return read.problem;
     const root = one.scenario.startsWith(SHIPPED) ? this.shipped : this.folder;
-    const { tests, diagnostics } = parseFile(path, read.text, portFor({ path }, root));
+    const { tests, diagnostics } = parseFile(withSlashes(path), read.text, portFor({ path }, root));
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     if (mistake !== undefined) return `line ${mistake.span.line}: ${mistake.message}`;
     // A test without a name is called after its line, which a new comment moves.

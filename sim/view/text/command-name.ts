@@ -3,6 +3,10 @@
 // depends on it.
 
 let name = 'whitewater';
+let shell: Shell = 'sh';
+
+/** `windows` stands for both cmd.exe and PowerShell. */
+export type Shell = 'sh' | 'windows';
 
 /** The first words of each command that a text suggests. */
 export function commandName(): string {
@@ -12,4 +16,13 @@ export function commandName(): string {
 /** `typed` is quoted for a shell. */
 export function nameCommand(typed: string): void {
   name = typed;
+}
+
+/** The shell for which suggested commands are quoted. */
+export function commandShell(): Shell {
+  return shell;
+}
+
+export function quoteFor(chosen: Shell): void {
+  shell = chosen;
 }

@@ -1,7 +1,7 @@
 // The commands that repeat a test.
 
 import { type EditionName, type Implementation, nameOf } from '../../index.ts';
-import { commandName } from './command-name.ts';
+import { commandName, commandShell } from './command-name.ts';
 import { PLAIN } from './style.ts';
 
 /** The name of standard input in messages. */
@@ -167,10 +167,19 @@ function pathOf(file: string): string {
  * shell. Only bash and zsh take a word with control characters, which would break the line.
  */
 export function quoted(word: string): string {
+  if (commandShell() === 'windows') return quotedForWindows(word);
   if (/^[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
   if (/\p{Cc}/u.test(word)) return `$'${word.replace(/[\\'\p{Cc}]/gu, escaped)}'`;
   if (!/["$`\\!]/.test(word)) return `"${word}"`;
   return `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+/** Both shells read `""` as a quote. No form keeps both `%NAME%` from cmd.exe and `$NAME` from PowerShell. */
+function quotedForWindows(word: string): string {
+  if (/^[\w./\\:=+-]+$/.test(word)) return word;
+  const visible = word.replace(/\p{Cc}/gu, escaped);
+  // A program halves the backslashes before a quote.
+  return `"${visible.replace(/(?<!\\)\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
 }
 
 function escaped(character: string): string {

@@ -7,6 +7,7 @@ import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ticketOf } from '../../../fuzz/index.ts';
 import { packageVersion } from '../../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from '../surroundings.ts';
+import { CAN_LINK } from '../../platform.ts';
 
 const TICKET = ticketOf(packageVersion(), { seed: '1.7', profile: 'clients', overrides: {} });
 const FAILS = 'cluster of 3\ntick 5\ncheck 0.term is 77\n';
@@ -16,7 +17,7 @@ async function typed(host: CapturedHost, ...words: string[]): Promise<number> {
 }
 
 describe('a file that must not be replaced is refused before the run', () => {
-  test.each([
+  test.runIf(CAN_LINK).each([
     ['', '--save needs the name of a file'],
     ['mine.raft', 'mine.raft is there already, and does not begin as what this command writes'],
     ['link.raft', 'cannot write link.raft: it is a symbolic link'],

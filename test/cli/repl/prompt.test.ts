@@ -18,6 +18,7 @@ import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { PLAIN, stepLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
+import { IS_WINDOWS } from '../../platform.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];
 const engine = await loadModules();
@@ -465,10 +466,12 @@ describe('the history', () => {
     expect(isFolder.add('tick')).toBeUndefined();
     const below = openHistory(join(folder, 'file', 'history'));
     expect(below.remarks).toEqual([expect.stringContaining('a part of the path is not a folder')]);
-    // This pipe has no writer, so a blocking open would never return.
-    const pipe = join(folder, 'pipe');
-    execFileSync('mkfifo', [pipe]);
-    expect(openHistory(pipe).remarks).toEqual([`no history: ${pipe}: it is not a regular file`]);
+    if (!IS_WINDOWS) {
+      // This pipe has no writer, so a blocking open would never return.
+      const pipe = join(folder, 'pipe');
+      execFileSync('mkfifo', [pipe]);
+      expect(openHistory(pipe).remarks).toEqual([`no history: ${pipe}: it is not a regular file`]);
+    }
     // An empty HOME must not be taken for the current folder.
     expect(historyPath({ HOME: '' })).toBeNull();
   });

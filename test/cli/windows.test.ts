@@ -1,0 +1,93 @@
+// What differs on Windows, as far as another system can show it.
+
+import { chmodSync } from 'node:fs';
+import { join, win32 } from 'node:path';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { languageOn, LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { projectFiles } from '../../apps/cli/init/project.ts';
+import { checkTool } from '../../apps/cli/init/toolchain.ts';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { withSlashes } from '../../apps/system/files/port.ts';
+import { shellOf } from '../../apps/system/started.ts';
+import { parseFile } from '../../dsl/index.ts';
+import { quoted, quoteFor } from '../../sim/view/index.ts';
+import { IS_WINDOWS } from '../platform.ts';
+import { folderWith } from './surroundings.ts';
+
+afterEach(() => {
+  quoteFor('sh');
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+test.each([
+  [String.raw`bin\adapter.exe`, String.raw`bin\adapter.exe`],
+  [String.raw`C:\My Tests\a.raft`, String.raw`"C:\My Tests\a.raft"`],
+  ['C:\\My Tests\\', String.raw`"C:\My Tests\\"`],
+  ['node "my adapter.js"', '"node ""my adapter.js"""'],
+  [String.raw`a\"b`, String.raw`"a\\""b"`],
+  ["it's late!", `"it's late!"`],
+  ['a,b', '"a,b"'],
+  ['', '""'],
+  ['a\nb', String.raw`"a\x0ab"`],
+])('%j is typed as %s', (word, typed) => {
+  quoteFor('windows');
+  expect(quoted(word)).toBe(typed);
+});
+
+test('Git Bash gets the quotes of sh', () => {
+  const shells = [shellOf('win32', {}), shellOf('win32', { MSYSTEM: 'x' }), shellOf('linux', {})];
+  expect(shells).toEqual(['windows', 'sh', 'sh']);
+});
+
+test.each([String.raw`C:\work\known`, String.raw`\\server\share\known`])(
+  '`use` finds a file beside a scenario in %s',
+  (folder) => {
+    const read = vi.fn((_path: string) => 'define go\n  tick\nend\n');
+    const name = withSlashes(win32.join(folder, 'a.raft'), win32.sep);
+    expect(parseFile(name, 'use "lib.raft"\ncluster of 1\ngo\n', { read }).diagnostics).toEqual([]);
+    expect(win32.resolve('D:\\else', read.mock.calls[0][0])).toBe(win32.join(folder, 'lib.raft'));
+  },
+);
+
+test('`init` names the programs of Windows, but not in the workflow', () => {
+  expect(languageOn('win32', LANGUAGES.go).programs).toMatchObject([
+    { build: 'go build -o bin/adapter.exe', adapter: 'bin/adapter.exe' },
+    { build: 'go run ./goroutines/simgo build -o bin/lab.exe ./lab', adapter: 'bin/lab.exe' },
+  ]);
+  const { tools, programs } = languageOn('win32', LANGUAGES.python);
+  expect([tools[0].command[0], programs[0].adapter]).toEqual(['python', 'python raft.py']);
+  const [there, here] = (['win32', 'linux'] as const).map((os) => projectFiles(LANGUAGES.go, os));
+  expect([...here.keys()].filter((path) => there.get(path) !== here.get(path))).toEqual([
+    'WHITEWATER.md',
+  ]);
+});
+
+describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {
+  function pretend(script: string): string {
+    const folder = folderWith({
+      cmd: `#!/bin/sh\n${script}\n`,
+      'npm.CMD': '',
+      'windows.cjs': "Object.defineProperty(process, 'platform', { value: 'win32' });",
+    });
+    chmodSync(join(folder, 'cmd'), 0o755);
+    vi.stubEnv('comspec', join(folder, 'cmd'));
+    vi.stubEnv('PATH', folder);
+    return folder;
+  }
+
+  test('`init` finds npm.cmd, and notices a tool that is missing', () => {
+    pretend(`case "$4" in '"npm '*) echo 10.9.0;; *) exit 1;; esac`);
+    vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+    const tools = [LANGUAGES.typescript.tools[0], LANGUAGES.java.tools[1]];
+    expect(tools.map((tool) => checkTool(tool).found)).toEqual(['10.9.0', null]);
+  });
+
+  test('an adapter can be a script, whose words stay words', () => {
+    const folder = pretend(`printf '%s ' "$@" >&2; while read -r line; do echo '{}'; done`);
+    vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(folder, 'windows.cjs'))}`);
+    const adapter = new AdapterProcess(['npm', 'a & b'], 1e9);
+    expect(adapter.call({ call: 'written', node: 1 })).toEqual({});
+    expect(adapter.end()).toBe('/d /s /c "npm ^"a^ ^&^ b^""');
+  });
+});
