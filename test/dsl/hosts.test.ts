@@ -224,7 +224,7 @@ test('a random run goes on after a `configure` that is refused', () => {
 });
 
 describe('a change that must be refused', () => {
-  const members = { voters: [0, 1, 2], learners: [3] };
+  const members = { voters: [0, 1], learners: [2] };
   const changing =
     (edit: (call: Call<'change'>) => Call): Twist =>
     (call, answer) =>
