@@ -24,8 +24,11 @@ export interface Edition {
   readonly campaignsBreakLeases: boolean;
   /** A test fails if a lease keeps the built-in Raft from forgetting its leader. Otherwise it gets a note. */
   readonly failsOnKeptLeader: boolean;
-  /** If a leader behind version 1 of the protocol rejects a read during a write, the client is redirected. */
-  readonly redirectsReadsDuringWrites: boolean;
+  /**
+   * Behind version 1 of the protocol, a node that ignores a candidate has rejected it, and a leader
+   * that rejects a read during a write redirects the client.
+   */
+  readonly guessesRejections: boolean;
   /** Sequences of random faults use `elect` if an implementation cannot be told to campaign. */
   readonly electsWithoutCampaigns: boolean;
   /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
@@ -54,7 +57,7 @@ const EDITION_0_5: Edition = {
   stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
   failsOnKeptLeader: false,
-  redirectsReadsDuringWrites: true,
+  guessesRejections: true,
   electsWithoutCampaigns: false,
   stopsEndlessExchanges: false,
   variesHosts: false,
@@ -72,7 +75,7 @@ const EDITION_0_6: Edition = {
   stopsRemovedLeadersAtOnce: true,
   campaignsBreakLeases: false,
   failsOnKeptLeader: true,
-  redirectsReadsDuringWrites: false,
+  guessesRejections: false,
   electsWithoutCampaigns: true,
   stopsEndlessExchanges: true,
   variesHosts: true,

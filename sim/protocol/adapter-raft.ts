@@ -202,7 +202,7 @@ export class AdapterRaft implements Raft {
     remote.endRead(request);
     // During a write, the status may be held back, so the node may have stepped down unseen.
     const isWriting = mirror.writesAsked > mirror.writesDurable;
-    if (node.role.kind !== 'leader' || (isWriting && mirror.redirectsReadsDuringWrites))
+    if (node.role.kind !== 'leader' || (isWriting && mirror.guessesRejections))
       return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may refuse reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });

@@ -76,8 +76,7 @@ export function startNode(
     },
   );
   node.mirror.appliedAtStart = applied;
-  node.mirror.redirectsReadsDuringWrites =
-    isFirstVersion && boot.edition?.redirectsReadsDuringWrites === true;
+  node.mirror.guessesRejections = isFirstVersion && boot.edition?.guessesRejections === true;
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration);
   // Entries are handed out later, but their members count from the start.

@@ -83,3 +83,23 @@ expect error ${error}: client 1 reads x from 0 without redirects
     expect(runTest(parseFile('a.raft', text).tests[0], { raft }).verdict).toBe('passed');
   },
 );
+
+test.each([
+  ['0.5', 1, 'passed'],
+  ['0.6', 1, 'failed'],
+  ['0.5', 2, 'failed'],
+])(
+  'edition %s, version %i: a test that takes silence for a rejection has %s',
+  (edition, protocol, verdict) => {
+    const create = () => {
+      const usual = createAdapter() as (call: Call) => object;
+      return (call: Call): unknown => {
+        if (call.call === 'hello') return { ...usual(call), protocol };
+        return call.call === 'step' ? {} : usual(call);
+      };
+    };
+    const text = `edition ${edition}\nno convergence\ncluster of 3\ncampaign 0\nsettle\ncheck event vote-refused on 1\n`;
+    const raft = new Adapter(() => connectionTo(create));
+    expect(runTest(parseFile('a.raft', text).tests[0], { raft }).verdict).toBe(verdict);
+  },
+);

@@ -46,8 +46,8 @@ export class Mirror {
   notices: readonly Notice[] = [];
   unheardTicks = 0;
   wantsSnapshot = false;
-  /** See `Edition.redirectsReadsDuringWrites`. */
-  redirectsReadsDuringWrites = false;
+  /** See `Edition.guessesRejections`. */
+  guessesRejections = false;
   /** How far its durable state machine had come when it started. */
   appliedAtStart: LogIndex = 0;
   /** Whether it was told of a storage error, and whether it has given up because of one. */

@@ -1,5 +1,5 @@
 // Which request a response belongs to, and what it refuses. Silence refuses nothing, because a node
-// with blocking storage responds only after its write.
+// with blocking storage responds only after its write. `Edition.guessesRejections` is the exception.
 
 import {
   type Message,
@@ -28,8 +28,10 @@ export function noteResponses(node: MirroredNode, out: Output, taken?: Message):
   open = noteResponsesIn(out.messagesAfterWrite, node, out, open);
   open = noteResponsesIn(out.messages, node, out, open);
   const { mirror } = node;
-  if (open !== undefined)
-    mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
+  if (open === undefined) return;
+  mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
+  if (mirror.guessesRejections && mirror.writesAsked === mirror.writesDurable)
+    noteRefusal(node, open, undefined, out);
 }
 
 /** Returns the request `taken` if it still has no response. */
@@ -73,14 +75,19 @@ function termOf(message: Message): number {
   return 'term' in message ? message.term : 0;
 }
 
-function noteRefusal(node: Node, request: Message, response: Message, out: Output): void {
+function noteRefusal(
+  node: Node,
+  request: Message,
+  response: Message | undefined,
+  out: Output,
+): void {
   if (request.kind === 'append-request') {
-    if (response.kind !== 'append-response' || response.success) return;
+    if (response?.kind !== 'append-response' || response.success) return;
     const { from: leader, term } = request;
     const reason = term < response.term ? 'stale-term' : 'log-mismatch';
     out.events.push({ kind: 'append-refused', leader, reason, index: response.rejectedIndex });
   } else if (request.kind === 'vote-request' || request.kind === 'pre-vote-request') {
-    if ('granted' in response && response.granted) return;
+    if (response !== undefined && 'granted' in response && response.granted) return;
     const { from: candidate, term, lastLogIndex, lastLogTerm } = request;
     out.events.push({
       kind: 'vote-refused',
