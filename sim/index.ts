@@ -5,7 +5,7 @@
 
 export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
-export { SafetyChecker } from './safety/checker.ts';
+export { SafetyChecker } from './checks/facts/checker.ts';
 export {
   crashFacts,
   type Finding,
@@ -18,7 +18,7 @@ export {
 } from './common/finding.ts';
 export type { Subjects, Violation } from './common/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
-export { checkClientHistory } from './clients/client-history.ts';
+export { checkClientHistory } from './checks/facts/client-history.ts';
 export { clientOf, retryLast, submit } from './clients/simulated-clients.ts';
 export {
   type Command,
@@ -200,5 +200,5 @@ export {
   NEWEST_EDITION,
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
-export { rpcTicksOf } from './server/pace.ts';
+export { rpcTicksOf } from './checks/design.ts';
 export { reportEndlessExchange } from './bounds.ts';

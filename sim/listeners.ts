@@ -1,22 +1,22 @@
 // Everything that listens to a world.
 
-import { ClientHistory } from './clients/client-history.ts';
-import { StaleReads } from './clients/stale-reads.ts';
+import { ClientHistory } from './checks/facts/client-history.ts';
+import { StaleReads } from './checks/facts/stale-reads.ts';
 import { CoverageWatch } from './coverage/watch.ts';
-import { Evidence } from './evidence.ts';
+import { Evidence } from './checks/facts/evidence.ts';
 import type { Listener } from './listener.ts';
-import { CommitWatch } from './liveness/commit-watch.ts';
-import { LeadershipWatch } from './liveness/leadership-watch.ts';
+import { CommitWatch } from './checks/facts/commit-stalls.ts';
+import { LeadershipWatch } from './checks/facts/leaderships.ts';
 import { PromotionWatch } from './liveness/promotion-watch.ts';
-import { RequestWatch } from './liveness/request-watch.ts';
+import { RequestWatch } from './checks/facts/requests.ts';
 import { CatchUpWatch } from './safety/catch-up-watch.ts';
-import { SafetyChecker } from './safety/checker.ts';
-import { DisruptionWatch } from './safety/disruption.ts';
-import { LeaseWatch } from './safety/lease-assumptions.ts';
-import { ReadWatch } from './safety/read-watch.ts';
-import { ReceiverWatch } from './safety/receiver-watch.ts';
+import { SafetyChecker } from './checks/facts/checker.ts';
+import { DisruptionWatch } from './checks/facts/contacts.ts';
+import { LeaseWatch } from './checks/facts/leases.ts';
+import { ReadWatch } from './checks/facts/reads.ts';
+import { ReceiverWatch } from './checks/facts/receivers.ts';
 import { RefusalWatch } from './safety/refusal-watch.ts';
-import { SnapshotWatch } from './safety/snapshot-watch.ts';
+import { SnapshotWatch } from './checks/facts/snapshots.ts';
 import type { WorldSetup } from './setup.ts';
 import { Tracer } from './trace/tracer.ts';
 import type { World } from './world.ts';

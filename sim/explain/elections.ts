@@ -3,7 +3,7 @@
 import { majorityOf, NOBODY, type NodeId } from '../../core/index.ts';
 import { mayVote } from '../common/majority.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
-import type { Campaign } from '../evidence.ts';
+import type { Campaign } from '../checks/facts/evidence.ts';
 import { isRunning, type VoteRefused } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';

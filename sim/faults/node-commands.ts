@@ -13,7 +13,7 @@ import {
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
 import { derivedOptions, unfollowed, Unsupported } from '../common/implementation.ts';
-import { waitsForDisk } from '../server/pace.ts';
+import { waitsForDisk } from '../checks/design.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';

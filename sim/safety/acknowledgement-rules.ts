@@ -7,7 +7,7 @@ import { endpointName, endpointNames, positionName } from '../common/endpoint.ts
 import { mayVote, quorumOf } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 
 /** An entry that a leader commits, which is on enough disks. */
 export interface Commit {

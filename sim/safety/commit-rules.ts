@@ -7,9 +7,9 @@ import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
 import { checkKept } from './acknowledgement-rules.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 import { checkDurability } from './quorum-rules.ts';
-import { chainAfter } from './seen-entries.ts';
+import { chainAfter } from '../checks/facts/seen-entries.ts';
 
 /**
  * Committed entries may be replaced only by equal ones. That holds for entries that the node knew

@@ -10,9 +10,9 @@ import type { Server } from '../server/server.ts';
 import { entryText } from '../common/describe-entry.ts';
 import { checkMatch } from './acknowledgement-rules.ts';
 import { checkRemoval } from './commit-rules.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 import { checkConfiguration } from './member-rules.ts';
-import { chainAfter } from './seen-entries.ts';
+import { chainAfter } from '../checks/facts/seen-entries.ts';
 
 /** A log changed from `changedFrom` on. */
 export function checkLogChange(

@@ -16,7 +16,7 @@ import {
 } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 import { blockedCommit } from './quorum-rules.ts';
 
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */

@@ -5,7 +5,7 @@ import type { AppendResponse, LogIndex, Message, NodeId, Term } from '../../core
 import { endpointName } from '../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 import { standsFor, voteText } from './vote-rules.ts';
 
 type TermMessage = Extract<Message, { term: Term }>;

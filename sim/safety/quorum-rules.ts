@@ -14,7 +14,7 @@ import { hasMajority, isJoint, isSoleVoter, mayVote, quorumOf } from '../common/
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import { checkCounted } from './acknowledgement-rules.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 import { checkVote } from './vote-rules.ts';
 
 type Counts = (id: NodeId) => boolean;

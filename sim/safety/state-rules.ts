@@ -8,7 +8,7 @@ import { haveSameMembers } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import { entryText } from '../common/describe-entry.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 
 /** A snapshot covers only committed entries, and its state and members are those at its end. */
 export function checkSnapshot(

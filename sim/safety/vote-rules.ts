@@ -7,7 +7,7 @@ import { isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
-import type { History } from './history.ts';
+import type { History } from '../checks/facts/ledger.ts';
 
 /** A term and the vote in it, in memory or on a disk. */
 type Vote = Pick<Before, 'term' | 'votedFor'>;

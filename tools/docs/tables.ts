@@ -33,7 +33,7 @@ const CHECKS = [
   ...['sim/safety', 'sim/liveness'].flatMap((folder) =>
     readdirSync(folder).map((name) => `${folder}/${name}`),
   ),
-  'sim/clients/client-history.ts',
+  'sim/checks/facts/client-history.ts',
   'sim/clients/split-brain.ts',
   'sim/guard.ts',
   'dsl/run/test-run.ts',

@@ -3,26 +3,26 @@
 // wait for other nodes for as long as faults last, so its time starts when it needs nothing more
 // from them. Source: thesis sections 6.2 and 6.4.
 
-import { type Ask, isDone } from '../../core/client/index.ts';
-import { NO_REQUEST, type RequestId, type Term } from '../../core/index.ts';
-import type { NodeView } from '../common/node-view.ts';
+import { type Ask, isDone } from '../../../core/client/index.ts';
+import { NO_REQUEST, type RequestId, type Term } from '../../../core/index.ts';
+import type { NodeView } from '../../common/node-view.ts';
 import {
   clientEndpoint,
   type Endpoint,
   endpointName,
   isClient,
   requestName,
-} from '../common/endpoint.ts';
-import { checkGap } from '../common/gaps.ts';
-import { NEVER } from '../common/latency.ts';
-import { hasMajority } from '../common/majority.ts';
-import { isSameRequest, type Packet } from '../common/packet.ts';
-import { UNPLACED } from '../common/raft.ts';
-import type { Listener, PeerResponse, Request } from '../listener.ts';
-import type { PendingRead, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+} from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { NEVER } from '../../common/latency.ts';
+import { hasMajority } from '../../common/majority.ts';
+import { isSameRequest, type Packet } from '../../common/packet.ts';
+import { UNPLACED } from '../../common/raft.ts';
+import type { Listener, PeerResponse, Request } from '../../listener.ts';
+import type { PendingRead, Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 import { clearTicks, INTERVAL } from './clear-link.ts';
-import { waitsForDisk } from '../server/pace.ts';
+import { waitsForDisk } from '../design.ts';
 import {
   endOfClearLinks,
   leads,

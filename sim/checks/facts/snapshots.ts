@@ -1,13 +1,13 @@
 // Checks "snapshot integrity" and "bounded log": snapshots keep their content, and they replace the
 // start of the log. Source: paper section 7, thesis section 5.1.
 
-import type { LogBase, LogIndex, Snapshot } from '../../core/index.ts';
-import { endpointName } from '../common/endpoint.ts';
-import { foldText } from '../common/hash.ts';
-import type { NodeView } from '../common/node-view.ts';
-import type { Listener } from '../listener.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { LogBase, LogIndex, Snapshot } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import { foldText } from '../../common/hash.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Listener } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 
 /** The state that a node took a snapshot of. The hash is ours, because checksums are under test. */
 interface Taken {

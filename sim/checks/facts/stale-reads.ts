@@ -7,14 +7,14 @@ import {
   type NodeId,
   type Term,
   type TimeoutNow,
-} from '../../core/index.ts';
-import { requestName } from '../common/endpoint.ts';
-import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
-import type { NodeView } from '../common/node-view.ts';
-import type { Packet } from '../common/packet.ts';
-import type { Listener, Request } from '../listener.ts';
-import type { PendingRead, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+} from '../../../core/index.ts';
+import { requestName } from '../../common/endpoint.ts';
+import { hasMajority, isSoleVoter, mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Listener, Request } from '../../listener.ts';
+import type { PendingRead, Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 
 /** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
 interface Arrival {

@@ -1,12 +1,12 @@
 // What messages show about nodes: the ballots of campaigns, and what peers have acknowledged. That is
 // known for every implementation, and better evidence than what a node says about itself.
 
-import type { Ballot, LogIndex, MessageId, NodeId, Term } from '../core/index.ts';
-import type { Endpoint } from './common/endpoint.ts';
-import type { NodeView } from './common/node-view.ts';
-import type { Packet } from './common/packet.ts';
-import type { Listener, PeerResponse, WorldView } from './listener.ts';
-import type { Server } from './server/server.ts';
+import type { Ballot, LogIndex, MessageId, NodeId, Term } from '../../../core/index.ts';
+import type { Endpoint } from '../../common/endpoint.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
 
 /** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
 export interface Campaign {

@@ -1,14 +1,14 @@
 // What a node may wait for before it answers a request, and how that is known of a node that does not
 // promise `prompt-answers`.
 
-import type { MemberChange } from '../../core/client/index.ts';
-import type { Configuration, LogIndex, Term } from '../../core/index.ts';
-import { hasMajority } from '../common/majority.ts';
-import type { NodeView } from '../common/node-view.ts';
-import { isSameRequest } from '../common/packet.ts';
-import type { Request } from '../listener.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { MemberChange } from '../../../core/client/index.ts';
+import type { Configuration, LogIndex, Term } from '../../../core/index.ts';
+import { hasMajority } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import { isSameRequest } from '../../common/packet.ts';
+import type { Request } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 import { clearTicks, isClear } from './clear-link.ts';
 
 /** What a node may wait for before it answers. */

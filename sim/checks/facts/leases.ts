@@ -3,15 +3,15 @@
 // assumption, lease reads are no longer checked. When it breaks the second, for instance by a forced
 // campaign, they are not checked until all present leases have ended. The report says so.
 
-import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../core/index.ts';
-import type { Endpoint } from '../common/endpoint.ts';
-import { checkGap } from '../common/gaps.ts';
-import { NEVER } from '../common/latency.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
-import type { Listener } from '../listener.ts';
-import type { Before } from '../server/before.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../../core/index.ts';
+import type { Endpoint } from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { NEVER } from '../../common/latency.ts';
+import { insideOf, type NodeView } from '../../common/node-view.ts';
+import type { Listener } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class LeaseWatch implements Listener {

@@ -10,15 +10,15 @@ import {
   type NodeId,
   type Term,
   type VoteRequest,
-} from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
-import { positionName } from '../common/endpoint.ts';
-import { foldNumber } from '../common/hash.ts';
-import type { PropertyId } from '../common/properties.ts';
-import type { Words } from '../common/violation.ts';
-import type { Evidence } from '../evidence.ts';
-import type { WorldView } from '../listener.ts';
-import type { Server } from '../server/server.ts';
+} from '../../../core/index.ts';
+import { designOf } from '../../common/design.ts';
+import { positionName } from '../../common/endpoint.ts';
+import { foldNumber } from '../../common/hash.ts';
+import type { PropertyId } from '../../common/properties.ts';
+import type { Words } from '../../common/violation.ts';
+import type { Evidence } from './evidence.ts';
+import type { WorldView } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
 
 /** An entry that was committed. */

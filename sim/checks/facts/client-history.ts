@@ -1,11 +1,11 @@
 // What clients asked for and what they were answered, as a history that can be checked.
 
-import type { Ask, Ended } from '../../core/client/index.ts';
-import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../core/index.ts';
-import { decodeCommand, itemText } from '../common/command.ts';
-import { clientName, endpointName, requestName } from '../common/endpoint.ts';
-import { checkGap } from '../common/gaps.ts';
-import { checkHistory, windowLines, windowSentence } from '../linearizability/index.ts';
+import type { Ask, Ended } from '../../../core/client/index.ts';
+import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
+import { decodeCommand, itemText } from '../../common/command.ts';
+import { clientName, endpointName, requestName } from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { checkHistory, windowLines, windowSentence } from '../../linearizability/index.ts';
 import type {
   HistoryCall,
   HistoryOperation,
@@ -13,10 +13,10 @@ import type {
   HistoryValue,
   OperationWords,
   ViolationWindow,
-} from '../linearizability/index.ts';
-import { leasesAllReads } from '../common/implementation.ts';
-import type { Listener } from '../listener.ts';
-import type { World } from '../world.ts';
+} from '../../linearizability/index.ts';
+import { leasesAllReads } from '../../common/implementation.ts';
+import type { Listener } from '../../listener.ts';
+import type { World } from '../../world.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;

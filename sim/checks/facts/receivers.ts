@@ -1,17 +1,17 @@
 // Checks the rules of Figure 2 for a node that gets a request, at the moment when it breaks one: whom it
 // votes for, whom it obeys, and how long it waits for its leader.
 
-import type { LogIndex, NodeId, Term } from '../../core/index.ts';
-import { configurationText } from '../common/describe-requests.ts';
-import { type Endpoint, endpointName, endpointNames, positionName } from '../common/endpoint.ts';
-import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
-import type { NodeView } from '../common/node-view.ts';
-import type { Packet } from '../common/packet.ts';
-import type { PropertyId } from '../common/properties.ts';
-import type { Words } from '../common/violation.ts';
-import type { Listener } from '../listener.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { type Endpoint, endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
+import { hasMajority, isSoleVoter, mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { PropertyId } from '../../common/properties.ts';
+import type { Words } from '../../common/violation.ts';
+import type { Listener } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 
 type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;

@@ -2,16 +2,16 @@
 // its term: a candidate must first get pre-votes, and nodes refuse those while they are in contact
 // with the leader. Such a leader does not step down either.
 
-import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
-import { type Endpoint, endpointName } from '../common/endpoint.ts';
-import { NEVER } from '../common/latency.ts';
-import { hasMajority, mayVote } from '../common/majority.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
-import type { Packet } from '../common/packet.ts';
-import type { Listener, PeerResponse, WorldView } from '../listener.ts';
-import type { Before } from '../server/before.ts';
-import type { Server } from '../server/server.ts';
+import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../../core/index.ts';
+import { designOf } from '../../common/design.ts';
+import { type Endpoint, endpointName } from '../../common/endpoint.ts';
+import { NEVER } from '../../common/latency.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import { insideOf, type NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import type { Server } from '../../server/server.ts';
 
 /** When a node began to request pre-votes, and for which term. */
 interface Asked {

@@ -2,17 +2,17 @@
 // check counts round trips that did happen, so it needs no assumptions about latency or loss.
 // Source: thesis sections 6.2 and 10.2.1.
 
-import type { Configuration, LogIndex, NodeId, Term } from '../../core/index.ts';
-import type { NodeView } from '../common/node-view.ts';
-import { endpointNames, positionName } from '../common/endpoint.ts';
-import { checkGap } from '../common/gaps.ts';
-import { hasMajority, mayVote } from '../common/majority.ts';
-import type { Listener, PeerResponse } from '../listener.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Configuration, LogIndex, NodeId, Term } from '../../../core/index.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import { endpointNames, positionName } from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import type { Listener, PeerResponse } from '../../listener.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 import { clearTicks, INTERVAL, isClear } from './clear-link.ts';
-import { rpcTicksOf, waitsForDisk } from '../server/pace.ts';
-import { commitFacts } from './stall-facts.ts';
+import { rpcTicksOf, waitsForDisk } from '../design.ts';
+import { commitFacts } from '../../liveness/stall-facts.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 interface Stall {

@@ -3,7 +3,7 @@
 import type { Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
 import type { WorldView } from '../listener.ts';
-import type { Server } from './server.ts';
+import type { Server } from '../server/server.ts';
 
 /** How long one lost message may keep a node from sending that peer the next, in ticks. */
 export function rpcTicksOf({ raft }: WorldView, options: Options): number {

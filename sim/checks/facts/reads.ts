@@ -1,16 +1,16 @@
 // Checks "confirmed reads" when a read is allowed, whether or not its answer turns out to be stale.
 // Source: thesis section 6.4.
 
-import type { Configuration, LogIndex, MessageId, NodeId, RequestId } from '../../core/index.ts';
-import { configurationText } from '../common/describe-requests.ts';
-import { endpointNames, positionName, requestName } from '../common/endpoint.ts';
-import { isSoleVoter, mayVote, quorumOf } from '../common/majority.ts';
-import type { NodeView } from '../common/node-view.ts';
-import type { Packet } from '../common/packet.ts';
-import type { Listener } from '../listener.ts';
-import type { Before } from '../server/before.ts';
-import type { PendingRead, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Configuration, LogIndex, MessageId, NodeId, RequestId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames, positionName, requestName } from '../../common/endpoint.ts';
+import { isSoleVoter, mayVote, quorumOf } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Listener } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import type { PendingRead, Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 
 /** Members that counted for a node until a tick. */
 interface Former {

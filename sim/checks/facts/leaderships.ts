@@ -9,17 +9,17 @@ import type {
   NodeId,
   Term,
   TimeoutNow,
-} from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
-import { configurationText } from '../common/describe-requests.ts';
-import { endpointNames } from '../common/endpoint.ts';
-import { hasMajority, isJoint, isMember, mayVote, quorumOf } from '../common/majority.ts';
-import type { Listener, Request } from '../listener.ts';
-import type { Before } from '../server/before.ts';
-import { isRunning, type RunningServer, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
-import { hasUnknownChange } from './isolated-quorum.ts';
-import { rpcTicksOf, waitsForDisk } from '../server/pace.ts';
+} from '../../../core/index.ts';
+import { insideOf, type NodeView } from '../../common/node-view.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames } from '../../common/endpoint.ts';
+import { hasMajority, isJoint, isMember, mayVote, quorumOf } from '../../common/majority.ts';
+import type { Listener, Request } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import { isRunning, type RunningServer, type Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import { hasUnknownChange } from '../../liveness/isolated-quorum.ts';
+import { rpcTicksOf, waitsForDisk } from '../design.ts';
 
 /** What a leader's quorum check depends on. Any change gives the leader its full time again. */
 interface Leadership {

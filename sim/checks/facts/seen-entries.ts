@@ -1,8 +1,8 @@
 // Every entry that a log has had, by index and term, with the chained hashes before and up to it.
 
-import type { Entry, LogIndex, NodeId, Term } from '../../core/index.ts';
-import { positionName } from '../common/endpoint.ts';
-import { foldNumber, foldText } from '../common/hash.ts';
+import type { Entry, LogIndex, NodeId, Term } from '../../../core/index.ts';
+import { positionName } from '../../common/endpoint.ts';
+import { foldNumber, foldText } from '../../common/hash.ts';
 
 /** An entry in the first log that had its position. */
 export interface Seen {

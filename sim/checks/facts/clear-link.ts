@@ -1,10 +1,10 @@
 // An answer shows that one message got through. If a leader does not show which messages it waits
 // for, it can be blamed only for a time in which all of them did.
 
-import type { NodeId } from '../../core/index.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
-import { rpcTicksOf } from '../server/pace.ts';
+import type { NodeId } from '../../../core/index.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import { rpcTicksOf } from '../design.ts';
 
 /** Ticks between two looks of a watch. Most requests and entries are done before the first. */
 export const INTERVAL = 4;

@@ -10,43 +10,43 @@ import type {
   Snapshot,
   Term,
   VoteResponse,
-} from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
-import type { Endpoint } from '../common/endpoint.ts';
-import type { NodeView } from '../common/node-view.ts';
-import { mayVote } from '../common/majority.ts';
-import type { Packet } from '../common/packet.ts';
-import type { PropertyId } from '../common/properties.ts';
-import type { Listener, Request } from '../listener.ts';
-import type { Before } from '../server/before.ts';
-import type { PendingWrite } from '../server/disk.ts';
-import type { Server } from '../server/server.ts';
-import type { ApplyResult } from '../server/state-machine.ts';
-import { checkAnnounced, checkCommit, checkCompleteness, checkInstalled } from './commit-rules.ts';
-import { type CheckedWorld, History, NO_VOTE } from './history.ts';
-import { checkEntries, checkLogChange, checkProgress, forgetUnsent } from './log-rules.ts';
+} from '../../../core/index.ts';
+import { designOf } from '../../common/design.ts';
+import type { Endpoint } from '../../common/endpoint.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import { mayVote } from '../../common/majority.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { PropertyId } from '../../common/properties.ts';
+import type { Listener, Request } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import type { PendingWrite } from '../../server/disk.ts';
+import type { Server } from '../../server/server.ts';
+import type { ApplyResult } from '../../server/state-machine.ts';
+import { checkAnnounced, checkCommit, checkCompleteness, checkInstalled } from '../../safety/commit-rules.ts';
+import { type CheckedWorld, History, NO_VOTE } from './ledger.ts';
+import { checkEntries, checkLogChange, checkProgress, forgetUnsent } from '../../safety/log-rules.ts';
 import {
   adoptApplied,
   checkCampaign,
   checkRemovedLeader,
   noteRequest,
   startConfigurations,
-} from './member-rules.ts';
+} from '../../safety/member-rules.ts';
 import {
   checkAcknowledged,
   checkDurable,
   checkDurableVote,
   checkOwnVote,
   checkTerm,
-} from './promise-rules.ts';
-import { blockedCommit, checkElectors } from './quorum-rules.ts';
+} from '../../safety/promise-rules.ts';
+import { blockedCommit, checkElectors } from '../../safety/quorum-rules.ts';
 import {
   checkApplied,
   checkApplying,
   checkLogStart,
   checkRestoring,
   checkSnapshot,
-} from './state-rules.ts';
+} from '../../safety/state-rules.ts';
 import {
   checkElection,
   checkLeader,
@@ -54,7 +54,7 @@ import {
   checkStored,
   checkTermAndVote,
   checkVote,
-} from './vote-rules.ts';
+} from '../../safety/vote-rules.ts';
 
 /** The history of a run, with the rules for each event. */
 export class SafetyChecker extends History implements Listener {
