@@ -51,14 +51,14 @@ const arrows = {
 const simArrows = {
   common: [],
   network: [],
-  safety: [],
+  checks: ['server'],
   trace: [],
   coverage: [],
   server: [],
-  faults: ['network', 'server'],
-  clients: ['server', 'faults'],
+  faults: ['network', 'server', 'checks'],
+  clients: ['server', 'faults', 'checks'],
   explain: ['network', 'server', 'trace'],
-  liveness: ['server', 'faults', 'clients', 'explain'],
+  liveness: ['server', 'faults', 'clients', 'explain', 'checks'],
 };
 
 /** Those that may also run what lies in sim/ itself: the event loop. */
@@ -200,6 +200,14 @@ module.exports = {
       comment: 'The package entry imports the doors of the folders.',
       from: { path: '^index\\.ts$' },
       to: { path: product, pathNot: [filesOf('public'), ...layers.map(doorOf)] },
+    },
+    {
+      name: 'rules-through-their-list',
+      severity: 'error',
+      comment:
+        'Rules are in the order in which their files are loaded, so only their list loads them.',
+      from: { pathNot: '^sim/checks/rules/index\\.ts$' },
+      to: { path: '^sim/checks/rules/(?!index\\.ts)' },
     },
     {
       name: 'product-without-tests',

@@ -109,7 +109,6 @@ function take(
   const isAnswer = kind === 'append-response' || kind === 'snapshot-response';
   const peer = isAnswer ? from : -1;
   if (isAnswer || kind === 'vote-response') server.answeredAt[from] = world.now;
-  if (world.raft.library !== undefined) noteForChecks(server, core, packet);
   before.capture(core, peer);
   switch (kind) {
     case 'client-request':
@@ -156,17 +155,6 @@ function take(
   // The core has an event for that, after which due writes complete. Stored tickets rely on the same
   // order of events for a library.
   if (isIgnored && world.raft.library !== undefined) carryOut(world, server, core);
-}
-
-/** What a library may act on later, or without showing it. */
-function noteForChecks(server: Server, { currentTerm }: Node, packet: Packet): void {
-  if (packet.kind === 'timeout-now' && packet.term < currentTerm)
-    server.oldOrderInTerm = currentTerm;
-  if (packet.kind !== 'append-request' || server.disk.pending.length === 0) return;
-  const { term, prevLogIndex, entries } = packet;
-  const index = prevLogIndex + entries.length;
-  if (entries.length > 0 && index > (server.gotWhileWriting.get(term) ?? 0))
-    server.gotWhileWriting = new Map(server.gotWhileWriting).set(term, index);
 }
 
 /** Whether a packet comes from, or is meant for, a node that is not in this cluster any more. It is lost then. */

@@ -5,6 +5,8 @@
 
 export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
+export { levelOf, needsOf, type RuleCode, RULES } from './checks/catalogue.ts';
+export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
   crashFacts,
@@ -142,7 +144,6 @@ export {
 export {
   answersTo,
   findProperty,
-  levelOf,
   PROPERTIES,
   type Property,
   type PropertyId,
@@ -171,7 +172,7 @@ export {
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './call.ts';
-export { firstChange, positionOf } from './server/output-handler.ts';
+export { firstChange, isOfNote, positionOf } from './server/output-handler.ts';
 export type { Condition, Server } from './server/server.ts';
 export { type ApplyResult, StateMachine } from './server/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
@@ -180,7 +181,7 @@ export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
-export type { Library, Notice, Stored } from './common/library.ts';
+export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
@@ -201,4 +202,4 @@ export {
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
-export { reportEndlessExchange } from './bounds.ts';
+export { reportOverrun } from './bounds.ts';

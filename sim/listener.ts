@@ -1,6 +1,5 @@
-// What happens in a world, as events. The world reports each once; checks, watches, coverage, the
-// trace and the history of clients listen. To watch one more thing, write a listener and add it to
-// the list in listeners.ts.
+// What happens in a world, as events. The world reports each once; coverage, the trace and the checks
+// listen. To watch one more thing, write a listener and pass it to `World.listen`.
 
 import type { Client, Ended } from '../core/client/index.ts';
 import type {
@@ -172,7 +171,7 @@ export interface WorldView {
 export type Audience = { readonly [Event in keyof Events]: readonly Pick<Events, Event>[] };
 
 /** Sorts listeners by the events they hear; their order stays. */
-export function audienceOf(listeners: readonly (Listener | null)[]): Audience {
+export function audienceOf(listeners: readonly (Partial<Events> | null)[]): Audience {
   const audience = emptyAudience();
   for (const listener of listeners) {
     if (listener !== null) for (const event of eventsOf(listener)) audience[event].push(listener);
@@ -183,7 +182,7 @@ export function audienceOf(listeners: readonly (Listener | null)[]): Audience {
 const eventsByClass = new Map<unknown, readonly (keyof Events)[]>();
 
 /** The events that a listener has a method for. */
-function eventsOf(listener: Listener): readonly (keyof Events)[] {
+function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
   const known = eventsByClass.get(listener.constructor);
   if (known !== undefined) return known;
   const all = Object.keys(emptyAudience()) as (keyof Events)[];
@@ -194,7 +193,7 @@ function eventsOf(listener: Listener): readonly (keyof Events)[] {
   return events;
 }
 
-function emptyAudience(): Record<keyof Events, Listener[]> {
+function emptyAudience(): Record<keyof Events, Partial<Events>[]> {
   // A literal: the engine finds its lists faster than those of an object that is put together from
   // names.
   return {

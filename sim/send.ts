@@ -17,21 +17,10 @@ export function send(world: World, packet: Packet): void {
   if (kind === 'client-request') world.entriesAsked += 1;
   else if (kind === 'vote-response' && packet.granted)
     countEvent(world.nodes[from], 'vote-granted');
-  if (!world.isFast || !tellChecks(world, packet)) {
-    for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
-  }
+  if (world.isFast) world.checks.sent(packet);
+  else for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
   dispatch(world, packet, from, to);
   world.cause = cause;
-}
-
-/** On the fast path, the most frequent kinds go only to the check that reads them. False for other kinds. */
-function tellChecks({ listeners, nodes }: World, packet: Packet): boolean {
-  const { kind } = packet;
-  if (kind === 'append-request' || kind === 'append-response') {
-    listeners.checker.sentAppend(nodes[packet.from], packet);
-  } else if (kind === 'client-response') listeners.requests.sent(packet);
-  else return kind === 'client-request';
-  return true;
 }
 
 /** Gives a packet to the network. `from` and `to` are its ends, which the caller has read already. */

@@ -11,7 +11,7 @@ import { endClogs } from './faults/links.ts';
 import { tickOperators } from './clients/operators.ts';
 import { lookAhead, lookAtDue } from './look-ahead.ts';
 import { drawBetween, type Salt } from './common/random.ts';
-import { endTick, takeTick } from './fast-path.ts';
+import { takeTick } from './fast-path.ts';
 import type { Server } from './server/server.ts';
 import { tickApplier } from './server/slow-apply.ts';
 import { tickCore } from './server/timers.ts';
@@ -40,8 +40,7 @@ export function runTick(world: World): void {
   if (world.rejoining.size > 0 && !world.halted) tickOperators(world);
   if (world.chaos !== null && !world.halted) tickChaos(world, world.chaos);
   if (wheel.countDue(now) > 0) deliverDue(world, now);
-  if (world.isFast) endTick(world);
-  else for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();
+  for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();
   if (!world.halted) checkTraffic(world);
 }
 

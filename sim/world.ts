@@ -16,10 +16,13 @@ import {
 } from '../core/index.ts';
 import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
+import { Checks } from './checks/checks.ts';
+import type { ClientHistory } from './checks/facts/client-history.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { type Endpoint, WORLD } from './common/endpoint.ts';
+import type { Fault } from './common/fault.ts';
 import type { Tolerated } from './common/finding.ts';
 import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
 import { NEVER } from './common/latency.ts';
@@ -31,13 +34,14 @@ import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
 import { Shuffle } from './common/shuffle.ts';
 import type { ReportViolation, Violation } from './common/violation.ts';
+import { CoverageWatch } from './coverage/watch.ts';
 import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
 import type { Evidence } from './checks/facts/evidence.ts';
 import { noteSetting } from './faults/hosts.ts';
-import { guarded, tolerates } from './guard.ts';
+import { guarded } from './guard.ts';
+import { tolerates } from './known.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
-import { copyListeners, createListeners, type Listeners } from './listeners.ts';
 import { Network } from './network/network.ts';
 import type { SafetyChecker } from './checks/facts/checker.ts';
 import { Before } from './server/before.ts';
@@ -47,6 +51,7 @@ import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
 import { settle } from './settle.ts';
 import { runTick, runTimer } from './tick.ts';
+import { Tracer } from './trace/tracer.ts';
 
 /** Sees an event before it happens. Returning false suppresses it; only deliveries can be suppressed. */
 export type BeforeEvent = (ordinal: number, packet: Packet | null) => boolean;
@@ -63,6 +68,8 @@ export const ONLY_OURS: readonly PropertyId[] = [
 
 /** Events that a tick may have, unless a setup says otherwise. */
 const EVENTS_PER_TICK = 1_000_000;
+
+const OTHER_FAULT: Fault = { kind: 'other' };
 
 export class World implements WorldView {
   /** What the world began with. */
@@ -91,9 +98,13 @@ export class World implements WorldView {
   generation = 0;
 
   hash = new RollingHash();
-  /** Watch the run, and are copied with the world. */
-  readonly listeners: Listeners;
-  /** The same and those that joined later, by the events they hear. */
+  /** Which coverage points came up; null when nothing watches for them. */
+  readonly coverage: CoverageWatch | null;
+  /** The trace; null when none is kept. */
+  readonly trace: Tracer | null;
+  /** @internal */
+  readonly checks: Checks;
+  /** These three and the listeners that joined later, by the events they hear. */
   on: Audience;
   /** Whether the most frequent events take the fast path. It changes nothing about the run. */
   isFast: boolean;
@@ -165,12 +176,12 @@ export class World implements WorldView {
     this.nodes =
       original?.nodes.map((server) => server.copy(this.raft)) ??
       ids.map((id) => this.createServer(id, this.initialConfiguration));
-    this.listeners =
-      original === undefined
-        ? createListeners(this, setup)
-        : copyListeners(original.listeners, this);
+    this.coverage =
+      setup.coverage === true ? (original?.coverage?.copy(this) ?? new CoverageWatch(this)) : null;
+    this.trace = setup.trace === true ? (original?.trace?.copy(this) ?? new Tracer(this)) : null;
+    this.checks = new Checks(this, original?.checks);
     this.guests = original?.guests.flatMap((guest) => guest.copy(this) ?? []) ?? [];
-    this.on = audienceOf([...Object.values(this.listeners), ...this.guests]);
+    this.on = audienceOf([this.coverage, this.trace, this.checks, ...this.guests]);
     this.isFast = allowsFastPath(this);
     if (original === undefined) this.begin();
   }
@@ -201,27 +212,17 @@ export class World implements WorldView {
     return server;
   }
 
-  /** The trace; null when none is kept. */
-  get trace(): Listeners['trace'] {
-    return this.listeners.trace;
-  }
-
-  /** Which situations came up; null when nothing watches for them. */
-  get coverage(): Listeners['coverage'] {
-    return this.listeners.coverage;
-  }
-
   get checker(): SafetyChecker {
-    return this.listeners.checker;
+    return this.checks.checker;
   }
 
   /** What messages have shown about the nodes. */
   get evidence(): Evidence {
-    return this.listeners.evidence;
+    return this.checks.evidence;
   }
 
-  get history(): Listeners['history'] {
-    return this.listeners.history;
+  get history(): ClientHistory {
+    return this.checks.history;
   }
 
   /** Whether a violation stopped the world. It does not move any more. */
@@ -321,17 +322,21 @@ export class World implements WorldView {
   /** Adds a listener. Copies of the world take over what its `copy` returns. */
   listen(listener: Listener): void {
     this.guests = [...this.guests, listener];
-    this.on = audienceOf([...Object.values(this.listeners), ...this.guests]);
+    this.on = audienceOf([this.coverage, this.trace, this.checks, ...this.guests]);
     this.isFast = allowsFastPath(this);
   }
 
   /** Notes something that the scenario does to the world. `code` is covered by the hash, so it never changes. */
-  noteFault(endpoint: Endpoint, code: string, text: string): void {
+  noteFault(endpoint: Endpoint, code: string, text: string): void;
+  /** @internal */
+  noteFault(endpoint: Endpoint, code: string, text: string, fault: Fault): void;
+  noteFault(endpoint: Endpoint, code: string, text: string, fault = OTHER_FAULT): void {
     this.lastFaultAt = this.now;
     this.hash.add(this.now);
     this.hash.addText(code);
     this.hash.add(endpoint);
     for (const listener of this.on.faulted) listener.faulted(endpoint, code, text);
+    this.checks.faultNoted(endpoint, fault);
   }
 
   /** Tells people something about the run. */

@@ -3,7 +3,6 @@
 import {
   answersTo,
   clientOf,
-  crashFacts,
   findProperty,
   gapsOf,
   grouped,
@@ -165,13 +164,12 @@ export class Outcome {
     const isCustom = error instanceof OwnCodeFailure;
     if (IS_PLANTED && !isCustom) {
       const message = `the implementation throws an exception: ${observed}`;
-      const crash = { rule: 'crash', facts: crashFacts(observed) };
-      return this.violate('violated', 'assertion', {
-        ...crash,
-        message,
-        expected: 'no exception',
-        observed,
-      });
+      const crash = { said: observed, message, expected: 'no exception', observed };
+      return this.violate(
+        'violated',
+        'assertion',
+        this.state.world.checks.rules.firstFailure('crashed', crash),
+      );
     }
     this.failure = null;
     this.fail('broken', this.state.frames.current(), {
@@ -184,13 +182,13 @@ export class Outcome {
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
   private reportImplementation(failure: ImplementationFailure): void {
     const { message, lastOutput, isSilent, ownWords } = failure;
-    const crash = { rule: 'crash', facts: crashFacts(ownWords) };
-    const problem = {
-      ...crash,
+    const crash = {
+      said: ownWords,
       message,
       expected: 'an answer to every call',
       observed: lastOutput,
     };
+    const problem = this.state.world.checks.rules.firstFailure('crashed', crash);
     if (isSilent) this.fail('stalled', this.state.frames.current(), { ...problem, why: [SILENT] });
     else this.violate('violated', 'assertion', problem);
   }

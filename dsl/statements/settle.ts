@@ -1,4 +1,4 @@
-import { grouped, reportEndlessExchange } from '../../sim/index.ts';
+import { grouped, reportOverrun } from '../../sim/index.ts';
 import { anyUnmatched } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
@@ -18,7 +18,8 @@ export const settle = statement({
     const unmatched = anyUnmatched(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
     if (world.settle(nodes.length === 0 ? null : ids, SETTLE_MAX)) return unmatched;
-    if (world.edition.stopsEndlessExchanges) reportEndlessExchange(world, SETTLE_MAX);
+    if (world.edition.stopsEndlessExchanges)
+      reportOverrun(world, { of: 'settle', deliveries: SETTLE_MAX });
     if (world.halted) return undefined;
     const most = grouped(SETTLE_MAX);
     return {

@@ -1,16 +1,102 @@
-// How long the design of an implementation lets it take for what the options do not decide.
+// What the design of an implementation means for the checks. Several questions are about a write that hides
+// what a node did. Their conditions differ, so they stay apart.
 
-import type { Options } from '../../core/index.ts';
+import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
+import { lackOf } from '../common/gaps.ts';
+import type { Capability, Implementation } from '../common/implementation.ts';
+import { hasMajority } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
+import { stores } from './facts/disks.ts';
+
+/** Designs that some rules are about, and why such a rule is off on any other. */
+const DESIGNS = {
+  adapter: {
+    has: ({ can }: Implementation) => !can.has('core'),
+    otherwise: 'only the answers of an adapter can show this',
+  },
+  'members-on-apply': {
+    has: ({ membersCountOn }: Implementation) => membersCountOn === 'apply',
+    otherwise: 'its configurations take effect when they are appended',
+  },
+  'half-quorums': {
+    has: (about: Implementation) => designOf(about).commitQuorum === 'half',
+    otherwise: 'it commits only with a majority',
+  },
+} as const;
+
+/** What a rule may need of an implementation. */
+export type Need = Capability | keyof typeof DESIGNS;
+
+/** Why an implementation does not meet all needs; undefined if it does. */
+export function lackOfNeeds(needs: readonly Need[], about: Implementation): string | undefined {
+  for (const need of needs) {
+    if (!isDesign(need)) {
+      const lack = lackOf([need], about);
+      if (lack !== undefined) return lack.reason;
+    } else if (!DESIGNS[need].has(about)) return DESIGNS[need].otherwise;
+  }
+  return undefined;
+}
+
+function isDesign(need: Need): need is keyof typeof DESIGNS {
+  return need in DESIGNS;
+}
+
+/** Whether a node does nothing else while it writes. It may have acted before, and show that only afterwards. */
+export function blocksOnWrites({ raft }: WorldView): boolean {
+  return !raft.about.can.has('concurrent-writes');
+}
+
+/** Whether it is unknown what a node has done with the messages and ticks that it got. */
+export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
+  return disk.pending.length > 0 && blocksOnWrites(world);
+}
+
+/** The same, but also while its state machine lags. */
+export function waitsForDisk(world: WorldView, { disk, applier }: Server): boolean {
+  return (disk.pending.length > 0 || applier.isSlow) && blocksOnWrites(world);
+}
+
+/** Whether a removed leader may step down later, or show only later that it has. */
+export function mayLinger(world: WorldView): boolean {
+  return designOf(world.raft.about).removedLeader === 'steps-down-later' || blocksOnWrites(world);
+}
+
+/**
+ * Where storage blocks, a leader can commit a configuration and begin the write that follows from that
+ * before its status shows the commit. Then the disks decide (5.4.2). Returns an index from that of the
+ * configuration to `upTo` that they prove to be committed, or 0.
+ */
+export function blockedCommit(
+  world: WorldView,
+  { log, currentTerm }: NodeView,
+  { index: from, configuration }: ConfigurationAt,
+  upTo: LogIndex,
+): LogIndex {
+  if (!blocksOnWrites(world)) return 0;
+  for (let index = from; index <= upTo; index++) {
+    const entry = log.entryAt(index);
+    if (entry?.term !== currentTerm) continue;
+    return hasMajority(configuration, (id) => stores(world.nodes[id], entry)) ? index : 0;
+  }
+  return 0;
+}
 
 /** How long one lost message may keep a node from sending that peer the next, in ticks. */
 export function rpcTicksOf({ raft }: WorldView, options: Options): number {
   return designOf(raft.about).rpcTimeout * options.electionTimeoutTicksMin;
 }
 
-/** Whether a node may do and report nothing until its write is complete, or its entries are applied. */
-export function waitsForDisk({ raft }: WorldView, { disk, applier }: Server): boolean {
-  return (disk.pending.length > 0 || applier.isSlow) && !raft.about.can.has('concurrent-writes');
+/**
+ * Whether a node has yet to apply a membership change, in an implementation where it counts only
+ * then. Until then, neither the node nor we know which majority it will need.
+ */
+export function hasUnknownChange({ raft }: WorldView, { core, disk }: Server): boolean {
+  if (raft.about.membersCountOn === 'append') return false;
+  const applied = core?.lastApplied ?? disk.commitIndex;
+  const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;
+  return entries.some(({ kind, index }) => kind === 'configuration' && index > applied);
 }

@@ -179,7 +179,7 @@ function finishRejoin(world: World, operator: number): void {
 
 /** Gives a wiped node a new identity, which is not bound by what the old one promised. */
 function renew(world: World, server: Server): void {
-  world.noteFault(server.id, 'renew', 'comes back as a new node');
+  world.noteFault(server.id, 'renew', 'comes back as a new node', { kind: 'renew' });
   server.disk.wiped = false;
   server.initialConfiguration = NO_CONFIGURATION;
   server.generation = world.generation;

@@ -10,7 +10,6 @@ import { fence, startNode } from '../server/server-lifecycle.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { LostWrites } from './lost-writes.ts';
-import { SplitBrainWatch } from './split-brain.ts';
 
 /** Properties that can break when an operator decides what was committed. */
 const VOIDED_BY_RECOVERY: readonly PropertyId[] = ['linearizability', 'exactly-once'];
@@ -70,11 +69,8 @@ function newestFirst(one: Server, other: Server): number {
 }
 
 function beginGeneration(world: World, survivors: readonly Server[], source: Server): void {
-  // These listeners join only now, so that runs without a recovery do not pay for them.
-  if (world.generation === 0) {
-    world.listen(new LostWrites(world));
-    world.listen(new SplitBrainWatch(world));
-  }
+  // This listener joins only now, so that runs without a recovery do not pay for it.
+  if (world.generation === 0) world.listen(new LostWrites(world));
   world.generation += 1;
   const voters = survivors.map(({ id }) => id);
   const term = Math.max(...survivors.map(({ disk }) => disk.term));

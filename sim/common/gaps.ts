@@ -71,7 +71,9 @@ const PARTS = {
   'removed-leader': 'stepping down after a removal',
 } as const;
 
-export type GapSubject = PropertyId | keyof typeof PARTS;
+export type GapPart = keyof typeof PARTS;
+
+export type GapSubject = PropertyId | GapPart;
 
 /** A reason with its circumstances. */
 export interface Excuse {
@@ -83,7 +85,7 @@ export function excuseOf(code: Excuse['code'], detail: string | undefined): Excu
   return detail === undefined ? undefined : { code, detail };
 }
 
-const REASONS = { ...EXCUSES, ...OMISSIONS };
+export const GAP_REASONS = { ...EXCUSES, ...OMISSIONS };
 
 /** That a property, or a part of one, was not checked. */
 export function checkGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
@@ -91,12 +93,12 @@ export function checkGap(subject: GapSubject, reason: GapReason, detail?: string
   return {
     kind: reason in EXCUSES ? 'excused' : 'unchecked',
     code: `${subject}/${reason}`,
-    text: `${name}: ${REASONS[reason]}`,
+    text: `${name}: ${GAP_REASONS[reason]}`,
     ...(detail === undefined ? {} : { detail }),
   };
 }
 
-function isPart(subject: GapSubject): subject is keyof typeof PARTS {
+function isPart(subject: GapSubject): subject is GapPart {
   return subject in PARTS;
 }
 

@@ -32,8 +32,32 @@ export type Notice =
   | { readonly kind: 'stopped'; readonly why: string }
   /** The library stores a snapshot that it was offered. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
-  /** A write breaks a rule, in a way that the node's data cannot show afterwards. */
+  | { readonly kind: 'wrote'; readonly write: LogWrite }
+  /** A `Raft` of a program has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
+
+type Position = Pick<Snapshot, 'index' | 'term'>;
+
+/** A change of a log that the node's data cannot show afterwards. */
+export type LogWrite =
+  /** It installs a snapshot, has an entry of `ownTerm` at its end, and keeps the entries from `next` on. */
+  | {
+      readonly kind: 'rest-kept';
+      readonly snapshot: Position;
+      readonly ownTerm: Term;
+      readonly next: Position;
+    }
+  /** It writes an entry that its snapshot covers with one of `coveredTerm`. */
+  | { readonly kind: 'covered'; readonly entry: Position; readonly coveredTerm: Term }
+  /** It appends an entry of another term than its `last`. */
+  | { readonly kind: 'other-term'; readonly entry: Position; readonly last: Position }
+  /** It removes the entries up to `upTo` of a log that ends at `lastIndex`. Its snapshot ends at `covered`. */
+  | {
+      readonly kind: 'compaction';
+      readonly upTo: LogIndex;
+      readonly lastIndex: LogIndex;
+      readonly covered: LogIndex;
+    };
 
 /** A call of the protocol, without its node. */
 export interface Order {

@@ -283,21 +283,3 @@ const ALIASES: Readonly<Record<string, PropertyId>> = {
 function normalise(name: string): string {
   return name.trim().toLowerCase().replaceAll('-', ' ').replace(/\s+/g, ' ');
 }
-
-/** Rules that matter less or more than their property. */
-const LEVELS_OF_RULES = new Map<string, Level>([
-  // These are about one feature, while the cluster may work.
-  ['transfer-fails', 'expectation'],
-  ['leads-without-quorum', 'expectation'],
-  ['no-promotion', 'expectation'],
-  ['orders-non-voter', 'expectation'],
-  // An application notices only if the node crashes before the snapshot is stored.
-  ['compacted-beyond-snapshot', 'rule'],
-  // No node can be elected again.
-  ['no-voters-left', 'harm'],
-]);
-
-/** How much it matters that a rule of a property is broken. */
-export function levelOf(id: PropertyId, rule = ''): Level {
-  return LEVELS_OF_RULES.get(rule) ?? propertyOf(id).level;
-}

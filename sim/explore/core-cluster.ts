@@ -1,11 +1,16 @@
 // The fast way to try lines: the core and its disks, without clients, state machines or time. Calls
-// are looked up (calls.ts), and the simulator's safety checker sees every one of them.
+// are looked up (calls.ts), and the ledger and the rules see every one of them, as far as
+// sim/checks/events.ts says.
 
 import type { Node, NodeId } from '../../core/index.ts';
 import {
   clientEndpoint,
+  copyOfStates,
   CORE,
   isClient,
+  isOfNote,
+  type Packet,
+  type RuleStates,
   type SafetyChecker,
   type Server,
   type World,
@@ -15,7 +20,7 @@ import type { Cluster } from './cluster.ts';
 import type { Effect, Move } from './moves.ts';
 
 /** What the checker remembers. States share each part until a call may change it. */
-type History = Pick<
+type Noted = Pick<
   SafetyChecker,
   | 'leaders'
   | 'votes'
@@ -25,6 +30,8 @@ type History = Pick<
   | 'configurations'
   | 'promisedTerm'
   | 'promisedIndex'
+  | 'askedVoters'
+  | 'shortClaims'
 >;
 
 /** What all states of a search share. */
@@ -69,19 +76,24 @@ export class CoreCluster implements Cluster {
   readonly nodes: Local[];
   queue: Sent[];
   cuts: readonly number[];
-  readonly history: History;
+  readonly history: Noted;
   /** Which answers have arrived. */
   evidence: World['evidence'];
+  /** What the rules remember. */
+  states: RuleStates;
   private ownsAnswers = false;
   private ownsVotes = false;
   private ownsEntries = false;
   private ownsCommits = false;
 
   private constructor(
-    other: Pick<CoreCluster, 'shared' | 'nodes' | 'queue' | 'cuts' | 'history' | 'evidence'>,
+    other: Pick<
+      CoreCluster,
+      'shared' | 'nodes' | 'queue' | 'cuts' | 'history' | 'evidence' | 'states'
+    >,
   ) {
     const { leaders, votes, durable, seen, committed, configurations } = other.history;
-    const { promisedTerm, promisedIndex } = other.history;
+    const { promisedTerm, promisedIndex, askedVoters, shortClaims } = other.history;
     this.shared = other.shared;
     this.nodes = other.nodes.slice();
     this.queue = other.queue.slice();
@@ -95,14 +107,18 @@ export class CoreCluster implements Cluster {
       configurations,
       promisedTerm,
       promisedIndex,
+      askedVoters,
+      shortClaims,
     };
     this.evidence = other.evidence;
+    this.states = other.states;
   }
 
   /** The state of a settled world, with a node for each of `cuts`. Its calls take up to `bytesMax`. */
   static of(original: World, cuts: readonly number[], bytesMax: number): CoreCluster {
     const world = original.copy();
     world.makeRoom(cuts.length - 1);
+    world.checks.rules.limitToCoreSearch();
     const calls = new Calls(world, bytesMax);
     const nodes = world.nodes.map((server) => {
       const { id, disk, chain, configurations } = server;
@@ -115,6 +131,7 @@ export class CoreCluster implements Cluster {
       cuts,
       history: world.checker,
       evidence: world.evidence,
+      states: world.checks.rules.states,
     });
   }
 
@@ -189,7 +206,7 @@ export class CoreCluster implements Cluster {
 
   /** Makes this the state that the checker sees. */
   private show(): void {
-    const { checker, listeners, nodes, violations } = this.shared.world;
+    const { checker, checks, nodes, violations } = this.shared.world;
     const { history } = this;
     if (violations.length > 0) violations.length = 0;
     checker.leaders = history.leaders;
@@ -200,7 +217,10 @@ export class CoreCluster implements Cluster {
     checker.configurations = history.configurations;
     checker.promisedTerm = history.promisedTerm;
     checker.promisedIndex = history.promisedIndex;
-    listeners.evidence = this.evidence;
+    checker.askedVoters = history.askedVoters;
+    checker.shortClaims = history.shortClaims;
+    checks.evidence = this.evidence;
+    checks.rules.states = this.states;
     for (let id = 0; id < nodes.length; id++) {
       const { core, disk, checked } = this.nodes[id];
       nodes[id].core = core;
@@ -221,36 +241,61 @@ export class CoreCluster implements Cluster {
     const server = world.nodes[id];
     const { next, sent } = call;
     this.nodes[id] = next;
+    this.ownAnswers();
+    if (next.core === null) this.noteCrash(server);
+    else if ('packet' in input && local.core !== null)
+      this.noteArrival(server, local.core, input.packet);
     server.core = next.core;
-    this.noteAnswer(server, input);
+    if (next.core !== null && 'packet' in input) this.noteAnswer(server, next.core, input.packet);
     if (next.core !== null) this.check(server, local.core, next.core, call);
     server.disk = next.disk;
     next.checked ??= { chain: server.chain, configurations: server.configurations };
     for (let at = 0; at < sent.length; at++) {
-      this.evidence.sent(sent[at].packet);
-      world.checker.sent(sent[at].packet);
+      this.noteSent(sent[at].packet);
       if (!this.isCut(sent[at])) this.queue.push(sent[at]);
     }
     this.hasFailed = world.halted;
     if (call.writes) this.take(id, WRITTEN);
   }
 
-  /** Tells the checks what has reached a node, or that it has crashed. */
-  private noteAnswer(server: Server, input: Input): void {
+  /** Copies what any call may change. */
+  private ownAnswers(): void {
+    if (this.ownsAnswers) return;
     const { history, shared } = this;
-    const { checker, listeners } = shared.world;
-    if (!this.ownsAnswers) {
-      this.ownsAnswers = true;
-      listeners.evidence = this.evidence = this.evidence.copy(shared.world);
-      checker.promisedTerm = history.promisedTerm = history.promisedTerm.slice();
-      checker.promisedIndex = history.promisedIndex = history.promisedIndex.slice();
-    }
-    if (server.core === null) return this.evidence.crashing(server);
-    if (!('packet' in input)) return;
-    const { packet } = input;
+    const { checker, checks } = shared.world;
+    this.ownsAnswers = true;
+    checks.evidence = this.evidence = this.evidence.copy(shared.world);
+    checks.rules.states = this.states = copyOfStates(this.states);
+    checker.promisedTerm = history.promisedTerm = history.promisedTerm.slice();
+    checker.promisedIndex = history.promisedIndex = history.promisedIndex.slice();
+  }
+
+  private noteCrash(server: Server): void {
+    this.evidence.crashing(server);
+    this.shared.world.checks.rules.crashing(server);
+  }
+
+  private noteArrival(server: Server, core: Node, packet: Packet): void {
+    const { checker } = this.shared.world;
+    this.evidence.delivered(packet);
+    checker.rules.delivered(packet);
+    if (packet.kind !== 'client-request') return;
+    checker.requested(server, core, packet);
+    this.history.askedVoters = checker.askedVoters;
+    checker.rules.requested(server, core, packet);
+  }
+
+  private noteAnswer(server: Server, core: Node, packet: Packet): void {
     if (packet.kind === 'append-response' || packet.kind === 'snapshot-response')
-      this.evidence.answered(server, server.core, packet.from, packet.term, packet);
-    else this.evidence.delivered(packet);
+      this.evidence.answered(server, core, packet.from, packet.term, packet);
+  }
+
+  private noteSent(packet: Packet): void {
+    const { checker } = this.shared.world;
+    if (packet.kind === 'timeout-now') checker.rules.handedOver(packet);
+    this.evidence.sent(packet);
+    checker.sent(packet);
+    checker.rules.sent(packet);
   }
 
   /** Undefined if the core throws. The replay in a whole world will show what. */
@@ -266,16 +311,22 @@ export class CoreCluster implements Cluster {
   /** Reports a call to the checker, in the order of sim/server/output-handler.ts. */
   private check(server: Server, old: Node | null, core: Node, call: Call): void {
     const { checker } = this.shared.world;
-    const { before, changedFrom, install, committed } = call;
+    const { before, changedFrom, install, committed, peer } = call;
     this.unshare(server, core, call);
     // No state machine is at this index, so the checker compares none.
     server.machine.lastApplied = -1;
-    if (old === null) return checker.started(server, core);
+    if (old === null) {
+      checker.started(server, core);
+      return checker.rules.started(server, core);
+    }
     if (install !== null)
       checker.installed(server, core, install, { lastIndex: old.log.lastIndex });
     else if (core.snapshot !== null && core.snapshot.index !== old.snapshot?.index)
       checker.snapshotTaken(server, core, core.snapshot);
-    checker.changed(server, core, before, changedFrom, call.peer);
+    if (isOfNote(before, core, changedFrom, peer)) {
+      checker.changed(server, core, before, changedFrom, peer);
+      checker.rules.changed(server, core, before, changedFrom);
+    }
     server.disk = call.next.disk;
     if (call.writes) checker.synced(server, core);
     for (let at = 0; at < committed.length; at++) {
@@ -297,6 +348,7 @@ export class CoreCluster implements Cluster {
       checker.leaders = history.leaders = new Map(history.leaders);
       checker.votes = history.votes = history.votes.map((byTerm) => new Map(byTerm));
       checker.durable = history.durable = history.durable.slice();
+      checker.shortClaims = history.shortClaims = new Map(history.shortClaims);
     }
     if (changedFrom > 0) {
       server.chain = server.chain.slice();

@@ -108,7 +108,9 @@ export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boole
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive) return false;
-  world.noteFault(id, `unreachable ${peer}`, `is told that ${endpointName(peer)} is unreachable`);
+  world.noteFault(id, `unreachable ${peer}`, `is told that ${endpointName(peer)} is unreachable`, {
+    kind: 'unreachable',
+  });
   world.noteHost('peers are reported as unreachable');
   world.guarded(() =>
     world.call(server, core, (out) => world.raft.reportUnreachable?.(core, peer, out)),

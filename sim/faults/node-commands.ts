@@ -13,7 +13,6 @@ import {
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
 import { derivedOptions, unfollowed, Unsupported } from '../common/implementation.ts';
-import { waitsForDisk } from '../checks/design.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
@@ -55,17 +54,14 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive || core.role.kind === 'leader') return false;
-  world.noteFault(id, 'campaign', 'is instructed to campaign');
-  server.orderedInTerm = core.currentTerm;
   const breaksLease = world.edition.campaignsBreakLeases;
   const whole = { preVote: core.options.preVote, force: false, breaksLease, ...manner };
-  if (whole.force || whole.breaksLease) world.listeners.leases.hurried(server);
-  if (whole.force && waitsForDisk(world, server)) server.mayForceLate = true;
+  world.noteFault(id, 'campaign', 'is instructed to campaign', { kind: 'campaign', ...whole });
   world.guarded(() =>
     callNode(world, server, core, (out) => {
       world.raft.campaign(core, whole, out);
       // Voters do not weigh it against the leader they hear; so it counts when they are asked.
-      if (whole.force) server.forcedTerms.push(core.currentTerm);
+      if (whole.force) world.checks.campaignForced(server, core.currentTerm);
     }),
   );
   if (server.campaigned?.tick === world.now) {
@@ -80,7 +76,7 @@ export function stepDown(world: World, id: NodeId): boolean {
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive || core.role.kind !== 'leader') return false;
-  world.noteFault(id, 'step-down', 'is instructed to step down');
+  world.noteFault(id, 'step-down', 'is instructed to step down', { kind: 'step-down' });
   world.guarded(() => callNode(world, server, core, (out) => world.raft.stepDown(core, out)));
   return true;
 }
@@ -91,7 +87,9 @@ export function forget(world: World, id: NodeId): boolean {
   const { core } = server;
   if (core === null || !server.isLive) return false;
   if (core.role.kind !== 'follower' || core.leaderId === NOBODY) return false;
-  world.noteFault(id, 'forget-leader', 'is instructed to forget its leader');
+  world.noteFault(id, 'forget-leader', 'is instructed to forget its leader', {
+    kind: 'forget-leader',
+  });
   return (
     world.guarded(() =>
       callNode(world, server, core, (out) => world.raft.forgetLeader(core, out)),
@@ -127,7 +125,9 @@ export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boole
   if (core === null) return false;
   server.timeoutGiven = ticks;
   world.raft.setElectionTimeout(core, ticks);
-  world.noteFault(id, `leaderTimeout ${ticks}`, `waits ${ticks} ticks for a leader`);
+  world.noteFault(id, `leaderTimeout ${ticks}`, `waits ${ticks} ticks for a leader`, {
+    kind: 'election-timeout',
+  });
   return true;
 }
 

@@ -67,7 +67,7 @@ export function wipe(world: World, id: NodeId): boolean {
 export function pause(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (!server.isLive) return false;
-  world.noteFault(id, 'pause', 'is paused');
+  world.noteFault(id, 'pause', 'is paused', { kind: 'pause' });
   server.pausedSince = world.now;
   return true;
 }

@@ -8,7 +8,7 @@ import type { NodeId } from '../../core/index.ts';
 import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
-import { endpointNames, isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import { isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { checkGap, type Excuse } from '../common/gaps.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
@@ -44,6 +44,20 @@ const STOPPED_MAX = 10;
 
 /** `impossible`: a fault took away what a convergence needs, so it is not checked. */
 export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible';
+
+/** How far a cluster has come when its time is over. */
+export interface Stall {
+  readonly leader: RunningServer | undefined;
+  /** Whether the new write has succeeded. */
+  readonly hasWritten: boolean;
+  /** Learners that have the whole log and were to be promoted. */
+  readonly unpromoted: readonly NodeId[];
+  readonly arePeersUpToDate: boolean;
+  /** A read that was not served, although all members have the new write. */
+  readonly read: MissingRead | undefined;
+  /** Whether the leader has a joint configuration to end. */
+  readonly isChanging: boolean;
+}
 
 /** Checks whether a world recovers. Call `advance` until it no longer returns `running`. */
 export class Convergence {
@@ -205,7 +219,7 @@ export class Convergence {
 
   /** What is missing after a stall, in one sentence. */
   missing(): string {
-    return this.lack().missing;
+    return this.lack().message;
   }
 
   /** The same as a stable code, with the facts that tell its causes apart. */
@@ -213,25 +227,16 @@ export class Convergence {
     return { rule: this.lack().rule, facts: stallFacts(this.world, this.target, this.traffic) };
   }
 
-  private lack(): { readonly rule: string; readonly missing: string } {
+  private lack(): { readonly rule: string; readonly message: string } {
     const leader = this.world.currentLeader();
-    if (leader === undefined) return { rule: 'no-leader', missing: 'there is no leader' };
-    if (this.target === 0) return { rule: 'no-write', missing: 'a new write did not succeed' };
-    const waiting = this.stagedMembers(leader);
-    if (waiting.length > 0) {
-      return { rule: 'no-promotion', missing: `${endpointNames(waiting)} did not become a voter` };
-    }
-    if (!this.arePeersUpToDate()) {
-      return { rule: 'peer-behind', missing: 'a read-only peer does not get what is committed' };
-    }
-    if (this.unread !== undefined && this.hasEqualLogs()) return this.unread;
-    if (isChanging(leader.core)) {
-      return { rule: 'stays-joint', missing: 'a change of the members stays joint' };
-    }
-    return {
-      rule: 'member-behind',
-      missing: 'the logs of the members are not equal and committed',
-    };
+    return this.world.checks.rules.firstFailure('stalled', {
+      leader,
+      hasWritten: this.target > 0,
+      unpromoted: leader === undefined ? [] : this.stagedMembers(leader),
+      arePeersUpToDate: this.arePeersUpToDate(),
+      read: this.hasEqualLogs() ? this.unread : undefined,
+      isChanging: leader !== undefined && isChanging(leader.core),
+    });
   }
 
   /** The reasons for a stall. */

@@ -14,11 +14,12 @@ import type { World } from '../world.ts';
 /** The most members that get a read, besides the leader. */
 const MEMBERS_MAX = 4;
 
-/** A read that was not served, and why: one sentence each. */
+/** A read that was not served. */
 export interface MissingRead {
-  /** A stable code for `missing`. */
-  readonly rule: string;
-  readonly missing: string;
+  readonly node: NodeId;
+  readonly isAtLeader: boolean;
+  /** Otherwise, there was no answer. */
+  readonly isRefused: boolean;
   readonly why: string;
 }
 
@@ -66,15 +67,17 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
     const server = copy.node(asked[silent]);
     const why = whySilent(server, PROBES_FIRST + 1 + silent);
     return {
-      rule: server.id === leader.id ? 'leader-ignores-read' : 'member-ignores-read',
-      missing: `${server.name} does not answer a new read`,
+      node: server.id,
+      isAtLeader: server.id === leader.id,
+      isRefused: false,
       why: `${why}: tried in a copy of the world, for ${copy.now - world.now} ticks`,
     };
   }
   if (reads[0]() === 'ok') return undefined;
   return {
-    rule: 'leader-refuses-read',
-    missing: `${leader.name} leads and refuses a new read`,
+    node: leader.id,
+    isAtLeader: true,
+    isRefused: true,
     why: `${leader.name} leads term ${currentTerm}`,
   };
 }

@@ -4,6 +4,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { activeConfigurations, unreached } from '../server/active-configurations.ts';
+import { hasUnknownChange } from '../checks/design.ts';
 import { Convergence } from './convergence.ts';
 import { configurationText } from '../common/describe-requests.ts';
 import { nodeProblem } from '../explain/links.ts';
@@ -94,17 +95,6 @@ function canServe(world: World, server: Server): boolean {
   const { condition, generation, disk } = server;
   const canRun = condition === 'up' || condition === 'down';
   return canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
-}
-
-/**
- * Whether a node has yet to apply a change of the members, in an implementation where it counts only
- * then. Until then, neither the node nor we know which majority it will need.
- */
-export function hasUnknownChange({ raft }: World, { core, disk }: Server): boolean {
-  if (raft.about.membersCountOn === 'append') return false;
-  const applied = core?.lastApplied ?? disk.commitIndex;
-  const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;
-  return entries.some(({ kind, index }) => kind === 'configuration' && index > applied);
 }
 
 function reasonAgainst(server: Server): string {

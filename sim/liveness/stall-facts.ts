@@ -2,6 +2,7 @@
 // They name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
+import { lagOf } from '../checks/facts/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
@@ -23,22 +24,6 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
       ? electionFacts(world, live, traffic)
       : leaderFacts(world, live, leader, target, traffic);
   return sorted(facts);
-}
-
-/** The facts of a leader that does not commit `index`, sorted. */
-export function commitFacts(
-  { nodes }: World,
-  { core: leader }: Server,
-  index: LogIndex,
-): readonly string[] {
-  if (leader === null) return [];
-  const { configuration, currentTerm } = leader;
-  const holds = (id: NodeId): boolean => nodes.at(id)?.core?.log.holds(index, currentTerm) === true;
-  if (hasMajority(configuration, holds)) return ['quorum-has-entry'];
-  const lacking = nodes.flatMap(({ id, core }) =>
-    core?.currentTerm === currentTerm && mayVote(configuration, id) && !holds(id) ? core : [],
-  );
-  return sorted(lacking.map((voter) => lagOf(voter, leader, index)));
 }
 
 function sorted(facts: Facts): readonly string[] {
@@ -113,22 +98,4 @@ function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: 
   }
   if (getsSnapshots) return [lag, 'leader-repeats-snapshot'];
   return [lag, offers.length > 0 ? 'leader-repeats-entries' : 'leader-sends-no-entries'];
-}
-
-/** The first thing that a member lacks. */
-function lagOf(member: NodeView, leader: NodeView, target: LogIndex): string | false {
-  const { log, currentTerm, commitIndex } = member;
-  if (currentTerm > leader.currentTerm) return 'member-in-later-term';
-  if (currentTerm < leader.currentTerm) return 'member-in-earlier-term';
-  if (commitIndex >= target) {
-    if (member.lastApplied < target) return 'member-does-not-apply';
-    return member.leaderId !== leader.id && 'member-names-other-leader';
-  }
-  const { baseIndex, baseTerm } = leader.log;
-  if (commitIndex < baseIndex && !log.holds(baseIndex, baseTerm)) {
-    const members = leader.snapshot?.configuration ?? leader.configuration;
-    return isMember(members, member.id) ? 'member-needs-snapshot' : 'member-not-in-snapshot';
-  }
-  if (!leader.log.holds(log.lastIndex, log.lastTerm)) return 'member-log-conflicts';
-  return log.lastIndex < target ? 'member-lacks-entries' : 'member-lacks-commit';
 }

@@ -18,14 +18,16 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         refuseLate(world, server, core, notice);
         break;
       case 'read-dropped':
-        world.listeners.reads.dropped(server, notice.name, notice.request);
+        world.checks.rules.readDropped(server, notice.name, notice.request);
         break;
       case 'late-read':
-        world.listeners.reads.confirmedLate(server, notice.name, notice.index);
+        world.checks.rules.readConfirmedLate(server, notice.name, notice.index);
         break;
       case 'taken':
-        world.checker.snapshotTaken(server, core, notice.snapshot);
-        world.listeners.snapshots.restoring(server, notice.snapshot);
+        world.checks.snapshotStored(server, core, notice.snapshot);
+        break;
+      case 'wrote':
+        world.checks.rules.libraryWrote(server, notice.write);
         break;
       case 'stopped':
         crashNode(world, server, `it gives up after an error of its storage: ${notice.why}`);

@@ -74,20 +74,23 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     hashState(world, server, core);
     for (const listener of on.advanced) listener.advanced(server, core, before);
   }
-  // Most calls change nothing that could break a property: a candidate's ballots and a leader's
-  // progress can.
-  const isOfNote =
-    hasAdvanced ||
-    changedFrom > 0 ||
-    core.leaderId !== before.leaderId ||
-    core.configuration !== before.configuration;
-  if (isOfNote || peer >= 0 || core.role.kind === 'candidate') {
+  if (isOfNote(before, core, changedFrom, peer)) {
     for (let offset = 0; offset < on.changed.length; offset++) {
       on.changed[offset].changed(server, core, before, changedFrom, peer);
     }
   }
   if (!out.isEmpty) carryOut(world, server, core);
   else if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
+}
+
+/** Whether a call may have changed something that a rule depends on, such as ballots or a leader's progress. */
+export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer: NodeId): boolean {
+  return (
+    changedFrom > 0 ||
+    peer >= 0 ||
+    core.commitIndex !== before.commitIndex ||
+    !before.hasSameRole(core)
+  );
 }
 
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */

@@ -116,7 +116,7 @@ function serveChange(
     ({ index } = outcome);
     expectEntry(server, index, { packet, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
-      world.listeners.refusals.leaveAppended(server, core, index);
+      world.checks.rules.leaveAppended(server, core, index);
   } else if (outcome.reason !== 'no-change' || !isUnderWay(core.configuration, change)) {
     answer(world, server, packet, outcome);
     return;

@@ -50,21 +50,10 @@ export function startNode(world: World, server: Server): void {
   }
   const { brokenIndex } = server.disk;
   const durable = readDisk(world, server);
-  if (durable !== undefined && brokenIndex > 0) reportBrokenStart(world, server, brokenIndex);
+  if (durable !== undefined && brokenIndex > 0)
+    world.checks.rules.startsDamaged(server, brokenIndex);
   if (brokenIndex > 0 && world.halted) return;
   if (durable !== undefined) run(world, server, durable);
-}
-
-/** The check of the disk has missed damage. Other nodes may have counted on the entry. */
-function reportBrokenStart(world: World, { id, name }: Server, index: number): void {
-  world.reportViolation({
-    property: 'durable-promises',
-    rule: 'starts-without-entry',
-    node: id,
-    message: `${name} starts although entry ${index}, which it had made durable, is damaged or missing`,
-    expected: `${name} refuses to start`,
-    observed: 'its disk passes the check',
-  });
 }
 
 function run(world: World, server: Server, durable: DurableState): void {

@@ -109,8 +109,6 @@ export interface Clock {
 
 const NO_SETTINGS: SettingValues = new Map();
 
-const NOTHING_GOT: ReadonlyMap<number, LogIndex> = new Map();
-
 /** Everything the world knows of one node. Plain data; copied with the world. */
 export class Server {
   readonly id: NodeId;
@@ -174,16 +172,6 @@ export class Server {
   campaigned: Campaigned | null = null;
   /** Ticks in which it asked for votes or pre-votes lately, the last one last. */
   campaigns: readonly number[] = [];
-  /** Its term when a scenario last told it to campaign; -1 if none did. */
-  orderedInTerm = -1;
-  /** Its term when it last got an order to campaign from the leader of an earlier one; -1 if it never did. */
-  oldOrderInTerm = -1;
-  /** By term: the last entry that reached its library during a write. Replaced, never changed. */
-  gotWhileWriting: ReadonlyMap<number, LogIndex> = NOTHING_GOT;
-  /** Terms for which a scenario made it campaign by force. */
-  forcedTerms: number[] = [];
-  /** Whether it was told so during a write. A library may then obey later, in a term that is not known. */
-  mayForceLate = false;
   /** By kind of core event: how often it happened here. */
   eventCounts = new Map<CoreEvent['kind'] | 'vote-granted', number>();
   /** Tick in which the present role began. */
@@ -243,11 +231,6 @@ export class Server {
     return this.condition === 'up' ? 'down' : this.condition;
   }
 
-  /** Whether its request for votes follows from `campaign … by force`. */
-  wasForced({ term, force }: { readonly term: number; readonly force: boolean }): boolean {
-    return this.forcedTerms.includes(term) || (force && this.mayForceLate);
-  }
-
   /** A copy that continues the same way. */
   copy(raft: Raft): Server {
     const { id, options, initialConfiguration } = this;
@@ -268,7 +251,6 @@ export class Server {
       reads: this.reads.map((read) => ({ ...read })),
       answeredAt: this.answeredAt.slice(),
       voteRefusals: new Map(this.voteRefusals),
-      forcedTerms: this.forcedTerms.slice(),
       eventCounts: new Map(this.eventCounts),
     });
   }

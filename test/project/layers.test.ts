@@ -13,6 +13,8 @@ const sound: Record<string, string> = {
   'core/inputs.ts': 'export const step = 1;',
   'core/client/index.ts': "export * from '../index.ts';",
   'sim/index.ts': "export * from './world.ts';\nexport * from './disk.ts';",
+  'sim/checks/rules/index.ts': "import './one-more.ts';",
+  'sim/checks/rules/one-more.ts': '',
   'sim/disk.ts': "import type { world } from './world.ts';\nexport type Disk = typeof world;",
   'sim/world.ts':
     "import seedrandom from 'seedrandom';\nimport './disk.ts';\nexport const world = seedrandom;",
@@ -47,7 +49,8 @@ const faults: [file: string, code: string, rule: string][] = [
   ['api/up.ts', "import '../apps/cli/main.ts';", 'arrow-api'],
   ['sim/common/up-type.ts', "import type { world } from '../world.ts';", 'arrow-sim-common'],
   ['sim/network/up.ts', "import '../disk.ts';", 'arrow-sim-network'],
-  ['sim/safety/aside.ts', "import '../trace/log.ts';", 'arrow-sim-safety'],
+  ['sim/checks/aside.ts', "import '../trace/log.ts';", 'arrow-sim-checks'],
+  ['sim/checks/rules/one.ts', "import './one-more.ts';", 'rules-through-their-list'],
   ['sim/trace/up.ts', "import '../world.ts';", 'arrow-sim-trace'],
   ['sim/coverage/aside.ts', "import '../trace/log.ts';", 'arrow-sim-coverage'],
   ['sim/server/aside.ts', "import '../trace/log.ts';", 'arrow-sim-server'],

@@ -13,8 +13,8 @@ function endOf(test: TestCase, path: 'fast' | 'general') {
   const guest = { called: () => undefined, copy: () => guest };
   if (path === 'general') world.listen(guest);
   while (!run.advance(10_000)) continue;
-  const known = JSON.stringify(world.listeners, (key, value: unknown) => {
-    if (key === 'world' || key === 'trace' || key === 'coverage') return undefined;
+  const known = JSON.stringify(world.checks, (key, value: unknown) => {
+    if (key === 'world' || key === 'ledger' || key === 'rule') return undefined;
     return value instanceof Map ? [...value] : value;
   });
   const { hash, verdict, notes } = run.result();

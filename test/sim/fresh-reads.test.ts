@@ -35,8 +35,9 @@ describe('a cluster that recovered', () => {
   test('does not while no node can answer', () => {
     const world = worldOf('cluster of 3\ncampaign 0\nsettle\nisolate 0\n');
     expect(missingReads(world, 5)).toEqual({
-      rule: 'leader-ignores-read',
-      missing: 'n0 does not answer a new read',
+      node: 0,
+      isAtLeader: true,
+      isRefused: false,
       why: 'n0 does not know yet which entry it must apply before it answers; it leads: tried in a copy of the world, for 5 ticks',
     });
   });

@@ -27,7 +27,7 @@ function worldOf(...lines: string[]): World {
 }
 
 function doubtAfter(...lines: string[]): number {
-  return worldAfter(...lines).listeners.leases.doubtUntil;
+  return worldAfter(...lines).checks.leases.doubtUntil;
 }
 
 describe('lease reads are not checked', () => {
@@ -72,7 +72,7 @@ describe('lease reads are checked', () => {
     );
     const run = new TestRun(tests[0]);
     while (!run.advance(1_000)) continue;
-    expect(run.scope.world.listeners.leases.doubtUntil).toBe(-1);
+    expect(run.scope.world.checks.leases.doubtUntil).toBe(-1);
   });
 });
 

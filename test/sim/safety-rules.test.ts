@@ -5,7 +5,7 @@ import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
-import { checkElectors } from '../../sim/safety/quorum-rules.ts';
+import { noteVictory } from '../../sim/checks/facts/votes.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 
@@ -74,7 +74,7 @@ it.each([
     campaign 1
     tick until 2.lastIndex is 2
     settle`);
-    world.node(2).gotWhileWriting = new Map([[1, got]]);
+    world.checker.gotWhileWriting[2] = new Map([[1, got]]);
     const answer = { kind: 'append-response', success: true, matchIndex } as const;
     expect(rulesOfSending(world, answer)).toEqual(rules);
   },
@@ -122,11 +122,13 @@ it.each([
     `cluster of 3\ncampaign 0\nsettle\n${additions.join('\n')}\nhold vote-response\ncampaign 1 by force\nsettle\ndeliver next vote-response from 2`,
   );
   Object.assign(world, { raft: { about: { ...CORE.about, membersCountOn: 'apply' } } });
+  const checker = world.checker.copy(world);
+  checker.leaders.delete(2);
   const server = world.node(1);
   const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
   server.configurations = [old];
   const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
-  checkElectors(world.checker, server, node, node.currentTerm);
+  noteVictory(checker, server, node, node.currentTerm);
   expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
 });
 

@@ -17,6 +17,7 @@ import {
 } from '../../../sim/index.ts';
 import { Network } from '../../../sim/network/network.ts';
 import { SESSIONS_DEFAULT } from '../../../sim/server/state-machine.ts';
+import './listeners.ts';
 import { adaptArguments, addMembers, goneError, refuseMembers } from './members.ts';
 
 declare module '../../../sim/world.ts' {

@@ -1,4 +1,5 @@
-// Checks the safety properties after every event, looking only at what the event changed.
+// Keeps the ledger up to date after every event, looking only at what the event changed, and tells the
+// rules what it has noted.
 
 import type {
   AppendRequest,
@@ -11,10 +12,10 @@ import type {
   Term,
   VoteResponse,
 } from '../../../core/index.ts';
-import { designOf } from '../../common/design.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
-import type { NodeView } from '../../common/node-view.ts';
+import type { Fault } from '../../common/fault.ts';
 import { mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/properties.ts';
 import type { Listener, Request } from '../../listener.ts';
@@ -22,53 +23,36 @@ import type { Before } from '../../server/before.ts';
 import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
-import { checkAnnounced, checkCommit, checkCompleteness, checkInstalled } from '../../safety/commit-rules.ts';
-import { type CheckedWorld, History, NO_VOTE } from './ledger.ts';
-import { checkEntries, checkLogChange, checkProgress, forgetUnsent } from '../../safety/log-rules.ts';
+import type { World } from '../../world.ts';
+import { blockedCommit, waitsForDisk } from '../design.ts';
+import { openRuleBook, type RuleBook } from '../rule-book.ts';
+import { noteAnnounced, noteCommit } from './commits.ts';
+import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
+import { type CheckedWorld, Ledger, NO_VOTE } from './ledger.ts';
 import {
-  adoptApplied,
-  checkCampaign,
-  checkRemovedLeader,
-  noteRequest,
-  startConfigurations,
-} from '../../safety/member-rules.ts';
-import {
-  checkAcknowledged,
-  checkDurable,
-  checkDurableVote,
-  checkOwnVote,
-  checkTerm,
-} from '../../safety/promise-rules.ts';
-import { blockedCommit, checkElectors } from '../../safety/quorum-rules.ts';
-import {
-  checkApplied,
-  checkApplying,
-  checkLogStart,
-  checkRestoring,
-  checkSnapshot,
-} from '../../safety/state-rules.ts';
-import {
-  checkElection,
-  checkLeader,
-  checkRestart,
-  checkStored,
-  checkTermAndVote,
-  checkVote,
-} from '../../safety/vote-rules.ts';
+  forgetUnsent,
+  isCommittedSnapshot,
+  noteEntries,
+  noteInstalled,
+  noteLogChange,
+} from './logs.ts';
+import { noteRestart, noteStored, noteVictory, noteVote } from './votes.ts';
 
-/** The history of a run, with the rules for each event. */
-export class SafetyChecker extends History implements Listener {
+/** The ledger of a run, as a listener. */
+export class SafetyChecker extends Ledger implements Listener {
+  /** @internal */
+  readonly rules: RuleBook;
+  /** @internal */
+  readonly isOfLibrary: boolean;
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
-  /** Whether a removed leader may step down later, or show only later that it has. */
-  private readonly mayLinger: boolean;
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
     super(world);
     this.off = new Set(off);
-    const { about } = world.raft;
-    this.mayLinger =
-      designOf(about).removedLeader === 'steps-down-later' || !about.can.has('concurrent-writes');
+    this.isOfLibrary = 'library' in world.raft && world.raft.library !== undefined;
+    // A program may pass less than a world. The rules that this class can raise alone read no more.
+    this.rules = openRuleBook(world as World, this);
   }
 
   /** Whether a property is checked. */
@@ -85,9 +69,15 @@ export class SafetyChecker extends History implements Listener {
     this.forgetVotes(id);
   }
 
-  /** A node that comes back as a new member is not bound by earlier votes. */
-  faulted(endpoint: Endpoint, code: string): void {
-    if (code === 'renew') this.forgetVotes(endpoint);
+  /** @internal */
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    // A node that comes back as a new member is not bound by earlier votes.
+    if (fault.kind === 'renew') this.forgetVotes(endpoint);
+    if (fault.kind !== 'campaign') return;
+    const server = this.world.nodes[endpoint];
+    this.orders.note(endpoint, { orderedInTerm: server.core?.currentTerm ?? -1 });
+    if (fault.force && waitsForDisk(this.world, server))
+      this.orders.note(endpoint, { mayForceLate: true });
   }
 
   /** An index from that of a configuration on whose commit a leader's blocking write hides, or 0. */
@@ -106,10 +96,10 @@ export class SafetyChecker extends History implements Listener {
     this.promisedIndex[server.id] = 0;
     server.chain = this.chainsUpTo(log.baseIndex);
     startConfigurations(this, server, node);
-    if (snapshot === null) checkLogStart(this, server, node, 0);
-    else checkSnapshot(this, server, node, snapshot);
-    checkEntries(this, server, node, log.baseIndex + 1);
-    checkRestart(this, server, node);
+    if (snapshot === null) this.rules.logBegins(server, node, 0);
+    else this.noteSnapshotOf(server, node, snapshot);
+    noteEntries(this, server, node, log.baseIndex + 1);
+    noteRestart(this, server, node);
   }
 
   crashing(server: Server): void {
@@ -123,7 +113,7 @@ export class SafetyChecker extends History implements Listener {
 
   restoring(server: Server, snapshot: Snapshot): void {
     if (this.isChecked(server) && snapshot === this.world.out.install)
-      checkRestoring(this, server, snapshot);
+      this.rules.restoring(server, snapshot);
   }
 
   installed(
@@ -134,32 +124,68 @@ export class SafetyChecker extends History implements Listener {
   ): void {
     if (!this.isChecked(server)) return;
     const covered = (node.snapshot ?? snapshot).index;
-    checkInstalled(this, server, node, covered + 1, before.lastIndex);
+    noteInstalled(this, server, node, covered + 1, before.lastIndex);
     server.chain = this.chainsUpTo(covered);
     startConfigurations(this, server, node);
-    checkSnapshot(this, server, node, snapshot);
+    this.noteSnapshotOf(server, node, snapshot);
   }
 
   snapshotTaken(server: Server, node: NodeView, snapshot: Snapshot): void {
-    if (this.isChecked(server)) checkSnapshot(this, server, node, snapshot);
+    if (this.isChecked(server)) this.noteSnapshotOf(server, node, snapshot);
+  }
+
+  private noteSnapshotOf(server: Server, node: NodeView, snapshot: Snapshot): void {
+    const { index } = snapshot;
+    const isCommitted = isCommittedSnapshot(this, snapshot);
+    if (isCommitted && server.machine.lastApplied === index) this.noteDigest(server, index);
+    this.rules.holdsSnapshot(server, snapshot);
+    // A newer snapshot may have arrived while the node took this one.
+    if (isCommitted) this.rules.logBegins(server, node, Math.max(index, node.snapshot?.index ?? 0));
   }
 
   applying(server: Server, node: NodeView, entry: Entry): void {
-    if (this.isChecked(server)) checkApplying(this, server, node, entry);
+    if (this.isChecked(server)) this.rules.applying(server, node, entry);
   }
 
   applied(server: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
-    if (this.isChecked(server)) checkApplied(this, server, entry, hadEffect);
+    if (!this.isChecked(server)) return;
+    const { index, request } = entry;
+    this.noteDigest(server, index);
+    if (!hadEffect || request.sequence === 0) return;
+    let places = this.effects.get(request.client);
+    if (places === undefined) this.effects.set(request.client, (places = []));
+    this.rules.tookEffect(server, entry, (places[request.sequence] ??= index));
+  }
+
+  private noteDigest(server: Server, index: LogIndex): void {
+    this.rules.stateReached(server, index, (this.digests[index] ??= server.machine.digest));
   }
 
   synced(server: Server, _node: NodeView): void {
-    if (this.isChecked(server)) checkStored(this, server);
+    if (this.isChecked(server)) noteStored(this, server);
   }
 
   written(server: Server, node: NodeView, _write: PendingWrite): void {
-    // The write may have kept a removed leader from stepping down.
-    if (this.mayLinger) this.lingering.delete(server.id);
     this.synced(server, node);
+  }
+
+  /**
+   * Notes what a library may act on later, or without showing it.
+   * @internal
+   */
+  delivered(packet: Packet): void {
+    const { kind, to } = packet;
+    if (!this.isOfLibrary || (kind !== 'timeout-now' && kind !== 'append-request')) return;
+    const { core, disk } = this.world.nodes[to];
+    const { term } = packet;
+    if (kind === 'timeout-now') {
+      if (core !== null && term < core.currentTerm)
+        this.orders.note(to, { oldOrderInTerm: core.currentTerm });
+    } else if (disk.pending.length > 0 && packet.entries.length > 0) {
+      const index = packet.prevLogIndex + packet.entries.length;
+      const got = this.gotWhileWriting[to];
+      if (index > (got?.get(term) ?? 0)) this.gotWhileWriting[to] = new Map(got).set(term, index);
+    }
   }
 
   sent(packet: Packet): void {
@@ -177,9 +203,10 @@ export class SafetyChecker extends History implements Listener {
       if (kind === 'vote-response' && packet.granted) this.sentVote(sender, packet);
       if (kind === 'vote-request' && packet.lastLogIndex < (sender.core?.log.lastIndex ?? 0))
         this.shortClaims.set(sender.id, packet);
-      checkTerm(this, sender, packet);
+      if (packet.term > sender.disk.term) this.rules.sendsUnwrittenTerm(sender, packet);
+      if (kind === 'vote-request') this.rules.requestsVote(sender, packet);
       if (kind === 'snapshot-request') this.sentAsLeader(sender, packet.term, 0);
-      if (kind === 'snapshot-response') checkDurable(this, sender, packet);
+      if (kind === 'snapshot-response') this.rules.acknowledges(sender, packet);
     }
   }
 
@@ -188,9 +215,9 @@ export class SafetyChecker extends History implements Listener {
     if (!this.isChecked(sender)) return;
     const { id, core, disk } = sender;
     const { term } = message;
-    if (term > disk.term) checkTerm(this, sender, message);
+    if (term > disk.term) this.rules.sendsUnwrittenTerm(sender, message);
     if (message.kind === 'append-response') {
-      if (message.success) checkAcknowledged(this, sender, message);
+      if (message.success) this.sentAcknowledgement(sender, message);
       return;
     }
     // Nearly all requests show nothing that the status and the disk of their leader do not.
@@ -202,6 +229,17 @@ export class SafetyChecker extends History implements Listener {
     if (disk.pending.length > 0) this.sentWhileWriting(message);
   }
 
+  private sentAcknowledgement(sender: Server, response: AppendResponse): void {
+    const { term, matchIndex } = response;
+    const { promisedTerm, promisedIndex } = this;
+    const { id } = sender;
+    if (term > promisedTerm[id] || (term === promisedTerm[id] && matchIndex > promisedIndex[id])) {
+      promisedTerm[id] = term;
+      promisedIndex[id] = matchIndex;
+    }
+    this.rules.acknowledges(sender, response);
+  }
+
   private sentVote(sender: Server, { from, to, term }: VoteResponse): void {
     const { core } = sender;
     // As long as a voter stands for election, it counts on its own vote.
@@ -210,32 +248,27 @@ export class SafetyChecker extends History implements Listener {
       core.role.kind === 'candidate' &&
       mayVote(core.configuration, from)
     )
-      checkVote(this, from, term, from);
-    checkVote(this, from, term, to);
-    checkDurableVote(this, sender, term, to);
+      noteVote(this, from, term, from);
+    noteVote(this, from, term, to);
+    this.rules.reliesOnVote(sender, term, to);
   }
 
   /** What only leaders send shows an election and a commit, even if no status has shown them. */
   private sentAsLeader(sender: Server, term: Term, commitIndex: LogIndex): void {
-    const { id, core, disk } = sender;
+    const { id, core } = sender;
     if (core === null) return;
     if (core.currentTerm !== term || core.role.kind !== 'leader')
-      this.checkVictory(sender, core, term);
-    if (disk.votedFor !== id) checkOwnVote(this, sender, term);
+      noteVictory(this, sender, core, term);
+    if (this.votes[id].get(term) === id && mayVote(core.configuration, id))
+      this.rules.reliesOnVote(sender, term, id);
     if (commitIndex > core.commitIndex && commitIndex > this.committedIndex)
-      checkAnnounced(this, sender, core, commitIndex);
+      noteAnnounced(this, sender, core, commitIndex);
   }
 
   private sentWhileWriting({ term, prevLogIndex, entries }: AppendRequest): void {
     const index = prevLogIndex + entries.length;
     if (entries.length > 0 && index > (this.sentEarly.get(term) ?? 0))
       this.sentEarly.set(term, index);
-  }
-
-  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
-  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
-    if (before.matchIndex >= 0 && this.isChecked(server))
-      checkProgress(this, server, node, before, peer);
   }
 
   changed(
@@ -246,48 +279,38 @@ export class SafetyChecker extends History implements Listener {
     peer: NodeId,
   ): void {
     if (!this.isChecked(server)) return;
-    if (node.currentTerm !== before.term || node.votedFor !== before.votedFor) {
-      checkTermAndVote(this, server, before, { term: node.currentTerm, votedFor: node.votedFor });
+    const { rules } = this;
+    const { currentTerm: term, votedFor, commitIndex, leaderId, configurationIndex } = node;
+    const { role } = node;
+    const { kind } = role;
+    const isSameTerm = term === before.term;
+    if (!isSameTerm || votedFor !== before.votedFor)
+      rules.termOrVoteChanged(server, before, { term, votedFor });
+    if (changedFrom > 0) noteLogChange(this, server, node, before, changedFrom);
+    if (kind === 'follower') {
+      const commitsUnderOther = leaderId !== votedFor && commitIndex !== before.commitIndex;
+      if (leaderId !== before.leaderId || !isSameTerm || commitsUnderOther)
+        rules.followerChanged(server, node, before);
+    } else if (kind !== before.role || !isSameTerm) this.noteRole(server, node, before);
+    if (commitIndex !== before.commitIndex) noteCommit(this, server, node, before);
+    if (role.kind === 'leader') {
+      rules.leaderChanged(server, node, before);
+      const { matchIndex: earlier } = before;
+      const match = earlier >= 0 && isSameTerm ? role.matchIndex[peer] : undefined;
+      if (match !== undefined)
+        rules.progressed(server, peer, { term, earlier, match, next: role.nextIndex[peer] ?? 1 });
     }
-    if (changedFrom > 0) checkLogChange(this, server, node, before, changedFrom);
-    if (node.role.kind !== 'follower') this.checkRole(server, node, before);
-    else if (
-      node.leaderId !== before.leaderId ||
-      node.currentTerm !== before.term ||
-      (node.leaderId !== node.votedFor && node.commitIndex !== before.commitIndex)
-    ) {
-      checkLeader(this, server, node, before);
-    }
-    if (node.commitIndex !== before.commitIndex) {
-      checkCommit(this, server, node, before);
-      if (node.role.kind === 'leader') checkRemovedLeader(this, server, node);
-    } else if (this.mayLinger && node.role.kind === 'leader')
-      checkRemovedLeader(this, server, node);
-    if (before.matchIndex >= 0 && node.currentTerm === before.term) {
-      checkProgress(this, server, node, before, peer);
-    }
-    if (
-      node.configurationIndex > 0 &&
-      node.configurationIndex > (server.configurations.at(-1)?.index ?? 0)
-    ) {
+    if (configurationIndex > 0 && configurationIndex > (server.configurations.at(-1)?.index ?? 0))
       adoptApplied(this, server, node);
-    }
   }
 
-  private checkRole(server: Server, node: NodeView, before: Before): void {
-    const { role, currentTerm } = node;
-    if (role.kind !== before.role) checkCampaign(this, server, node, before);
-    if (role.kind !== 'leader' || (before.role === 'leader' && before.term === currentTerm)) return;
-    this.lingering.delete(server.id);
-    this.checkVictory(server, node, currentTerm);
-    checkCompleteness(this, server, currentTerm);
-  }
-
-  /** A leader that resumes its term after a restart was elected before, perhaps by other members. */
-  private checkVictory(server: Server, node: NodeView, term: Term): void {
-    if (this.wasElected(server.id, term)) return;
-    checkElection(this, server, term);
-    checkElectors(this, server, node, term);
+  private noteRole(server: Server, node: NodeView, before: Before): void {
+    const { kind } = node.role;
+    if (kind === 'leader') {
+      noteVictory(this, server, node, node.currentTerm);
+      this.rules.becameLeader(server, node.currentTerm);
+    } else if (kind !== before.role && kind !== 'read-only')
+      this.rules.campaigning(server, node, before);
   }
 
   /** Whether a node belongs to the newest generation. */
@@ -298,6 +321,7 @@ export class SafetyChecker extends History implements Listener {
   copy(world: CheckedWorld): SafetyChecker {
     const copy = new SafetyChecker(world, this.off);
     copy.takeOver(this);
+    copy.rules.takeOver(this.rules);
     return copy;
   }
 }

@@ -17,9 +17,13 @@ import type {
 import { leasesAllReads } from '../../common/implementation.ts';
 import type { Listener } from '../../listener.ts';
 import type { World } from '../../world.ts';
+import type { Breach } from '../rule.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;
+
+/** An answer that no order explains. It has `facts` if a read was seen to be allowed at too low an index. */
+export type WrongAnswer = Breach;
 
 /** When a request was first sent. */
 interface FirstSending {
@@ -71,10 +75,10 @@ export class ClientHistory implements Listener {
     this.count += 1;
     const sending = this.sendings.get(request.client) ?? { tick: submittedAt, order: 0 };
     const { ask } = operation;
-    const { listeners, nodes, raft } = this.world;
+    const { checks, nodes, raft } = this.world;
     const isDoubtful =
       ask.kind === 'read' &&
-      listeners.leases.doubtUntil >= sending.tick &&
+      checks.leases.doubtUntil >= sending.tick &&
       (ask.manner === 'lease' || nodes.some(({ options }) => leasesAllReads(raft.about, options)));
     this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
   }
@@ -248,13 +252,10 @@ export function checkClientHistory(world: World): void {
   };
   const blamed = known.get(window.culprit);
   const facts = [window.culprit, ...window.operations]
-    .map((operation) => world.listeners.staleReads.factsOf(words.name(operation)))
+    .map((operation) => world.checks.staleReads.factsOf(words.name(operation)))
     .find((found) => found !== undefined);
-  world.reportViolation({
-    property: 'linearizability',
-    // Without facts the cause is unknown, so the finding is like no other.
-    ...(facts === undefined ? { rule: 'unexplained-answer' } : { rule: 'stale-read', facts }),
-    node: -1,
+  world.checks.rules.answeredWrongly({
+    ...(facts === undefined ? {} : { facts }),
     message: windowSentence(window, words),
     expected: 'an order of all requests that explains every answer',
     observed: windowLines(window, words).join('\n'),

@@ -1,17 +1,28 @@
-// Checks "no disruption". With pre-vote and check-quorum, a leader in contact with a quorum keeps
-// its term: a candidate must first get pre-votes, and nodes refuse those while they are in contact
-// with the leader. Such a leader does not step down either.
+// Which nodes are in contact with the leader. With pre-vote and check-quorum, a leader in contact with a
+// quorum keeps its term: a candidate must first get pre-votes, and nodes reject those while they are in
+// contact with the leader.
 
 import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../../core/index.ts';
 import { designOf } from '../../common/design.ts';
-import { type Endpoint, endpointName } from '../../common/endpoint.ts';
+import type { Endpoint } from '../../common/endpoint.ts';
+import type { Fault } from '../../common/fault.ts';
 import { NEVER } from '../../common/latency.ts';
-import { hasMajority, mayVote } from '../../common/majority.ts';
+import { mayVote } from '../../common/majority.ts';
 import { insideOf, type NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
+import type { PeerResponse } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import type { RuleBook } from '../rule-book.ts';
+import { blocksOnWrites, isBlockedByWrite, rpcTicksOf } from '../design.ts';
+
+/** How a node came to a new term. */
+export interface NewTerm {
+  readonly by: 'no-campaign' | 'no-pre-votes' | 'pre-votes';
+  /** The tick in which it requested the pre-votes, or else the present one. */
+  readonly since: number;
+}
 
 /** When a node began to request pre-votes, and for which term. */
 interface Asked {
@@ -50,29 +61,29 @@ function contactLike(other?: Contact): Contact {
 }
 
 /** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
-export class DisruptionWatch implements Listener {
-  private readonly world: WorldView;
+export class Contacts {
+  private readonly world: World;
+  private readonly rules: RuleBook;
   /** By node. */
   private contacts: Contact[];
-  private leader: NodeId = NOBODY;
-  private term: Term = 0;
+  /** The newest leader and its term. `NOBODY` once it was made to step down. */
+  leader: NodeId = NOBODY;
+  term: Term = 0;
   /** Whether the leader got a response of a later term. */
-  private isOutdated = false;
+  isOutdated = false;
   /** The highest term that any node campaigned for. */
   private campaignedTerm: Term = 0;
   /** The index of the leader's newest configuration, and its own clock when that was noticed. */
   private configurationIndex = 0;
-  private configuredAt = 0;
+  configuredAt = 0;
   /** Whether the node that is reading a vote request must ignore it. */
   private mustIgnore = false;
-  /** Whether nodes go on while they write. Otherwise, they may act and show it only afterwards. */
-  private readonly isConcurrent: boolean;
   /** Whether a leader ignores responses to requests that have timed out. */
-  private readonly hasRpcs: boolean;
+  readonly hasRpcs: boolean;
 
-  constructor(world: WorldView) {
+  constructor(world: World, rules: RuleBook) {
     this.world = world;
-    this.isConcurrent = world.raft.about.can.has('concurrent-writes');
+    this.rules = rules;
     this.hasRpcs = designOf(world.raft.about).rpcTimeout > 0;
     this.contacts = world.nodes.map(() => contactLike());
   }
@@ -84,33 +95,24 @@ export class DisruptionWatch implements Listener {
   voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
     const { from } = request;
     // Voters accept a forced campaign even while they are in contact with their leader.
-    const isForced = this.world.nodes[from].wasForced(request);
+    const isForced = this.world.checker.orders.wasForced(request);
     const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
     this.mustIgnore =
-      !isForced && isFollowing && from !== this.leader && this.ignoresCandidates(server, node);
+      !isForced && isFollowing && from !== this.leader && this.isInContact(server, node);
   }
 
   voteConsidered(server: Server, node: NodeView, { from }: VoteRequest, before: Before): void {
-    if (!this.mustIgnore || node.currentTerm <= before.term) return;
-    const [name, leader] = [server.name, endpointName(this.leader)];
-    const ago = server.ownTicks - this.contacts[server.id].heardAt;
-    const least = node.options.electionTimeoutTicksMin;
-    const leads = server.id === this.leader;
-    this.world.reportViolation({
-      property: 'no-disruption',
-      node: server.id,
-      rule: leads ? 'leader-heeds-candidate' : 'follower-heeds-candidate',
-      about: { nodes: [from, this.leader], term: node.currentTerm },
-      message: `${name} adopts term ${node.currentTerm} from the candidate ${endpointName(from)}, although it ${leads ? 'leads' : `is in contact with ${leader}, leader of`} term ${this.term}`,
-      expected: `with check-quorum, ${name} ignores candidates while it ${leads ? 'leads' : 'is in contact with a leader'}`,
-      observed: leads
-        ? `${name} adopted the term and no longer leads`
-        : `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${least}`,
-    });
+    if (this.mustIgnore && node.currentTerm > before.term)
+      this.rules.heedsCandidate(server, node, from, this);
+  }
+
+  /** Undefined for a node that does not exist. */
+  of(id: NodeId): Readonly<Contact> | undefined {
+    return this.contacts.at(id);
   }
 
   heardLeader(server: Server, { currentTerm }: NodeView, term: Term): void {
-    if (term !== this.term || term !== currentTerm || this.isBusy(server)) return;
+    if (term !== this.term || term !== currentTerm || isBlockedByWrite(this.world, server)) return;
     // A connection may hold a request back behind one that was lost, so that the library never sees it.
     if (this.hasRpcs && !hasResponse(this.world)) return;
     this.contacts[server.id].heardAt = server.ownTicks;
@@ -123,7 +125,7 @@ export class DisruptionWatch implements Listener {
     const contact = this.contacts[by];
     const { requests } = contact;
     if (this.hasRpcs) contact.requests = requests.filter(({ id }) => id !== response?.id);
-    if (this.isBusy(server)) return;
+    if (isBlockedByWrite(this.world, server)) return;
     if (!this.hasRpcs) contact.answeredAt = server.ownTicks;
     // A later request may have replaced this one, and a response may wait behind an earlier one.
     else if (requests.length === 1 && contact.requests.length === 0)
@@ -139,7 +141,7 @@ export class DisruptionWatch implements Listener {
       const contact = this.contacts.at(packet.to);
       if (contact === undefined) return;
       const { ownTicks, options } = this.world.nodes[packet.from];
-      const wait = designOf(this.world.raft.about).rpcTimeout * options.electionTimeoutTicksMin;
+      const wait = rpcTicksOf(this.world, options);
       const open = contact.requests.filter(({ at }) => ownTicks - at <= wait);
       contact.requests = [...open, { id: packet.id, at: ownTicks }];
     }
@@ -165,10 +167,10 @@ export class DisruptionWatch implements Listener {
   }
 
   /** Some statements of a scenario interfere with leadership. */
-  faulted(endpoint: Endpoint, code: string): void {
-    if (code === 'step-down') this.forgetLeader();
-    else if (code === 'campaign' || code === 'forget-leader') this.forget();
-    else if (code.startsWith('leaderTimeout')) this.optionsChanged(this.world.nodes[endpoint]);
+  faultNoted(endpoint: Endpoint, { kind }: Fault): void {
+    if (kind === 'step-down') this.forgetLeader();
+    else if (kind === 'campaign' || kind === 'forget-leader') this.forget();
+    else if (kind === 'election-timeout') this.optionsChanged(this.world.nodes[endpoint]);
   }
 
   optionsChanged({ id, core, timeoutGiven }: Server): void {
@@ -227,25 +229,17 @@ export class DisruptionWatch implements Listener {
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // It may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
-      // A leader that was removed steps down, so that another can be elected.
-      if (mayVote(node.configuration, id) && !makesWay(this.world, server))
-        this.checkStepDown(server, node);
-      else this.forgetLeader();
+      this.rules.steppedDown(server, node, this);
+      if (reasonToMakeWay(this.world, server, node) !== undefined) this.forgetLeader();
     }
     if (currentTerm <= before.term) return;
     if (role.kind === 'candidate' || this.hasCampaigned(server, node)) {
       // A node that needs only its own vote requests no pre-votes.
       if (before.role === 'follower') this.noteTimeout(id);
-      this.checkCampaign(server, node);
+      this.noteCampaign(server, node);
       this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
     } else if (currentTerm > this.campaignedTerm) {
-      const { now } = this.world;
-      const what = `enters term ${currentTerm} without any campaign for it,`;
-      this.checkNewTerm(server, node, now, {
-        rule: 'term-without-campaign',
-        what,
-        observed: `term ${currentTerm} in tick ${now}`,
-      });
+      this.rules.termRaised(server, node, { by: 'no-campaign', since: this.world.now }, this);
     }
   }
 
@@ -261,15 +255,10 @@ export class DisruptionWatch implements Listener {
   private hasCampaigned({ id }: Server, { votedFor, currentTerm }: NodeView): boolean {
     return (
       votedFor === id ||
-      (!this.isConcurrent &&
+      (blocksOnWrites(this.world) &&
         currentTerm > this.campaignedTerm &&
         this.contacts[id].asked?.term === currentTerm)
     );
-  }
-
-  /** Whether it is unknown what a node has done with the messages and ticks that it got. */
-  private isBusy({ disk }: Server): boolean {
-    return !this.isConcurrent && disk.pending.length > 0;
   }
 
   /** A node with a short timer may have given up its leader before others would. */
@@ -279,13 +268,11 @@ export class DisruptionWatch implements Listener {
     contact.hasShortTimer = false;
   }
 
-  private checkCampaign(server: Server, node: NodeView): void {
+  private noteCampaign(server: Server, node: NodeView): void {
     const { now } = this.world;
     const contact = this.contacts[server.id];
     const { asked, askedEarlier } = contact;
     contact.asked = null;
-    // A library that waits for its disk may show only now that it has obeyed an order.
-    if (server.mayForceLate && server.orderedInTerm === node.currentTerm - 1) return;
     // A node that needs pre-votes but requested none is checked as if it had requested them now.
     // Campaigns that a scenario orders are not reported, because all contacts were forgotten
     // before.
@@ -293,66 +280,16 @@ export class DisruptionWatch implements Listener {
     const isLate = askedEarlier?.term === node.currentTerm;
     const askedAt = isLate ? Math.min(own, askedEarlier.at) : own;
     if (askedAt === NEVER) return;
-    const observed =
-      asked === null
-        ? 'it requested no pre-votes'
-        : `pre-votes requested in tick ${askedAt} were granted by tick ${now}`;
-    this.checkNewTerm(server, node, askedAt, {
-      rule: asked === null ? 'campaign-without-pre-votes' : 'pre-votes-against-leader',
-      what: `campaigns for term ${node.currentTerm}`,
-      observed,
-    });
+    const by = asked === null ? 'no-pre-votes' : 'pre-votes';
+    this.rules.termRaised(server, node, { by, since: askedAt }, this);
   }
 
-  /** A term lasts while a quorum is in contact with its leader, without a break since `tick`. */
-  private checkNewTerm(
-    server: Server,
-    { currentTerm, configuration }: NodeView,
-    tick: number,
-    { rule, what, observed }: Record<'rule' | 'what' | 'observed', string>,
-  ): void {
-    if (currentTerm !== this.term + 1) return;
-    // Followers may vote for their own leader once it has stepped down or restarted.
-    if (server.id === this.leader && this.world.before.role !== 'leader') return;
-    if (!hasMajority(configuration, (id) => (this.contacts.at(id)?.since ?? NEVER) < tick)) return;
-    this.world.reportViolation({
-      property: 'no-disruption',
-      node: server.id,
-      rule,
-      facts: this.factsOf(server),
-      about: { nodes: [this.leader], term: this.term },
-      message: `${server.name} ${what} although a quorum is in contact with ${endpointName(this.leader)}, leader of term ${this.term}`,
-      expected: `the term stays ${this.term} while a quorum is in contact with its leader`,
-      observed,
-    });
-  }
-
-  private checkStepDown(server: Server, node: NodeView): void {
-    const { id, name, ownTicks } = server;
-    if (id !== this.leader || node.currentTerm !== this.term || this.isOutdated) return;
-    const span = node.options.electionTimeoutTicksMin;
-    // With a new configuration, other nodes count than at the leader's last check.
-    if (ownTicks - this.configuredAt < span) return;
-    const hasAnswered = (voter: NodeId): boolean => {
-      const at = this.contacts.at(voter)?.answeredAt ?? -1;
-      return voter === id || (at >= 0 && ownTicks - at < span);
-    };
-    if (!hasMajority(node.configuration, hasAnswered)) return;
-    this.world.reportViolation({
-      property: 'no-disruption',
-      node: id,
-      rule: 'steps-down-with-quorum',
-      facts: this.factsOf(server, ...this.world.nodes.filter(({ state }) => state === 'candidate')),
-      about: { term: this.term },
-      message: `${name} steps down in term ${this.term} although a quorum answered it within ${span} ticks`,
-      expected: 'a leader that a quorum answers continues to lead',
-      observed: `${name} is a ${node.role.kind}`,
-    });
-  }
-
-  /** An order to campaign that reached a node after its sender was replaced may explain a disruption. */
-  private factsOf(...servers: readonly Server[]): string[] {
-    return servers.some(({ oldOrderInTerm }) => oldOrderInTerm === this.term) ? ['old-order'] : [];
+  /** A TimeoutNow that reached a node after its sender was replaced may explain a disruption. */
+  factsOf(...servers: readonly Server[]): string[] {
+    const { orders } = this.world.checker;
+    return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
+      ? ['old-order']
+      : [];
   }
 
   tickEnded(): void {
@@ -371,27 +308,28 @@ export class DisruptionWatch implements Listener {
       core !== null &&
       pausedSince < 0 &&
       core.options.preVote &&
-      this.ignoresCandidates(server, core)
+      this.isInContact(server, core) &&
+      !isBlockedByWrite(this.world, server)
     );
   }
 
   /** Whether a node must ignore candidates, because it leads or is in contact with the leader. */
-  private ignoresCandidates(server: Server, { currentTerm, options, role }: NodeView): boolean {
+  private isInContact(server: Server, { currentTerm, options, role }: NodeView): boolean {
     const { id, ownTicks, generation } = server;
-    if (generation !== this.world.generation || this.isBusy(server)) return false;
+    if (generation !== this.world.generation) return false;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY) return false;
     if (id === this.leader) return role.kind === 'leader';
     const { heardAt } = this.contacts[id];
     return heardAt >= 0 && ownTicks - heardAt < options.electionTimeoutTicksMin;
   }
 
-  copy(world: WorldView): DisruptionWatch {
+  copy(world: World, rules: RuleBook): Contacts {
     const contacts = this.contacts.map(contactLike);
-    return Object.assign(new DisruptionWatch(world), this, { world, contacts });
+    return Object.assign(new Contacts(world, rules), this, { world, rules, contacts });
   }
 }
 
-function hasResponse({ out }: WorldView): boolean {
+function hasResponse({ out }: World): boolean {
   return [...out.messages, ...out.messagesAfterWrite].some(
     ({ kind }) => kind === 'append-response' || kind === 'snapshot-response',
   );
@@ -402,14 +340,18 @@ function loseContact(contact: Contact): void {
   contact.heardAt = -1;
 }
 
-/** Whether a leader steps down because it hands over, or because its disk has failed or has a write to finish. */
-function makesWay({ out }: WorldView, { disk, hasStorageError }: Server): boolean {
-  if (hasStorageError) return true;
+/** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */
+export function reasonToMakeWay(
+  { out }: World,
+  { id, disk, hasStorageError }: Server,
+  { configuration }: NodeView,
+): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | undefined {
+  if (!mayVote(configuration, id)) return 'removed';
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
-    return true;
-  if (disk.pending.length === 0) return false;
-  // Unless it gives another reason.
-  return [...out.events].every(
-    (event) => event.kind !== 'stepped-down' || ['stalled-disk', 'unknown'].includes(event.reason),
+    return 'transfer';
+  if (hasStorageError) return 'storage-error';
+  const givesOtherReason = [...out.events].some(
+    (event) => event.kind === 'stepped-down' && !['stalled-disk', 'unknown'].includes(event.reason),
   );
+  return disk.pending.length > 0 && !givesOtherReason ? 'stalled-disk' : undefined;
 }

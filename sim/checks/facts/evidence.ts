@@ -3,6 +3,7 @@
 
 import type { Ballot, LogIndex, MessageId, NodeId, Term } from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
+import type { Fault } from '../../common/fault.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
@@ -182,9 +183,12 @@ export class Evidence implements Listener {
     this.acknowledgements[id] = undefined;
   }
 
-  /** A node that comes back as a new member has acknowledged nothing. */
-  faulted(endpoint: Endpoint, code: string): void {
-    if (code !== 'renew') return;
+  /**
+   * A node that comes back as a new member has acknowledged nothing.
+   * @internal
+   */
+  faultNoted(endpoint: Endpoint, { kind }: Fault): void {
+    if (kind !== 'renew') return;
     this.acknowledgements.forEach((known, id) => {
       this.retire(id);
       known?.indexes.fill(0, endpoint, endpoint + 1);

@@ -5,16 +5,16 @@
 
 import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
+import type { Fault } from '../../common/fault.ts';
 import { checkGap } from '../../common/gaps.ts';
 import { NEVER } from '../../common/latency.ts';
 import { insideOf, type NodeView } from '../../common/node-view.ts';
-import type { Listener } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 
 /** Notices when a run breaks an assumption of leases. */
-export class LeaseWatch implements Listener {
+export class Leases {
   /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
   private readonly world: World;
@@ -23,13 +23,15 @@ export class LeaseWatch implements Listener {
     this.world = world;
   }
 
-  faulted(endpoint: Endpoint, code: string): void {
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
     if (endpoint < 0) return;
     const server = this.world.nodes[endpoint];
-    if (code === 'campaign' || code === 'forget-leader') this.urged(server);
-    else if (code === 'pause' || code.startsWith('clock stops')) this.stopped(server);
-    else if (code.startsWith('clock ')) this.checkPaces();
-    else if (code.startsWith('leaderTimeout') && insideOf(server.core) === undefined) {
+    const { kind } = fault;
+    if (kind === 'campaign' || kind === 'forget-leader') this.urged(server);
+    if (kind === 'campaign' && (fault.force || fault.breaksLease)) this.hurried(server);
+    else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
+    else if (kind === 'clock-rate') this.checkPaces();
+    else if (kind === 'election-timeout' && insideOf(server.core) === undefined) {
       // When that timer runs out cannot be seen.
       const { timeoutGiven, options } = server;
       if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
@@ -80,7 +82,7 @@ export class LeaseWatch implements Listener {
     this.doubtUntil = until;
     const why = `${reason} (tick ${this.world.now})`;
     this.world.note('some lease reads are not checked', why);
-    this.world.noteGap?.(checkGap('lease-reads', 'broken-lease', why));
+    this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
   }
 
   /** A node that knows of leases must wait for them, whatever it is told without force. */
@@ -98,7 +100,7 @@ export class LeaseWatch implements Listener {
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
   voteRequested(server: Server, _core: NodeView, request: VoteRequest): void {
-    if (request.force && this.world.nodes[request.from].wasForced(request)) this.hurried(server);
+    if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(server);
   }
 
   /** Checks that no clock runs too slowly for its leases. */
@@ -132,8 +134,8 @@ export class LeaseWatch implements Listener {
     this.doubt(NEVER, why);
   }
 
-  copy(world: World): LeaseWatch {
-    const copy = new LeaseWatch(world);
+  copy(world: World): Leases {
+    const copy = new Leases(world);
     copy.doubtUntil = this.doubtUntil;
     return copy;
   }

@@ -1,4 +1,4 @@
-// What the safety checks remember of a run: every leader, vote and log entry, and what was
+// The ledger of a run: every leader, vote and log entry, and what was
 // committed and applied.
 
 import {
@@ -14,11 +14,10 @@ import {
 import { designOf } from '../../common/design.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { foldNumber } from '../../common/hash.ts';
-import type { PropertyId } from '../../common/properties.ts';
-import type { Words } from '../../common/violation.ts';
 import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
+import { Orders } from './orders.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
 
 /** An entry that was committed. */
@@ -94,8 +93,8 @@ export const NO_VOTE = { term: 0, votedFor: NOBODY };
 /** What the rules read of a world. One that a program has made itself may keep no evidence. */
 export type CheckedWorld = WorldView & { readonly evidence?: Evidence };
 
-/** The state that all safety rules share. Plain data; copied with the world. */
-export class History {
+/** The facts that the safety rules share. Plain data; copied with the world. */
+export class Ledger {
   readonly world: CheckedWorld;
   /** The end of the log that all first members begin with. It needs no leader to be committed. */
   readonly givenIndex: LogIndex;
@@ -108,8 +107,13 @@ export class History {
   sentEarly = new Map<Term, LogIndex>();
   /** By candidate: its last request that named a shorter log than its writes show. */
   shortClaims = new Map<NodeId, VoteRequest>();
-  /** By leader that has committed its removal: since when, by its own clock, it could step down. */
-  lingering = new Map<NodeId, number>();
+  /**
+   * By node and term: the last entry that reached its library during a write. Its maps are never changed.
+   * @internal
+   */
+  gotWhileWriting: (ReadonlyMap<Term, LogIndex> | undefined)[] = [];
+  /** @internal */
+  orders = new Orders();
   /** By node and term: the candidate that it sent its vote, or itself if that vote has counted. */
   votes: Map<Term, NodeId>[] = [];
   /** By node: the newest term and vote that its disk had. */
@@ -141,10 +145,6 @@ export class History {
     const configuration = world.nodes.at(0)?.initialConfiguration;
     if (configuration !== undefined) this.configurations.push({ index: 0, configuration });
     for (const { id } of world.nodes) this.forgetVotes(id);
-  }
-
-  report(property: PropertyId, node: NodeId, words: Words): void {
-    this.world.reportViolation({ property, node, ...words });
   }
 
   /** Votes of an earlier node with this id no longer count. */
@@ -266,14 +266,15 @@ export class History {
     for (const node of this.world.nodes) this.forgetVotes(node.id);
   }
 
-  /** Takes over the state of another history. */
-  takeOver(other: History): void {
+  /** Takes over the state of another ledger. */
+  takeOver(other: Ledger): void {
     this.generation = other.generation;
     this.leaders = new Map(other.leaders);
     this.rivals = other.rivals;
     this.sentEarly = new Map(other.sentEarly);
     this.shortClaims = new Map(other.shortClaims);
-    this.lingering = new Map(other.lingering);
+    this.gotWhileWriting = other.gotWhileWriting.slice();
+    this.orders = other.orders.copy();
     this.votes = other.votes.map((votes) => new Map(votes));
     this.durable = other.durable.slice();
     this.promisedTerm = other.promisedTerm.slice();

@@ -44,6 +44,8 @@ export type Wait =
       readonly because: string;
     };
 
+export type EndedWait = Extract<Wait, { for: 'nothing' }>;
+
 /** A request without an answer. */
 export interface Open {
   readonly packet: Request;

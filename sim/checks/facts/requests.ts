@@ -1,45 +1,29 @@
-// Checks "responsiveness": a node answers or refuses every request that reaches it. The check looks
-// at nodes, not at clients, because a client that retries elsewhere hides a silent node. A node may
-// wait for other nodes for as long as faults last, so its time starts when it needs nothing more
-// from them. Source: thesis sections 6.2 and 6.4.
+// The requests that each node has not answered, and what it may be waiting for. A node may wait for other
+// nodes for as long as faults last, so its time starts when it needs nothing more from them.
 
 import { type Ask, isDone } from '../../../core/client/index.ts';
 import { NO_REQUEST, type RequestId, type Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import {
-  clientEndpoint,
-  type Endpoint,
-  endpointName,
-  isClient,
-  requestName,
-} from '../../common/endpoint.ts';
-import { checkGap } from '../../common/gaps.ts';
+import { clientEndpoint, type Endpoint, endpointName } from '../../common/endpoint.ts';
 import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { isSameRequest, type Packet } from '../../common/packet.ts';
 import { UNPLACED } from '../../common/raft.ts';
-import type { Listener, PeerResponse, Request } from '../../listener.ts';
+import type { PeerResponse, Request } from '../../listener.ts';
 import type { PendingRead, Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { clearTicks, INTERVAL } from './clear-link.ts';
+import type { RuleBook } from '../rule-book.ts';
+import { INTERVAL } from './clear-link.ts';
 import { waitsForDisk } from '../design.ts';
-import {
-  endOfClearLinks,
-  leads,
-  locate,
-  type Open,
-  REPORTED,
-  UNKNOWN,
-  type Wait,
-} from './request-waits.ts';
+import { endOfClearLinks, leads, locate, type Open, UNKNOWN, type Wait } from './request-waits.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
 const FOR_LEADER: Wait = { for: 'leader' };
 
-/** Remembers the requests that each node has not answered. */
-export class RequestWatch implements Listener {
+export class Requests {
   private readonly world: World;
+  private readonly rules: RuleBook;
   /** By node and sender. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
   /** By node: false if it had none at the last look, and has got none since. */
@@ -50,8 +34,9 @@ export class RequestWatch implements Listener {
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
   private readonly isPrompt: boolean;
 
-  constructor(world: World) {
+  constructor(world: World, rules: RuleBook) {
     this.world = world;
+    this.rules = rules;
     this.isPrompt = world.raft.about.can.has('prompt-answers');
   }
 
@@ -139,7 +124,7 @@ export class RequestWatch implements Listener {
       this.mayHaveOpen[id] = false;
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
-        for (const open of requests) this.check(server, core, open);
+        for (const open of requests) this.look(server, core, open);
       }
     }
   }
@@ -166,43 +151,23 @@ export class RequestWatch implements Listener {
     return requests.filter(({ packet }) => isSameRequest(packet.request, request));
   }
 
-  private check(server: Server, core: NodeView, open: Open): void {
+  private look(server: Server, core: NodeView, open: Open): void {
     if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
-    const { wait, packet, arrivedAt } = open;
-    const { id, name, ownTicks } = server;
+    const { wait } = open;
+    const { ownTicks, disk, applier } = server;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
       if (because !== undefined)
         open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
-      else if (wait === UNKNOWN || wait.for === 'clear-links') this.noteUnseen(server, open);
+      else if (wait === UNKNOWN || wait.for === 'clear-links')
+        this.rules.requestUnseen(server, open);
       return;
     }
-    const isApplying = server.disk.pending.length > 0 && core.lastApplied < core.commitIndex;
-    if (isApplying || server.applier.isSlow || waitsForDisk(this.world, server)) {
-      open.wait = { ...wait, since: ownTicks };
-      return;
-    }
-    const bound = core.options.electionTimeoutTicksMin;
-    if (ownTicks - wait.since <= bound || this.world.halted) return;
-    const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
-    open.wait = REPORTED;
-    this.world.reportViolation({
-      property: 'responsiveness',
-      rule: `unanswered-${kindOf(packet)}`,
-      facts: [`after-${wait.after}`],
-      node: id,
-      message: `${name} neither answers nor refuses the ${kindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
-      expected: `an answer or a refusal within ${bound} ticks, because ${wait.because}`,
-      observed: `none after ${ownTicks - wait.since} ticks`,
-      request: packet.request,
-    });
-  }
-
-  /** Counts a request that stays open for so long that its node might deserve the blame. */
-  private noteUnseen(server: Server, { arrivedAt }: Open): void {
-    const { world } = this;
-    const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
-    if (world.now - arrivedAt > 2 * bound) world.noteGap(checkGap('slow-answers', 'unseen-wait'));
+    const isApplying = disk.pending.length > 0 && core.lastApplied < core.commitIndex;
+    if (isApplying || applier.isSlow) open.wait = { ...wait, since: ownTicks };
+    else this.rules.requestOwed(server, core, open, wait);
+    // A library that blocks gets its full time again.
+    if (waitsForDisk(this.world, server)) open.wait = { ...wait, since: ownTicks };
   }
 
   /** Why a node has nothing to wait for any more; undefined while it has. */
@@ -237,8 +202,8 @@ export class RequestWatch implements Listener {
     }
   }
 
-  copy(world: World): RequestWatch {
-    const copy = new RequestWatch(world);
+  copy(world: World, rules: RuleBook): Requests {
+    const copy = new Requests(world, rules);
     copy.open = this.open.map(
       (bySender) =>
         new Map(
@@ -256,7 +221,7 @@ function isUnnamed({ request }: { readonly request: RequestId }): boolean {
   return isSameRequest(request, NO_REQUEST);
 }
 
-function kindOf(packet: Request): Ask['kind'] {
+export function kindOf(packet: Request): Ask['kind'] {
   return packet.kind === 'read-request' ? 'read' : packet.ask.kind;
 }
 

@@ -1,13 +1,11 @@
-// Checks "snapshot integrity" and "bounded log": snapshots keep their content, and they replace the
-// start of the log. Source: paper section 7, thesis section 5.1.
+// The snapshots that were taken, and the logs that are longer than the snapshot policy allows.
 
 import type { LogBase, LogIndex, Snapshot } from '../../../core/index.ts';
-import { endpointName } from '../../common/endpoint.ts';
 import { foldText } from '../../common/hash.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Listener } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
+import type { RuleBook } from '../rule-book.ts';
 
 /** The state that a node took a snapshot of. The hash is ours, because checksums are under test. */
 interface Taken {
@@ -16,16 +14,23 @@ interface Taken {
   readonly hash: number;
 }
 
-/** Remembers the snapshots that were taken, and which logs are too long. */
-export class SnapshotWatch implements Listener {
+export interface SnapshotUse {
+  readonly verb: 'loads' | 'stores';
+  /** What nodes took at its index. */
+  readonly taken: readonly Taken[];
+}
+
+export class Snapshots {
   private readonly world: World;
+  private readonly rules: RuleBook;
   /** By last index. After a recovery, there may be several states for one index. */
   private taken = new Map<LogIndex, readonly Taken[]>();
   /** By node whose log is too long: its lastApplied when that began, and the limit then. */
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
 
-  constructor(world: World) {
+  constructor(world: World, rules: RuleBook) {
     this.world = world;
+    this.rules = rules;
   }
 
   snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
@@ -45,26 +50,10 @@ export class SnapshotWatch implements Listener {
     this.compare(server, snapshot, loads ? 'loads' : 'stores');
   }
 
-  private compare({ id, name }: Server, { index, data }: Snapshot, verb: string): void {
-    const known = this.taken.get(index) ?? [];
-    const hash = foldText(0, data);
-    if (known.some((taken) => taken.hash === hash)) return;
-    const taken = known.at(-1);
-    this.world.reportViolation({
-      property: 'snapshot-integrity',
-      node: id,
-      rule: taken === undefined ? 'other-index' : 'other-content',
-      facts: [verb],
-      about: { index },
-      message: `${name} ${verb} a snapshot up to entry ${index} with content that no node took there`,
-      expected:
-        taken === undefined
-          ? 'a snapshot that ends where it was taken'
-          : `the ${taken.length} characters that ${endpointName(taken.by)} took`,
-      observed:
-        taken === undefined
-          ? `no node took one at entry ${index}`
-          : `different content of ${data.length} characters`,
+  private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
+    this.rules.usesSnapshot(server, snapshot, {
+      verb,
+      taken: this.taken.get(snapshot.index) ?? [],
     });
   }
 
@@ -77,13 +66,14 @@ export class SnapshotWatch implements Listener {
     for (const server of nodes) {
       if (server.core === null || server.generation !== generation)
         this.excess[server.id] = undefined;
-      else this.checkLength(server, server.core);
+      else this.measure(server, server.core);
     }
   }
 
   /** A log may be too long after a restart or a new policy, but only until the next snapshot is due. */
-  private checkLength(server: Server, { lastApplied, log }: NodeView): void {
-    const { id, name, disk } = server;
+  private measure(server: Server, node: NodeView): void {
+    const { id, disk } = server;
+    const { lastApplied, log } = node;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
     const limit = snapshotEvery + snapshotKeep;
     const stored = newestBase(disk);
@@ -94,21 +84,12 @@ export class SnapshotWatch implements Listener {
     }
     const excess = this.excess[id];
     if (excess?.limit !== limit) this.excess[id] = { from: lastApplied, limit };
-    else if (lastApplied - excess.from >= snapshotEvery) {
-      const where = stored.index < log.baseIndex ? 'on its disk' : 'in its log';
-      this.world.reportViolation({
-        property: 'bounded-log',
-        node: id,
-        rule: stored.index < log.baseIndex ? 'disk-grows' : 'log-grows',
-        message: `${name}’s log keeps growing, although snapshot.every is ${snapshotEvery} and snapshot.keep is ${snapshotKeep}`,
-        expected: `at most ${limit} of the applied entries ${where}`,
-        observed: `${length} entries, from ${lastApplied - length + 1} to ${lastApplied}`,
-      });
-    }
+    else if (lastApplied - excess.from >= snapshotEvery)
+      this.rules.logStaysLong(server, node, limit);
   }
 
-  copy(world: World): SnapshotWatch {
-    const copy = new SnapshotWatch(world);
+  copy(world: World, rules: RuleBook): Snapshots {
+    const copy = new Snapshots(world, rules);
     copy.taken = new Map(this.taken);
     copy.excess = this.excess.slice();
     return copy;
@@ -123,7 +104,7 @@ function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
 }
 
 /** Where the log of a disk begins once its writes are complete. */
-function newestBase({ pending, base }: Server['disk']): LogBase {
+export function newestBase({ pending, base }: Server['disk']): LogBase {
   if (pending.length === 0) return base;
   return pending.findLast((write) => write.base !== null)?.base ?? base;
 }

@@ -12,7 +12,7 @@ import { requestName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Listener, Request } from '../../listener.ts';
+import type { Request } from '../../listener.ts';
 import type { PendingRead, Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 
@@ -24,7 +24,7 @@ interface Arrival {
 }
 
 /** Notes the circumstances of each read that is allowed before all that it must see. */
-export class StaleReads implements Listener {
+export class StaleReads {
   private readonly world: World;
   /** By the name of the read. */
   private facts = new Map<string, readonly string[]>();

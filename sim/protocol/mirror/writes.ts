@@ -2,12 +2,11 @@
 
 import {
   continueAfterFailures,
-  type Entry,
   type LogIndex,
   type Output,
   type Snapshot,
 } from '../../../core/index.ts';
-import { type Notice, positionName } from '../../index.ts';
+import type { LogWrite } from '../../index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
@@ -49,7 +48,8 @@ function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out:
     return;
   }
   const rest = keepsLog ? log.entriesFrom(index + 1) : [];
-  if (rest.length > 0) reportRest(node, snapshot, rest);
+  if (rest.length > 0)
+    tell(node, { kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
   replaceLog(node, snapshot, out);
   for (const entry of rest) append(node, entryTo(entry), out);
 }
@@ -68,18 +68,6 @@ function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
       out.events.push({ kind: 'configuration-adopted', configuration, index: configurationIndex });
   }
   adoptMembers(node, configurationIndex, configuration);
-}
-
-/** Source: paper Figure 13, steps 6 and 7. */
-function reportRest(node: MirroredNode, { index, term }: Snapshot, [next]: readonly Entry[]): void {
-  const own = positionName(index, node.log.termAt(index) ?? 0);
-  report(node, {
-    property: 'log-matching',
-    rule: 'conflict-kept-after-snapshot',
-    message: `n${node.id} installs a snapshot up to ${positionName(index, term)} and keeps the rest of its log, although that follows ${own}`,
-    expected: 'a log that ends with the snapshot',
-    observed: `entries from ${positionName(next.index, next.term)} on`,
-  });
 }
 
 function keepTaken(node: MirroredNode, snapshot: Snapshot, out: Output): void {
@@ -125,37 +113,19 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
       throw new AdapterFailure('unclear', message, fact);
     }
     previous = index;
-    if (index <= covered) checkCovered(node, entry);
+    if (index <= covered)
+      tell(node, { kind: 'covered', entry, coveredTerm: log.termAt(index) ?? term });
     else {
       truncateFrom(node, index, out);
-      if (term < log.lastTerm) reportFallingTerm(node, entry);
+      if (term !== log.lastTerm)
+        tell(node, {
+          kind: 'other-term',
+          entry,
+          last: { index: log.lastIndex, term: log.lastTerm },
+        });
       append(node, entry, out);
     }
   }
-}
-
-/** A library may store entries again that its snapshot covers, but no others in their place. */
-function checkCovered(node: MirroredNode, { index, term }: AdapterEntry): void {
-  const known = node.log.termAt(index) ?? term;
-  if (known === term) return;
-  report(node, {
-    property: 'committed-never-changes',
-    rule: 'covered-entry-replaced',
-    message: `n${node.id} writes ${positionName(index, term)}, although its snapshot covers ${positionName(index, known)}`,
-    expected: positionName(index, known),
-    observed: positionName(index, term),
-  });
-}
-
-function reportFallingTerm(node: MirroredNode, { index, term }: AdapterEntry): void {
-  const { lastIndex, lastTerm } = node.log;
-  report(node, {
-    property: 'log-matching',
-    rule: 'term-falls-along-log',
-    message: `n${node.id} appends ${positionName(index, term)} after ${positionName(lastIndex, lastTerm)}`,
-    expected: `an entry of term ${lastTerm} or later`,
-    observed: `one of term ${term}`,
-  });
 }
 
 function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
@@ -185,15 +155,7 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
 
 export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void {
   const covered = coveredIndex(node);
-  if (Math.min(upTo, node.log.lastIndex) > covered) {
-    report(node, {
-      property: 'snapshot-integrity',
-      rule: 'compacted-beyond-snapshot',
-      message: `n${node.id} removes the entries up to ${upTo}, but has stored no snapshot that covers them`,
-      expected: `a log that keeps the entries after ${covered}`,
-      observed: `one that keeps those after ${upTo}`,
-    });
-  }
+  tell(node, { kind: 'compaction', upTo, lastIndex: node.log.lastIndex, covered });
   const index = Math.min(upTo, covered);
   if (index <= node.log.baseIndex) return;
   node.log.compactTo(index);
@@ -201,11 +163,8 @@ export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void
   out.events.push({ kind: 'log-compacted', index });
 }
 
-function report(
-  { mirror }: MirroredNode,
-  violation: Extract<Notice, { kind: 'violation' }>['violation'],
-): void {
-  mirror.notify({ kind: 'violation', violation });
+function tell({ mirror }: MirroredNode, write: LogWrite): void {
+  mirror.notify({ kind: 'wrote', write });
 }
 
 function coveredIndex({ snapshot }: MirroredNode): LogIndex {

@@ -1,0 +1,312 @@
+// The one listener through which a world reaches its checks. It tells the keepers of shared facts of each
+// event, in an order that decides what is reported first, and it tells the rules. Both the general and
+// the fast path call these methods, so they cannot differ.
+
+import type { Ended } from '../../core/client/index.ts';
+import type {
+  AppendRequest,
+  AppendResponse,
+  CoreEvent,
+  Entry,
+  LogIndex,
+  NodeId,
+  Options,
+  RequestId,
+  Snapshot,
+  Term,
+  TimeoutNow,
+  VoteRequest,
+} from '../../core/index.ts';
+import type { Endpoint } from '../common/endpoint.ts';
+import type { Fault } from '../common/fault.ts';
+import type { NodeView } from '../common/node-view.ts';
+import type { Packet } from '../common/packet.ts';
+import type { Events, PeerResponse, Request } from '../listener.ts';
+import type { Before } from '../server/before.ts';
+import type { PendingWrite } from '../server/disk.ts';
+import type { PendingRead, Server } from '../server/server.ts';
+import type { ApplyResult } from '../server/state-machine.ts';
+import type { World } from '../world.ts';
+import { SafetyChecker } from './facts/checker.ts';
+import { ClientHistory } from './facts/client-history.ts';
+import { CommitStalls } from './facts/commit-stalls.ts';
+import { Contacts } from './facts/contacts.ts';
+import { Evidence } from './facts/evidence.ts';
+import { Leaderships } from './facts/leaderships.ts';
+import { Leases } from './facts/leases.ts';
+import { Reads } from './facts/reads.ts';
+import { Receivers } from './facts/receivers.ts';
+import { Requests } from './facts/requests.ts';
+import { Snapshots } from './facts/snapshots.ts';
+import { StaleReads } from './facts/stale-reads.ts';
+import type { RuleBook } from './rule-book.ts';
+
+export class Checks implements Partial<Events> {
+  readonly checker: SafetyChecker;
+  readonly rules: RuleBook;
+  /** A search replaces it by that of the state which it looks at. */
+  evidence: Evidence;
+  readonly contacts: Contacts;
+  readonly leases: Leases;
+  readonly history: ClientHistory;
+  readonly leaderships: Leaderships;
+  readonly snapshots: Snapshots;
+  readonly requests: Requests;
+  readonly commitStalls: CommitStalls;
+  readonly staleReads: StaleReads;
+  readonly receivers: Receivers;
+  readonly reads: Reads;
+  private readonly world: World;
+
+  /** The checks of a new world, or with `other` those of a copy. */
+  constructor(world: World, other?: Checks) {
+    this.world = world;
+    this.checker = other?.checker.copy(world) ?? new SafetyChecker(world, world.setup.off ?? []);
+    const rules = (this.rules = this.checker.rules);
+    this.evidence = other?.evidence.copy(world) ?? new Evidence(world);
+    this.contacts = other?.contacts.copy(world, rules) ?? new Contacts(world, rules);
+    this.leases = other?.leases.copy(world) ?? new Leases(world);
+    this.history = other?.history.copy(world) ?? new ClientHistory(world);
+    this.leaderships = other?.leaderships.copy(world, rules) ?? new Leaderships(world, rules);
+    this.snapshots = other?.snapshots.copy(world, rules) ?? new Snapshots(world, rules);
+    this.requests = other?.requests.copy(world, rules) ?? new Requests(world, rules);
+    this.commitStalls = other?.commitStalls.copy(world, rules) ?? new CommitStalls(world, rules);
+    this.staleReads = other?.staleReads.copy(world) ?? new StaleReads(world);
+    this.receivers = other?.receivers.copy(world, rules) ?? new Receivers(world, rules);
+    this.reads = other?.reads.copy(world, rules) ?? new Reads(world, rules);
+  }
+
+  nodeAdded(id: NodeId): void {
+    this.contacts.nodeAdded();
+    this.checker.nodeAdded(id);
+    this.receivers.nodeAdded(id);
+  }
+
+  started(server: Server, node: NodeView): void {
+    this.contacts.started(server);
+    this.checker.started(server, node);
+    this.receivers.started(server);
+    this.rules.started(server, node);
+  }
+
+  rejoinedUnsafely(server: Server): void {
+    this.checker.rejoinedUnsafely(server);
+  }
+
+  crashing(server: Server): void {
+    this.evidence.crashing(server);
+    this.contacts.crashing(server);
+    this.checker.crashing(server);
+    this.requests.crashing(server);
+    this.commitStalls.crashing(server);
+    this.rules.crashing(server);
+  }
+
+  recovered(source: Server, voters: readonly NodeId[]): void {
+    this.contacts.recovered();
+    this.checker.recovered(source, voters);
+  }
+
+  /** The event `faulted`, as data. */
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    this.evidence.faultNoted(endpoint, fault);
+    this.contacts.faultNoted(endpoint, fault);
+    this.leases.faultNoted(endpoint, fault);
+    this.checker.faultNoted(endpoint, fault);
+    this.receivers.faultNoted(endpoint, fault);
+    this.rules.faulted(endpoint, fault);
+  }
+
+  /** A node has been called to campaign by force, and is in `term` now. */
+  campaignForced({ id }: Server, term: Term): void {
+    this.checker.orders.noteForced(id, term);
+  }
+
+  optionsChanged(server: Server, before: Options): void {
+    this.contacts.optionsChanged(server);
+    this.leases.optionsChanged(server, before);
+    this.commitStalls.optionsChanged(server);
+    this.receivers.optionsChanged(server);
+    this.rules.optionsChanged(server);
+  }
+
+  hurried(server: Server): void {
+    this.leases.hurried(server);
+  }
+
+  sent(packet: Packet): void {
+    const { kind } = packet;
+    if (kind === 'append-request' || kind === 'append-response')
+      return this.sentAppend(this.world.nodes[packet.from], packet);
+    if (kind === 'client-response') {
+      this.requests.sent(packet);
+      this.reads.sent(packet);
+      if (this.world.generation > 0) this.rules.served(packet);
+    } else if (kind !== 'client-request') {
+      this.evidence.sent(packet);
+      this.contacts.sent(packet);
+      this.checker.sent(packet);
+      this.requests.sent(packet);
+      this.staleReads.sent(packet);
+      this.receivers.sent(packet);
+      this.reads.sent(packet);
+    }
+    this.rules.sent(packet);
+  }
+
+  /** `sent`, for the two most frequent kinds. */
+  sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
+    if (this.contacts.hasRpcs) this.contacts.sent(message);
+    this.checker.sentAppend(sender, message);
+    this.rules.sent(message);
+  }
+
+  handedOver(order: TimeoutNow): void {
+    this.contacts.handedOver();
+    this.staleReads.handedOver(order);
+    this.rules.handedOver(order);
+  }
+
+  delivered(packet: Packet): void {
+    const { kind } = packet;
+    if (kind === 'append-request' || kind === 'append-response')
+      return this.deliveredAppend(packet);
+    this.evidence.delivered(packet);
+    this.checker.delivered(packet);
+    this.receivers.delivered(packet);
+    this.rules.delivered(packet);
+  }
+
+  /** `delivered`, for the two most frequent kinds. */
+  deliveredAppend(message: AppendRequest | AppendResponse): void {
+    if (this.checker.isOfLibrary) this.checker.delivered(message);
+    this.rules.delivered(message);
+  }
+
+  timerDue(server: Server): void {
+    this.contacts.timerDue(server);
+    this.leases.timerDue(server);
+  }
+
+  timedOut(server: Server): void {
+    this.receivers.timedOut(server);
+  }
+
+  voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
+    this.contacts.voteRequested(server, node, request);
+    this.leases.voteRequested(server, node, request);
+  }
+
+  voteConsidered(server: Server, node: NodeView, request: VoteRequest, before: Before): void {
+    this.contacts.voteConsidered(server, node, request, before);
+  }
+
+  heardLeader(server: Server, node: NodeView, term: Term): void {
+    this.contacts.heardLeader(server, node, term);
+    this.receivers.heardLeader(server, node, term);
+  }
+
+  answered(server: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
+    this.evidence.answered(server, node, by, term, response);
+    this.contacts.answered(server, node, by, term, response);
+    this.leaderships.answered(server, node, by, term);
+    this.requests.answered(server, node, by, term, response);
+    this.commitStalls.answered(server, node, by, term, response);
+  }
+
+  requested(server: Server, node: NodeView, request: Request): void {
+    this.checker.requested(server, node, request);
+    this.requests.requested(server, node, request);
+    this.staleReads.requested(server, node, request);
+    this.rules.requested(server, node, request);
+  }
+
+  readReturned(server: Server, by: NodeId, request: RequestId): void {
+    this.requests.readReturned(server, by, request);
+  }
+
+  leaseUsed(server: Server): void {
+    this.leases.leaseUsed(server);
+  }
+
+  installed(server: Server, node: NodeView, snapshot: Snapshot, before: Before): void {
+    this.checker.installed(server, node, snapshot, before);
+  }
+
+  advanced(server: Server, node: NodeView, before: Before): void {
+    this.contacts.advanced(server, node, before);
+    this.leases.advanced(server, node, before);
+    this.receivers.advanced(server, node, before);
+  }
+
+  changed(server: Server, node: NodeView, before: Before, from: LogIndex, peer: NodeId): void {
+    this.checker.changed(server, node, before, from, peer);
+    this.leaderships.changed(server, node, before);
+    this.reads.changed(server, node, before);
+    this.rules.changed(server, node, before, from);
+  }
+
+  coreEvent(server: Server, event: CoreEvent): void {
+    this.leaderships.coreEvent(server, event);
+    this.rules.coreEvent(server, event);
+  }
+
+  synced(server: Server, node: NodeView): void {
+    this.checker.synced(server, node);
+  }
+
+  written(server: Server, node: NodeView, write: PendingWrite): void {
+    this.checker.written(server, node, write);
+    this.commitStalls.written(server);
+    this.rules.written(server);
+  }
+
+  snapshotTaken(server: Server, node: NodeView, snapshot: Snapshot, state: string): void {
+    this.checker.snapshotTaken(server, node, snapshot);
+    this.snapshots.snapshotTaken(server, node, snapshot, state);
+  }
+
+  /** A library stores a snapshot that its host has offered it. */
+  snapshotStored(server: Server, node: NodeView, snapshot: Snapshot): void {
+    this.checker.snapshotTaken(server, node, snapshot);
+    this.snapshots.restoring(server, snapshot);
+  }
+
+  restoring(server: Server, snapshot: Snapshot): void {
+    this.checker.restoring(server, snapshot);
+    this.snapshots.restoring(server, snapshot);
+  }
+
+  applying(server: Server, node: NodeView, entry: Entry): void {
+    this.checker.applying(server, node, entry);
+  }
+
+  applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+    this.checker.applied(server, entry, result, hadEffect);
+  }
+
+  readAllowed(server: Server, read: PendingRead): void {
+    this.requests.readAllowed(server, read);
+    this.staleReads.readAllowed(server, read);
+    this.reads.readAllowed(server, read);
+  }
+
+  requestSent(client: number): void {
+    this.history.requestSent(client);
+    this.reads.requestSent(client);
+  }
+
+  requestEnded(ended: Ended): void {
+    this.history.requestEnded(ended);
+  }
+
+  tickEnded(): void {
+    const { world } = this;
+    this.contacts.tickEnded();
+    this.leaderships.tickEnded();
+    this.rules.tickEnded();
+    if (!world.halted) this.snapshots.tickEnded();
+    if (!world.halted) this.requests.tickEnded();
+    if (!world.halted) this.commitStalls.tickEnded();
+  }
+}

@@ -1,0 +1,110 @@
+// Keeps the simulator's own list of the configurations in each log.
+
+import { type MemberChange, membersAfter } from '../../../core/client/index.ts';
+import type { ConfigurationAt, Entry, LogIndex, NodeId } from '../../../core/index.ts';
+import { designOf } from '../../common/design.ts';
+import { haveSameMembers, isJoint } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { blockedCommit } from '../design.ts';
+import type { SafetyChecker } from './checker.ts';
+import type { Ledger } from './ledger.ts';
+
+export interface AppendedChange {
+  /** Where configurations take effect when they are applied, it does not name the members. */
+  readonly entry: Entry;
+  readonly before: ConfigurationAt;
+  /** The index of the change before this one; 0 if that is known to be committed. */
+  readonly earlierIndex: LogIndex;
+  /** How much the leader may know to be committed. */
+  readonly commitIndex: LogIndex;
+}
+
+const REQUESTS_KEPT = 16;
+
+/** An operator asks a node for a change. */
+export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
+  const { voters } = membersAfter(node.configuration, change);
+  // Operators ask again and again, which must not push out a request that still waits in the library.
+  const others = ledger.askedVoters.filter((asked) => countChanged(asked, voters) > 0);
+  ledger.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
+}
+
+/** Begins the list with the configuration of the snapshot or of the cluster's start. */
+export function startConfigurations(
+  ledger: Ledger,
+  server: Server,
+  { snapshot, configurations }: NodeView,
+): void {
+  const { about } = ledger.world.raft;
+  if (about.membersCountOn === 'apply') {
+    server.configurations = configurations.slice(-1);
+    // A node may apply changes as it starts, even before any other has.
+    const newest = Math.max(snapshot?.index ?? 0, ledger.configurations.at(-1)?.index ?? 0);
+    ledger.configurations.push(...configurations.filter(({ index }) => index > newest));
+  } else if (snapshot !== null) {
+    const { configuration, configurationIndex: index } = snapshot;
+    server.configurations = [{ index, configuration }];
+  } else if (designOf(about).joiners === 'first-members')
+    server.configurations = configurations.slice(0, 1);
+  else server.configurations = [{ index: 0, configuration: server.initialConfiguration }];
+}
+
+/** Takes over the configurations that a node has applied, where they take effect only then. */
+export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeView): void {
+  if (checker.world.raft.about.membersCountOn !== 'apply') return;
+  for (const known of node.configurations) {
+    const before = server.configurations.at(-1);
+    if (known.index > (checker.configurations.at(-1)?.index ?? 0))
+      checker.configurations.push(known);
+    if (known.index <= (before?.index ?? 0)) continue;
+    server.configurations.push(known);
+    // A node that joined without members knows only a part of them until it has caught up.
+    const previous = checker.configurationAt(known.index - 1)?.configuration;
+    if (before === undefined || previous === undefined) continue;
+    if (haveSameMembers(before.configuration, previous))
+      checker.rules.configurationFollows(server, node, before, known);
+  }
+}
+
+/** A log has a configuration entry. `isNew`: no other log has had it. */
+export function noteConfiguration(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  isNew: boolean,
+): void {
+  const { index, configuration } = entry;
+  const before = server.configurations.at(-1);
+  if (before === undefined || index <= before.index) return;
+  if (configuration !== null) server.configurations.push({ index, configuration });
+  if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
+  // The call that appended the entry may also have committed others, which is checked later.
+  const commitIndex = Math.max(
+    checker.committedIndex,
+    checker.givenIndex,
+    node.commitIndex,
+    node.waitingCommit ?? 0,
+    isJoint(before.configuration) ? blockedCommit(checker.world, node, before, index - 1) : 0,
+  );
+  const earlierIndex =
+    configuration === null ? changeBetween(node, commitIndex, index) : before.index;
+  if (earlierIndex <= commitIndex && configuration !== null)
+    checker.rules.configurationFollows(server, node, before, { index, configuration });
+  checker.rules.changeAppended(server, node, { entry, before, earlierIndex, commitIndex });
+}
+
+/** The last configuration entry in (after, before); 0 if there is none. */
+function changeBetween({ log }: NodeView, after: LogIndex, before: LogIndex): LogIndex {
+  for (let index = before - 1; index > after; index--) {
+    if (log.entryAt(index)?.kind === 'configuration') return index;
+  }
+  return 0;
+}
+
+/** How many nodes are in only one of two lists. */
+export function countChanged(one: readonly NodeId[], other: readonly NodeId[]): number {
+  const removed = one.filter((id) => !other.includes(id));
+  return removed.length + other.filter((id) => !one.includes(id)).length;
+}

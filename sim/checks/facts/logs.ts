@@ -1,0 +1,205 @@
+// Notes in the ledger how logs change: their chained hashes, and what they lose.
+
+import type { Entry, LogIndex, Snapshot } from '../../../core/index.ts';
+import { positionName } from '../../common/endpoint.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Before } from '../../server/before.ts';
+import type { Server } from '../../server/server.ts';
+import type { SafetyChecker } from './checker.ts';
+import { noteConfiguration } from './configurations.ts';
+import type { Ledger } from './ledger.ts';
+import { chainAfter, type Seen } from './seen-entries.ts';
+
+export interface Removal {
+  readonly index: LogIndex;
+  /** What the log has there now. */
+  readonly entry: Entry | undefined;
+  /**
+   * Whether the node knew the entry to be committed, or has reached the term in which it was, because all
+   * leaders since then have it.
+   */
+  readonly isCommitted: boolean;
+  /** Whether the node has acknowledged it to the leader of its present term. */
+  readonly isAcknowledged: boolean;
+  readonly how: 'commit-known' | 'commit-unknown' | 'by-snapshot';
+}
+
+export interface Divergence {
+  /** The entry whose index and term the `first` log with that position had. */
+  readonly entry: Entry;
+  readonly first: Seen;
+  /** The entries of the two logs where they part. */
+  readonly own: Entry;
+  readonly other: Entry;
+}
+
+/** A log changed from `from` on. */
+export function noteLogChange(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  before: Before,
+  from: LogIndex,
+): void {
+  if (from <= before.lastIndex) {
+    checker.rules.overwriting(server, node, before, from);
+    findRemoval(checker, server, node, before, from);
+    checker.rules.overwritten(server, node, before, from);
+  }
+  noteEntries(checker, server, node, from);
+}
+
+/** Entries that were replaced by equal ones are not removed. */
+function findRemoval(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  before: Before,
+  from: LogIndex,
+): void {
+  let chain = server.chain[from - 1];
+  for (let index = from; index <= before.lastIndex; index++) {
+    const entry = node.log.entryAt(index);
+    if (entry !== undefined) chain = chainAfter(chain, entry);
+    if (entry !== undefined && chain === server.chain[index]) continue;
+    const isKnown = index <= before.commitIndex;
+    const isCommitted = isKnown || wasCommitted(checker, server, node, index);
+    const how = isKnown ? 'commit-known' : 'commit-unknown';
+    return noteRemoval(checker, server, node, { index, isCommitted, how });
+  }
+}
+
+/** A snapshot has replaced a log that went on from `from` to `to`. */
+export function noteInstalled(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  from: LogIndex,
+  to: LogIndex,
+): void {
+  const how = 'by-snapshot';
+  const { log } = node;
+  for (let index = from; index <= to; index++) {
+    if (!wasCommitted(checker, server, node, index)) {
+      if (log.lastIndex < to)
+        noteRemoval(checker, server, node, { index: log.lastIndex + 1, isCommitted: false, how });
+      return;
+    }
+    if (!log.holds(index, checker.committed.term[index]))
+      return noteRemoval(checker, server, node, { index, isCommitted: true, how });
+  }
+}
+
+function noteRemoval(
+  { promisedTerm, promisedIndex, rules }: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  removal: Pick<Removal, 'index' | 'isCommitted' | 'how'>,
+): void {
+  const { id } = server;
+  const { index } = removal;
+  const isAcknowledged = promisedTerm[id] === node.currentTerm && index <= promisedIndex[id];
+  rules.entryRemoved(server, node, { ...removal, entry: node.log.entryAt(index), isAcknowledged });
+  if (isAcknowledged && !removal.isCommitted) promisedIndex[id] = index - 1;
+}
+
+/** Whether the node's entry at `index` was committed, in a term that the node has reached. */
+function wasCommitted(
+  { committed }: Ledger,
+  server: Server,
+  node: NodeView,
+  index: LogIndex,
+): boolean {
+  const known = committed.at(index);
+  if (known === undefined || known.inTerm > node.currentTerm) return false;
+  return known.chain === server.chain[index];
+}
+
+/** Updates the hashes and configurations of a log, and compares it with all earlier logs. */
+export function noteEntries(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  from: LogIndex,
+): void {
+  const { lastIndex } = node.log;
+  const { configurations } = server;
+  if (server.chain.length > lastIndex + 1) server.chain = server.chain.slice(0, lastIndex + 1);
+  while (configurations.length > 1 && configurations[configurations.length - 1].index >= from) {
+    configurations.pop();
+  }
+  let differs = false;
+  for (let index = from; index <= lastIndex; index++) {
+    const entry = node.log.entryAt(index);
+    if (entry === undefined) continue;
+    const previous = server.chain[index - 1];
+    const known = checker.seen.sharedChain(previous, entry);
+    const chain = known ?? chainAfter(previous, entry);
+    server.chain[index] = chain;
+    const first = known ?? checker.seen.chainFirstSeen(previous, entry, chain, server.id);
+    if (first !== undefined && first !== chain && !differs) {
+      differs = true;
+      noteDivergence(checker, server, node, entry);
+    }
+    if (entry.kind === 'configuration')
+      noteConfiguration(checker, server, node, entry, first === undefined);
+  }
+}
+
+function noteDivergence(
+  { seen, rules }: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+): void {
+  const first = seen.at(entry.index, entry.term);
+  if (first === undefined) return;
+  // Go back to where the two logs part.
+  let [own, other] = [entry, first];
+  while (other.previous !== server.chain[own.index - 1]) {
+    const ownBefore = node.log.entryAt(own.index - 1);
+    const otherBefore = seen.withChain(own.index - 1, other.previous);
+    if (ownBefore === undefined || otherBefore === undefined) break;
+    [own, other] = [ownBefore, otherBefore];
+  }
+  rules.logsDiverge(server, node, { entry, first, own, other: other.entry });
+}
+
+/**
+ * A node crashes. Its own entries that were not durable, sent or committed leave no trace, so it may
+ * use their positions again if it leads the same term once more.
+ */
+export function forgetUnsent({ seen, sentEarly, committed }: Ledger, { id, disk }: Server): void {
+  for (const { index, term } of disk.pending.flatMap(({ entries }) => entries)) {
+    const hasLeft = index <= (sentEarly.get(term) ?? 0) || committed.at(index)?.term === term;
+    if (!hasLeft && seen.at(index, term)?.by === id) seen.forget(index, term);
+  }
+}
+
+/** Where a log first differs from the committed one. All hashes differ from there on. */
+export function firstDifference({ committed }: Ledger, server: Server, upTo: LogIndex): LogIndex {
+  let low = 1;
+  let high = upTo;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (server.chain[middle] === committed.chain[middle]) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** What a log has at an index. */
+export function logText({ core }: Server, index: LogIndex): string {
+  const entry = core?.log.entryAt(index);
+  if (entry !== undefined) return `its log has ${positionName(index, entry.term)} there`;
+  return `its log ends at index ${core?.log.lastIndex ?? 0}`;
+}
+
+export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snapshot): boolean {
+  return committed.at(index)?.term === term;
+}
+
+/** Where a node's state comes from, as a fact. */
+export function originOf({ core }: Server): string {
+  return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
+}

@@ -1,0 +1,159 @@
+// The rules of one world. The book has a method for each event, which calls the rules that listen to
+// it, in the order of their list. No path reaches a rule in any other way.
+
+import type { NodeId } from '../../core/index.ts';
+import type { Implementation } from '../common/implementation.ts';
+import type { Violation } from '../common/violation.ts';
+import type { World } from '../world.ts';
+import { RULES, whyOff } from './catalogue.ts';
+import { IS_IN_CORE_SEARCH, type RuleEvent, type RuleEvents } from './events.ts';
+import type { SafetyChecker } from './facts/checker.ts';
+import type { Breach, Check, Rule } from './rule.ts';
+import type { WaiverName } from './waivers.ts';
+
+export type RuleBook = Book & RuleEvents;
+
+/** What the rules remember, in the order of `Book.stateful`. */
+export type RuleStates = readonly object[];
+
+type Failure = Omit<Violation, 'tick'> & { readonly rule: string };
+
+const NO_STATE = {};
+
+class RuleInWorld implements Check<object, WaiverName> {
+  state: object;
+  readonly world: World;
+  readonly ledger: SafetyChecker;
+  readonly rule: Rule;
+
+  constructor(rule: Rule, world: World, ledger: SafetyChecker) {
+    this.state = rule.state?.() ?? NO_STATE;
+    this.world = world;
+    this.ledger = ledger;
+    this.rule = rule;
+  }
+
+  fail(node: NodeId, breach: Breach): void {
+    const { property, code } = this.rule;
+    const failure = { property, rule: code, node, ...breach };
+    const { collected } = this.ledger.rules;
+    if (collected === null) this.world.reportViolation(failure);
+    else collected.push(failure);
+  }
+
+  waive(waiver: WaiverName): void {
+    const { rules } = this.ledger;
+    const name = `${this.rule.code}/${waiver}`;
+    if (this.ledger.checks(this.rule.property) && !rules.waived.includes(name))
+      rules.waived = [...rules.waived, name];
+  }
+}
+
+class Book {
+  /** In the order of `RULES`. Undefined for a rule that is off. */
+  checks: readonly (RuleInWorld | undefined)[];
+  /** Each waiver that was used, as `rule/waiver`. Replaced, never changed. */
+  waived: readonly string[] = [];
+  /** Takes the failures instead of the world, during `firstFailure`. */
+  collected: Failure[] | null = null;
+  private stateful: readonly RuleInWorld[];
+
+  constructor(world: World, ledger: SafetyChecker) {
+    const isOn = rulesOn(world.raft.about);
+    this.checks = RULES.map((rule, at) =>
+      isOn[at] ? new RuleInWorld(rule, world, ledger) : undefined,
+    );
+    this.stateful = statefulOf(this.checks);
+  }
+
+  /** Raises an event, and returns what the first rule would report. The world learns nothing of it. */
+  firstFailure<Event extends RuleEvent>(
+    event: Event,
+    ...details: Parameters<RuleEvents[Event]>
+  ): Failure {
+    const failures: Failure[] = (this.collected = []);
+    Reflect.apply(ROUTES[event], this, details);
+    this.collected = null;
+    const first = failures.at(0);
+    if (first === undefined) throw new Error(`no rule fails on the event ${event}`);
+    return first;
+  }
+
+  /** Turns off the rules that listen to an event which a search over nodes and disks leaves out. */
+  limitToCoreSearch(): void {
+    this.checks = this.checks.map((check) =>
+      check && isInCoreSearch(check.rule) ? check : undefined,
+    );
+    this.stateful = statefulOf(this.checks);
+  }
+
+  get states(): RuleStates {
+    return this.stateful.map(({ state }) => state);
+  }
+
+  set states(states: RuleStates) {
+    for (let at = 0; at < states.length; at++) this.stateful[at].state = states[at];
+  }
+
+  takeOver(other: Book): void {
+    this.states = copyOfStates(other.states);
+    this.waived = other.waived;
+  }
+}
+
+export function openRuleBook(world: World, ledger: SafetyChecker): RuleBook {
+  return new Book(world, ledger) as RuleBook;
+}
+
+export function isInCoreSearch({ on }: Rule): boolean {
+  return (Object.keys(on) as RuleEvent[]).every((event) => IS_IN_CORE_SEARCH[event]);
+}
+
+export function copyOfStates(states: RuleStates): RuleStates {
+  return states.map((state) => {
+    const copy: Record<string, unknown> = { ...state };
+    for (const field of Object.keys(copy)) copy[field] = copyOf(copy[field]);
+    return copy;
+  });
+}
+
+function copyOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (value instanceof Set) return new Set(value);
+  if (!(value instanceof Map)) return value;
+  const copy = new Map<unknown, unknown>();
+  for (const [key, item] of value) copy.set(key, copyOf(item));
+  return copy;
+}
+
+function statefulOf(checks: Book['checks']): readonly RuleInWorld[] {
+  return checks.filter((check): check is RuleInWorld => check?.rule.state !== undefined);
+}
+
+/** Worlds are copied by the thousand, so this is worked out once for each implementation. */
+const ON = new WeakMap<Implementation, readonly boolean[]>();
+
+function rulesOn(about: Implementation): readonly boolean[] {
+  const isOn = ON.get(about) ?? RULES.map((rule) => whyOff(rule, about) === undefined);
+  ON.set(about, isOn);
+  return isOn;
+}
+
+type Handler = (check: RuleInWorld, a: unknown, b: unknown, c: unknown, d: unknown) => void;
+type Route = (this: Book, a: unknown, b: unknown, c: unknown, d: unknown) => void;
+
+function routeOf(event: RuleEvent): Route {
+  const places = [...RULES.keys()].filter((at) => event in RULES[at].on);
+  const handlers = places.map((at) => RULES[at].on[event] as Handler);
+  return function (a, b, c, d) {
+    for (let at = 0; at < places.length; at++) {
+      const check = this.checks[places[at]];
+      if (check !== undefined) handlers[at](check, a, b, c, d);
+    }
+  };
+}
+
+const ROUTES = Object.fromEntries(
+  (Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[]).map((event) => [event, routeOf(event)]),
+);
+Object.assign(Book.prototype, ROUTES);

@@ -1,0 +1,85 @@
+// A rule is one declared object. Its code, its row in the manual, the events that reach it and its line
+// in the coverage of rules all follow from that.
+
+import type { NodeId } from '../../core/index.ts';
+import { WORLD } from '../common/endpoint.ts';
+import type { Level } from '../common/finding.ts';
+import type { GapPart } from '../common/gaps.ts';
+import type { PropertyId } from '../common/properties.ts';
+import type { Violation } from '../common/violation.ts';
+import type { World } from '../world.ts';
+import type { Need } from './design.ts';
+import type { RuleEvents } from './events.ts';
+import type { Ledger } from './facts/ledger.ts';
+import type { WaiverName } from './waivers.ts';
+
+/** What a rule says when it is broken. */
+export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
+
+/** A rule in one world. */
+export interface Check<State = unknown, Waiver extends WaiverName = never> {
+  readonly world: World;
+  /** The leaders, votes and committed entries of the run so far. */
+  readonly ledger: Ledger;
+  readonly state: State;
+  /** The rule is broken at a node, or at `WORLD`. */
+  fail(node: NodeId, breach: Breach): void;
+  /** The rule looks broken, but there is a reason to let that pass. Reports count the run. */
+  waive(waiver: Waiver): void;
+}
+
+/** A handler that just returns says that the rule holds, or does not apply. */
+export type Handlers<State, Waiver extends WaiverName> = {
+  readonly [Event in keyof RuleEvents]?: (
+    check: Check<State, Waiver>,
+    ...details: Parameters<RuleEvents[Event]>
+  ) => void;
+};
+
+interface Declaration<Code extends string, State, Waiver extends WaiverName> {
+  readonly property: PropertyId;
+  /** Known findings match it, so it never changes. */
+  readonly code: Code;
+  /** One sentence that is true of every correct implementation. */
+  readonly says: string;
+  readonly source: string;
+  /** Default: that of the property. */
+  readonly level?: Level;
+  /** Without all of these, and those of its property, the rule is off, and reports say why. */
+  readonly needs?: readonly Need[];
+  /** What it may pass to `waive`. */
+  readonly waivers?: readonly Waiver[];
+  /** The parts of a run in which it is checked, if these can be left out as a whole. */
+  readonly parts?: readonly GapPart[];
+  /**
+   * What only this rule remembers. Its lists, maps and sets are copied with the world. Other objects in
+   * it are shared between copies, so replace them instead of changing them.
+   */
+  readonly state?: () => State;
+  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver>>;
+}
+
+export interface Rule<Code extends string = string> extends Omit<
+  Declaration<Code, object, WaiverName>,
+  'on'
+> {
+  readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
+  /** Its place in `rules/index.ts`. A module sorts its exports by name, so they cannot tell that. */
+  readonly place: number;
+}
+
+let declared = 0;
+
+/** Declares a rule. It takes effect once it is in the list of `rules/index.ts`. */
+export function rule<
+  const Code extends string,
+  State extends object = object,
+  const Waiver extends WaiverName = never,
+>(declaration: Declaration<Code, State, Waiver>): Rule<Code> {
+  return { ...declaration, place: declared++ };
+}
+
+/** For the event `stalled`: says what the cluster has not achieved. The report adds the rest. */
+export function reportMissing(check: Check, missing: string): void {
+  check.fail(WORLD, { message: missing, expected: 'the cluster recovers', observed: missing });
+}

@@ -1,0 +1,25 @@
+import { rule } from '../rule.ts';
+
+export const acknowledgedEntryRemoved = rule({
+  property: 'durable-promises',
+  code: 'acknowledged-entry-removed',
+  says: 'Until its term ends, a follower keeps the entries that it has acknowledged.',
+  source: 'paper Figure 2',
+  on: {
+    entryRemoved(
+      check,
+      { id, name },
+      { currentTerm: term },
+      { index, isCommitted, isAcknowledged, how },
+    ) {
+      if (isCommitted || !isAcknowledged) return;
+      check.fail(id, {
+        facts: how === 'by-snapshot' ? [how] : [],
+        about: { index, term },
+        message: `${name} removes entry ${index} in term ${term}, although it has acknowledged it to the leader of that term`,
+        expected: `its log keeps the entries up to ${check.ledger.promisedIndex[id]}`,
+        observed: `they are gone from index ${index} on`,
+      });
+    },
+  },
+});

@@ -1,0 +1,59 @@
+import type { Entry, LogIndex } from '../../../core/index.ts';
+import { entryText } from '../../common/describe-entry.ts';
+import { endpointName, positionName } from '../../common/endpoint.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const uncommittedEntryApplied = rule({
+  property: 'state-machine-safety',
+  code: 'uncommitted-entry-applied',
+  says: 'A node applies only what it knows to be committed.',
+  source: 'paper 5.3',
+  on: {
+    applying(check, server, node, { index, term }) {
+      if (isCommitted(check.ledger, node, index)) return;
+      check.fail(server.id, {
+        facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
+        about: { index },
+        message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
+        expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
+        observed: `entry ${positionName(index, term)} is applied`,
+      });
+    },
+  },
+});
+
+export const otherEntryApplied = rule({
+  property: 'state-machine-safety',
+  code: 'other-entry-applied',
+  says: 'At each index, a node applies the entry that was committed there.',
+  source: 'paper 5.4.3',
+  on: {
+    applying(check, server, node, entry) {
+      const { committed, seen } = check.ledger;
+      const { index } = entry;
+      if (!isCommitted(check.ledger, node, index)) return;
+      if (committed.chain[index] !== seen.chainOf(server.chain[index - 1], entry))
+        check.fail(server.id, otherEntry(check.ledger, server, entry));
+    },
+  },
+});
+
+function isCommitted({ committed }: Ledger, node: NodeView, index: LogIndex): boolean {
+  return index < committed.length && index <= node.commitIndex;
+}
+
+function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry): Breach {
+  const { index } = entry;
+  const { by, chain, term } = committed.get(index);
+  const other = seen.withChain(index, chain)?.entry;
+  return {
+    facts: [entry.term === term ? 'same-term' : 'other-term'],
+    about: { nodes: [by], index },
+    message: `${name} applies a different entry at index ${index} than ${endpointName(by)} committed`,
+    expected: `entry ${other === undefined ? positionName(index, term) : entryText(other)}`,
+    observed: `entry ${entryText(entry)}`,
+  };
+}

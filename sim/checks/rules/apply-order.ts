@@ -1,0 +1,36 @@
+import type { LogIndex } from '../../../core/index.ts';
+import type { Server } from '../../server/server.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const entrySkipped = rule({
+  property: 'commit-and-applied-monotone',
+  code: 'entry-skipped',
+  says: 'A node skips no entry when it applies its log.',
+  source: 'paper Figure 2',
+  on: {
+    applying(check, server, _node, { index }) {
+      if (index > server.machine.lastApplied + 1) check.fail(server.id, outOfOrder(server, index));
+    },
+  },
+});
+
+export const entryAppliedAgain = rule({
+  property: 'commit-and-applied-monotone',
+  code: 'entry-applied-again',
+  says: 'Until it restarts, a node applies each index once.',
+  source: 'paper Figure 2',
+  on: {
+    applying(check, server, _node, { index }) {
+      if (index <= server.machine.lastApplied) check.fail(server.id, outOfOrder(server, index));
+    },
+  },
+});
+
+function outOfOrder({ name, machine: { lastApplied } }: Server, index: LogIndex): Breach {
+  return {
+    about: { index },
+    message: `${name} applies entry ${index} after entry ${lastApplied}`,
+    expected: `entry ${lastApplied + 1} next`,
+    observed: `entry ${index}`,
+  };
+}

@@ -1,0 +1,47 @@
+import type { LogIndex } from '../../../core/index.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { newestBase } from '../facts/snapshots.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const logGrows = rule({
+  property: 'bounded-log',
+  code: 'log-grows',
+  says: 'With a snapshot policy, a node with an intact disk compacts its log in memory.',
+  source: 'paper 7',
+  on: {
+    logStaysLong(check, server, node, limit) {
+      const { baseIndex } = node.log;
+      if (newestBase(server.disk).index >= baseIndex)
+        reportGrowth(check, server, node, { baseIndex, limit, where: 'in its log' });
+    },
+  },
+});
+
+export const diskGrows = rule({
+  property: 'bounded-log',
+  code: 'disk-grows',
+  says: 'With a snapshot policy, a node with an intact disk compacts its log on disk.',
+  source: 'thesis 5.1.2',
+  on: {
+    logStaysLong(check, server, node, limit) {
+      const baseIndex = newestBase(server.disk).index;
+      if (baseIndex < node.log.baseIndex)
+        reportGrowth(check, server, node, { baseIndex, limit, where: 'on its disk' });
+    },
+  },
+});
+
+function reportGrowth(
+  check: Check,
+  { id, name }: Server,
+  { lastApplied }: NodeView,
+  { baseIndex, limit, where }: { baseIndex: LogIndex; limit: number; where: string },
+): void {
+  const { snapshotEvery, snapshotKeep } = check.world.settings;
+  check.fail(id, {
+    message: `${name}’s log keeps growing, although snapshot.every is ${snapshotEvery} and snapshot.keep is ${snapshotKeep}`,
+    expected: `at most ${limit} of the applied entries ${where}`,
+    observed: `${lastApplied - baseIndex} entries, from ${baseIndex + 1} to ${lastApplied}`,
+  });
+}

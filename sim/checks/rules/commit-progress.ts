@@ -1,0 +1,147 @@
+import type { NodeId } from '../../../core/index.ts';
+import { endpointNames, positionName } from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import type { Server } from '../../server/server.ts';
+import { rpcTicksOf, waitsForDisk } from '../design.ts';
+import { clearTicks, INTERVAL, isClear } from '../facts/clear-link.ts';
+import { type CommitStall, IDLE_TRIPS } from '../facts/commit-stalls.ts';
+import { commitFacts } from '../facts/lag.ts';
+import { type Check, rule } from '../rule.ts';
+
+/** How long a leader with a full disk may block the others, in longest election timeouts. */
+const FULL_DISK_TIMEOUTS = 3;
+
+export const quorumIsReady = rule({
+  property: 'commit-progress',
+  code: 'quorum-is-ready',
+  says: 'A leader commits or steps down if a quorum is ready to store its entries, with or without its own disk.',
+  source: 'thesis 10.2.1',
+  waivers: ['during-write', 'unseen-wait'],
+  on: {
+    commitStalls(check, server, _node, stall) {
+      // A response that comes after its timeout is ignored.
+      const countsAll = rpcTicksOf(check.world, server.options) === 0;
+      const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
+      if (countsAll) checkPeers(check, server, stall, probes);
+      if (!probes) checkClearPeers(check, server, stall);
+    },
+  },
+});
+
+export const fullDisk = rule({
+  property: 'commit-progress',
+  code: 'full-disk',
+  says: 'With check-quorum, followers protect their leader, so one with a full disk steps down if a quorum can write.',
+  source: 'thesis 6.2',
+  needs: ['check-quorum'],
+  waivers: ['not-promised'],
+  on: {
+    commitStalls(check, server, { options }, stall) {
+      const { world } = check;
+      const { ownTicks, disk } = server;
+      const isBlocked =
+        disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
+      stall.blockedSince =
+        isBlocked && options.checkQuorum ? (stall.blockedSince ?? ownTicks) : null;
+      const bound = FULL_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
+      if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
+      const canWrite = (id: NodeId): boolean => {
+        const other = world.nodes.at(id);
+        return other?.isLive === true && other.disk.fullSince < 0;
+      };
+      if (!hasMajority(stall.configuration, canWrite)) return;
+      if (world.raft.about.can.has('stalled-disks'))
+        return reportStall(check, server, stall, {
+          bound,
+          counts: canWrite,
+          does: 'is running and can write',
+        });
+      world.noteGap(checkGap('full-disk', 'not-promised'));
+      check.waive('not-promised');
+    },
+  },
+});
+
+function checkPeers(
+  check: Check<unknown, 'during-write'>,
+  server: Server,
+  stall: CommitStall,
+  probes: boolean,
+): void {
+  const { id, ownTicks, disk, options } = server;
+  const isReady = (other: NodeId): boolean => {
+    if (other === id) return disk.pending.length === 0;
+    const trips = stall.trips[other];
+    // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
+    return probes ? (trips?.count ?? 0) >= IDLE_TRIPS : (trips?.matchIndex ?? 0) >= stall.lastIndex;
+  };
+  const bound = options.electionTimeoutTicksMin;
+  const hasQuorum = hasMajority(stall.configuration, isReady);
+  const waits = waitsForDisk(check.world, server);
+  if (hasQuorum && waits && check.world.now - stall.since > bound) check.waive('during-write');
+  stall.readySince = hasQuorum && !waits ? (stall.readySince ?? ownTicks) : null;
+  if (stall.readySince !== null && ownTicks - stall.readySince > bound)
+    reportStall(check, server, stall, {
+      bound,
+      counts: isReady,
+      does: 'has it or is ready to store it',
+    });
+}
+
+/** Whatever its design, a leader commits with a quorum that is idle and gets all its messages. */
+function checkClearPeers(
+  check: Check<unknown, 'unseen-wait'>,
+  server: Server,
+  stall: CommitStall,
+): void {
+  const { world } = check;
+  const { now } = world;
+  const { sent } = stall;
+  stall.sent = world.lastMessageId;
+  const isIdle = (id: NodeId): boolean =>
+    id === server.id ||
+    ((stall.trips[id]?.count ?? 0) >= IDLE_TRIPS && (stall.busyAt[id] ?? 0) < now - INTERVAL);
+  const isReady = (id: NodeId): boolean =>
+    isIdle(id) && isClear(world, server, id, now - INTERVAL, sent);
+  stall.clearSince = hasMajority(stall.configuration, isReady) ? (stall.clearSince ?? now) : null;
+  const bound = clearTicks(world, server);
+  if (stall.clearSince === null) {
+    if (now - stall.since <= bound || !hasMajority(stall.configuration, isIdle)) return;
+    world.noteGap(checkGap('slow-commits', 'unseen-wait'));
+    check.waive('unseen-wait');
+  } else if (now - stall.clearSince > bound)
+    reportStall(check, server, stall, {
+      bound,
+      counts: isReady,
+      does: 'is idle and gets all its messages',
+    });
+}
+
+/** The nodes with which a leader could have committed within `bound` ticks, and what they do. */
+interface Quorum {
+  readonly bound: number;
+  readonly counts: (id: NodeId) => boolean;
+  readonly does: string;
+}
+
+function reportStall(
+  check: Check,
+  server: Server,
+  stall: CommitStall,
+  { bound, counts, does }: Quorum,
+): void {
+  const { world } = check;
+  const { id, name, disk } = server;
+  world.checks.commitStalls.restart(id);
+  const voters = [...world.nodes.keys()].filter(
+    (other) => mayVote(stall.configuration, other) && counts(other),
+  );
+  const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
+  check.fail(id, {
+    facts: commitFacts(world, server, stall.lastIndex),
+    message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although a quorum (${endpointNames(voters)}) ${does}`,
+    expected: `it commits or steps down within ${bound} ticks`,
+    observed: `its commitIndex stays at ${stall.commitIndex}${full}`,
+  });
+}

@@ -1,0 +1,15 @@
+import { WORLD } from '../../common/endpoint.ts';
+import { crashFacts } from '../../common/finding.ts';
+import { rule } from '../rule.ts';
+
+export const crash = rule({
+  property: 'assertion',
+  code: 'crash',
+  says: 'The implementation does not panic, throw, or fail an assertion.',
+  source: 'the implementation',
+  on: {
+    crashed(check, { said, ...words }) {
+      check.fail(WORLD, { facts: crashFacts(said), ...words });
+    },
+  },
+});

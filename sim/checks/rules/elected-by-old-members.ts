@@ -1,0 +1,37 @@
+import type { NodeId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { hasMajority } from '../../common/majority.ts';
+import { rule } from '../rule.ts';
+
+export const electedByOldMembers = rule({
+  property: 'elected-by-quorum',
+  code: 'elected-by-old-members',
+  says: 'A leader’s voters overlap every quorum of the newest committed configuration in its log, even if it has not applied that.',
+  source: 'thesis 4.1',
+  needs: ['members-on-apply'],
+  on: {
+    votesCounted(check, { id, name }, node, { term, voted, hasQuorum }) {
+      const { log, configuration, configurationIndex } = node;
+      if (!hasQuorum || node.currentTerm !== term) return;
+      const { configurations, committed, world } = check.ledger;
+      const newer = configurations.findLast(
+        ({ index }) =>
+          index > configurationIndex &&
+          index <= log.lastIndex &&
+          log.termAt(index) === committed.at(index)?.term,
+      );
+      const campaign = world.evidence?.campaignOf(id);
+      const isKnown = campaign?.term === term && !campaign.pre;
+      const isAbsent = (voter: NodeId): boolean =>
+        voter !== id && !(isKnown ? campaign.everGranted[voter] : voted(voter));
+      if (newer === undefined || !hasMajority(newer.configuration, isAbsent)) return;
+      check.fail(id, {
+        facts: newer.index > node.commitIndex ? ['commit-unknown'] : [],
+        about: { term, index: newer.index },
+        message: `${name} is elected in term ${term} by ${configurationText(configuration)}, although entry ${newer.index} of its log has made the members ${configurationText(newer.configuration)}`,
+        expected: 'a node applies the changes that it knows to be committed before it campaigns',
+        observed: `the nodes whose votes it lacks are a quorum of ${configurationText(newer.configuration)}`,
+      });
+    },
+  },
+});

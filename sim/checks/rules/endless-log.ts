@@ -1,0 +1,28 @@
+import { grouped } from '../../common/grouped.ts';
+import { rule } from '../rule.ts';
+
+/** Entries that each tick, election and request may add to a log. A request may arrive several times. */
+const ENTRIES_PER_CAUSE = 10;
+
+export const endlessLog = rule({
+  property: 'assertion',
+  code: 'endless-log',
+  says: 'A log has no more entries than the requests, elections and ticks so far can explain.',
+  source: 'the bounds of a run',
+  on: {
+    logsDue(check) {
+      const { now, nodes, entriesAsked, edition } = check.world;
+      const most =
+        edition.spareEvents + ENTRIES_PER_CAUSE * (now + check.ledger.elections + entriesAsked);
+      for (const server of nodes) {
+        if (server.core === null || server.core.log.lastIndex <= most) continue;
+        const count = grouped(server.core.log.lastIndex);
+        return check.fail(server.id, {
+          message: `a log grows without end: ${server.name} has ${count} entries after tick ${now}`,
+          expected: `at most ${grouped(most)} entries, which the requests and elections so far can explain`,
+          observed: `${count} entries`,
+        });
+      }
+    },
+  },
+});

@@ -1,0 +1,126 @@
+import { endpointName, isClient, WORLD } from '../../common/endpoint.ts';
+import { grouped } from '../../common/grouped.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { World } from '../../world.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
+
+/** How many messages a report reads, and how far ahead it looks for a sample of more. */
+const LISTED_MAX = 100_000;
+const SAMPLE_TICKS = 60;
+
+export const endlessCall = rule({
+  property: 'assertion',
+  code: 'endless-call',
+  says: 'One call gives no more output than the logs and the requests can explain.',
+  source: 'the bounds of a run',
+  on: {
+    overran(check, { of }) {
+      if (of !== 'call') return;
+      const { messages, messagesAfterWrite, committed, reads, events } = check.world.out;
+      const sent = [...messages, ...messagesAfterWrite];
+      const [[what, count]] = Object.entries({
+        messages: sent.length,
+        'committed entries': committed.count,
+        'answers to reads': reads.count,
+        events: events.count,
+      }).sort(([, one], [, other]) => other - one);
+      report(check, what === 'messages' ? sent : [], {
+        message: `a call of a node does not end: its list of ${what} has grown to ${grouped(count)}`,
+        expected: 'no more output than the logs and the requests can explain',
+        observed: `${grouped(count)} ${what} from one call`,
+      });
+    },
+  },
+});
+
+export const endlessTick = rule({
+  property: 'assertion',
+  code: 'endless-tick',
+  says: 'One tick has no more events than the cluster and its logs can explain.',
+  source: 'the bounds of a run',
+  on: {
+    overran(check, { of }) {
+      if (of !== 'tick') return;
+      const { world } = check;
+      const most = grouped(world.eventsMax);
+      report(check, inFlight(world), {
+        message: `a tick does not end: tick ${world.now} has more than ${most} events`,
+        expected: `at most ${most} events in one tick`,
+        observed: `${most} events; messages still in flight: ${grouped(world.network.wheel.count)}`,
+      });
+    },
+  },
+});
+
+export const endlessExchange = rule({
+  property: 'assertion',
+  code: 'endless-exchange',
+  says: 'While no time passes, nodes stop answering each other.',
+  source: 'the bounds of a run',
+  on: {
+    overran(check, overrun) {
+      if (overrun.of !== 'settle') return;
+      const { world } = check;
+      const most = grouped(overrun.deliveries);
+      report(check, inFlight(world), {
+        message: `messages go in circles: after ${most} deliveries in tick ${world.now}, the cluster has not settled`,
+        expected: `no messages in flight after at most ${most} deliveries`,
+        observed: `messages still in flight: ${grouped(world.network.wheel.count)}`,
+      });
+    },
+  },
+});
+
+export const flood = rule({
+  property: 'assertion',
+  code: 'flood',
+  says: 'Messages do not multiply without end.',
+  source: 'the bounds of a run',
+  on: {
+    overran(check, { of }) {
+      if (of !== 'traffic') return;
+      const { world } = check;
+      const count = grouped(world.network.wheel.count);
+      report(check, inFlight(world), {
+        message: `messages multiply without end: ${count} are in flight in tick ${world.now}`,
+        expected: 'no message that causes more than one other again and again',
+        observed: `${count} messages in flight`,
+      });
+    },
+  },
+});
+
+/** Of very many packets, those that are due next are enough to name the most frequent one. */
+function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
+  if (wheel.count > LISTED_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
+  return wheel.list(now).map(({ travelling }) => travelling.packet);
+}
+
+function report(check: Check, packets: readonly Packet[], breach: Breach): void {
+  const typical = mostFrequent(packets);
+  check.fail(WORLD, {
+    ...breach,
+    ...(typical && {
+      // It is chance whether a request or its response is on the way.
+      facts: [`${typical.kind.replace(/-(request|response)$/, '')}-messages`],
+      about: { nodes: [typical.from, typical.to].filter((end) => !isClient(end)) },
+      why: [`the most frequent message is ${routeOf(typical)}`],
+    }),
+  });
+}
+
+function routeOf({ kind, from, to }: Packet): string {
+  return `${kind} from ${endpointName(from)} to ${endpointName(to)}`;
+}
+
+function mostFrequent(packets: readonly Packet[]): Packet | undefined {
+  const counts = new Map<string, number>();
+  let [typical, most] = [packets.at(0), 0];
+  for (const packet of packets) {
+    const route = routeOf(packet);
+    const count = (counts.get(route) ?? 0) + 1;
+    counts.set(route, count);
+    if (count > most) [typical, most] = [packet, count];
+  }
+  return typical;
+}

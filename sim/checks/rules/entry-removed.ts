@@ -1,0 +1,39 @@
+import { positionName } from '../../common/endpoint.ts';
+import type { Server } from '../../server/server.ts';
+import type { Removal } from '../facts/logs.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const entryRemoved = rule({
+  property: 'committed-never-changes',
+  code: 'entry-removed',
+  says: 'No node removes a committed entry from its log.',
+  source: 'paper 5.4',
+  on: {
+    entryRemoved(check, server, _node, removal) {
+      if (removal.isCommitted && removal.entry === undefined) reportRemoval(check, server, removal);
+    },
+  },
+});
+
+export const entryReplaced = rule({
+  property: 'committed-never-changes',
+  code: 'entry-replaced',
+  says: 'No node replaces a committed entry by another.',
+  source: 'paper 5.4',
+  on: {
+    entryRemoved(check, server, _node, removal) {
+      if (removal.isCommitted && removal.entry !== undefined) reportRemoval(check, server, removal);
+    },
+  },
+});
+
+function reportRemoval(check: Check, { id, name }: Server, { index, entry, how }: Removal): void {
+  const removed = check.ledger.committedText(index);
+  check.fail(id, {
+    facts: [how],
+    about: { index, term: check.ledger.committed.at(index)?.term },
+    message: `${name} removes entry ${removed} from its log, although it is committed`,
+    expected: `the committed entry ${removed}`,
+    observed: entry === undefined ? 'no entry there' : positionName(entry.index, entry.term),
+  });
+}

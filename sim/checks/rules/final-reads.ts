@@ -1,0 +1,50 @@
+import { endpointName } from '../../common/endpoint.ts';
+import type { MissingRead } from '../../liveness/fresh-reads.ts';
+import { type Check, reportMissing, rule } from '../rule.ts';
+
+export const leaderIgnoresRead = rule({
+  property: 'convergence',
+  code: 'leader-ignores-read',
+  says: 'After all faults end, the leader answers a new read.',
+  source: 'thesis 6.4',
+  needs: ['reads'],
+  parts: ['final-reads'],
+  on: {
+    stalled(check, { read }) {
+      if (read?.isAtLeader === true && !read.isRefused) reportSilence(check, read);
+    },
+  },
+});
+
+export const memberIgnoresRead = rule({
+  property: 'convergence',
+  code: 'member-ignores-read',
+  says: 'After all faults end, every member answers or rejects a new read.',
+  source: 'thesis 6.4',
+  needs: ['reads'],
+  parts: ['final-reads'],
+  on: {
+    stalled(check, { read }) {
+      if (read?.isAtLeader === false) reportSilence(check, read);
+    },
+  },
+});
+
+export const leaderRefusesRead = rule({
+  property: 'convergence',
+  code: 'leader-refuses-read',
+  says: 'After all faults end, the leader does not reject a new read.',
+  source: 'thesis 6.4',
+  needs: ['reads'],
+  parts: ['final-reads'],
+  on: {
+    stalled(check, { read }) {
+      if (read?.isRefused === true)
+        reportMissing(check, `${endpointName(read.node)} leads and refuses a new read`);
+    },
+  },
+});
+
+function reportSilence(check: Check, { node }: MissingRead): void {
+  reportMissing(check, `${endpointName(node)} does not answer a new read`);
+}

@@ -1,0 +1,21 @@
+import { originOf } from '../facts/logs.ts';
+import { rule } from '../rule.ts';
+
+export const gapBeforeLog = rule({
+  property: 'state-machine-safety',
+  code: 'gap-before-log',
+  says: 'A node’s snapshot covers all entries before the start of its log.',
+  source: 'paper 7',
+  on: {
+    logBegins(check, server, { log: { baseIndex } }, covered) {
+      if (baseIndex <= covered) return;
+      check.fail(server.id, {
+        facts: [originOf(server)],
+        about: { index: baseIndex },
+        message: `${server.name} has neither a snapshot nor entries between ${covered} and ${baseIndex}`,
+        expected: `a log that begins at or before entry ${covered + 1}`,
+        observed: `a log that begins after entry ${baseIndex}`,
+      });
+    },
+  },
+});

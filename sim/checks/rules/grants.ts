@@ -1,0 +1,85 @@
+import { endpointName, positionName } from '../../common/endpoint.ts';
+import type { Server } from '../../server/server.ts';
+import { type Grant, isBehind } from '../facts/receivers.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
+
+export const voteForShorterLog = rule({
+  property: 'leader-completeness',
+  code: 'vote-for-shorter-log',
+  says: 'A node votes only for a log that is as up to date as its own.',
+  source: 'paper 5.4.1',
+  on: {
+    granted(check, server, grant) {
+      if (!grant.isPre) checkLog(check, server, grant);
+    },
+  },
+});
+
+export const preVoteForShorterLog = rule({
+  property: 'no-disruption',
+  code: 'pre-vote-for-shorter-log',
+  says: 'A node grants a pre-vote only to a log that is as up to date as its own.',
+  source: 'thesis 9.6',
+  on: {
+    granted(check, server, grant) {
+      if (grant.isPre) checkLog(check, server, grant);
+    },
+  },
+});
+
+export const voteNotAskedFor = rule({
+  property: 'term-and-vote-monotone',
+  code: 'vote-not-asked-for',
+  says: 'A vote answers a request of its term.',
+  source: 'paper Figure 2',
+  on: {
+    granted(check, server, grant) {
+      if (!grant.isPre && !grant.isSound && grant.requests.length === 0)
+        check.fail(server.id, wrongTerm(server, grant, 'no request of that term has reached it'));
+    },
+  },
+});
+
+export const voteInOldTerm = rule({
+  property: 'term-and-vote-monotone',
+  code: 'vote-in-old-term',
+  says: 'A node rejects a RequestVote of an earlier term.',
+  source: 'paper 5.1',
+  on: {
+    granted(check, server, grant) {
+      if (!grant.isSound && grant.requests.at(-1)?.objection === 'old-term')
+        check.fail(
+          server.id,
+          wrongTerm(server, grant, 'it was in a later term when the request arrived'),
+        );
+    },
+  },
+});
+
+function checkLog(check: Check, server: Server, grant: Grant): void {
+  const { core } = server;
+  const { candidate, term, requests, isSound } = grant;
+  const asked = requests.at(-1);
+  if (isSound || asked?.objection !== 'shorter-log' || core === null) return;
+  if (!requests.every(({ request }) => isBehind(request, server))) return;
+  const { lastLogIndex, lastLogTerm } = asked.request;
+  check.fail(server.id, {
+    about: { nodes: [candidate], term },
+    message: `${giving(server, grant)}, although its own log is more up to date`,
+    expected: `a log that ends at ${positionName(core.log.lastIndex, core.log.lastTerm)} or later`,
+    observed: `the log of ${endpointName(candidate)} ends at ${positionName(lastLogIndex, lastLogTerm)}`,
+  });
+}
+
+function wrongTerm(server: Server, grant: Grant, although: string): Breach {
+  return {
+    about: { nodes: [grant.candidate], term: grant.term },
+    message: `${giving(server, grant)}, although ${although}`,
+    expected: 'it refuses a request of an earlier term',
+    observed: 'it grants its vote',
+  };
+}
+
+function giving({ name }: Server, { candidate, term, isPre }: Grant): string {
+  return `${name} gives ${endpointName(candidate)} its ${isPre ? 'pre-vote' : `vote of term ${term}`}`;
+}

@@ -1,0 +1,49 @@
+import { endpointName } from '../../common/endpoint.ts';
+import { isBlockedByWrite } from '../design.ts';
+import { rule } from '../rule.ts';
+
+export const leaderHeedsCandidate = rule({
+  property: 'no-disruption',
+  code: 'leader-heeds-candidate',
+  says: 'With check-quorum, a leader ignores candidates, unless their campaign is forced.',
+  source: 'thesis 4.2.3',
+  needs: ['check-quorum'],
+  waivers: ['during-write'],
+  on: {
+    heedsCandidate(check, server, { currentTerm }, candidate, { leader, term }) {
+      const { id, name } = server;
+      if (id !== leader) return;
+      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
+      check.fail(id, {
+        about: { nodes: [candidate, leader], term: currentTerm },
+        message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it leads term ${term}`,
+        expected: `with check-quorum, ${name} ignores candidates while it leads`,
+        observed: `${name} adopted the term and no longer leads`,
+      });
+    },
+  },
+});
+
+export const followerHeedsCandidate = rule({
+  property: 'no-disruption',
+  code: 'follower-heeds-candidate',
+  says: 'With check-quorum, a follower in contact with its leader ignores candidates, unless their campaign is forced.',
+  source: 'thesis 4.2.3',
+  needs: ['check-quorum'],
+  waivers: ['during-write'],
+  on: {
+    heedsCandidate(check, server, { currentTerm, options }, candidate, contacts) {
+      const { id, name, ownTicks } = server;
+      const { leader, term } = contacts;
+      if (id === leader) return;
+      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
+      const ago = ownTicks - (contacts.of(id)?.heardAt ?? 0);
+      check.fail(id, {
+        about: { nodes: [candidate, leader], term: currentTerm },
+        message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it is in contact with ${endpointName(leader)}, leader of term ${term}`,
+        expected: `with check-quorum, ${name} ignores candidates while it is in contact with a leader`,
+        observed: `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${options.electionTimeoutTicksMin}`,
+      });
+    },
+  },
+});

@@ -1,0 +1,86 @@
+import type { Configuration, ConfigurationAt } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { positionName } from '../../common/endpoint.ts';
+import { areSameNodes, isJoint } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { countChanged } from '../facts/configurations.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const jointStepMissing = rule({
+  property: 'one-change-at-a-time',
+  code: 'joint-step-missing',
+  says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
+  source: 'paper 6, thesis 4.3',
+  on: {
+    configurationFollows(check, server, node, { configuration: old }, next) {
+      if (isJoint(old)) return;
+      const { configuration } = next;
+      const step = { server, node, old, next };
+      if (isJoint(configuration)) {
+        if (countChanged(old.voters, configuration.outgoing) > 0)
+          reportStep(check, step, `a joint configuration out of ${configurationText(old)}`);
+        return;
+      }
+      const { options, fixed } = check.world.raft.about;
+      const needsJoint =
+        fixed.jointConsensus ??
+        ((options?.has('jointConsensus') ?? true) && node.options.jointConsensus);
+      if (countChanged(old.voters, configuration.voters) > (needsJoint ? 0 : 1))
+        reportStep(
+          check,
+          step,
+          `a joint configuration of ${configurationText(old)} and the new voters`,
+        );
+    },
+  },
+});
+
+export const jointLeftWrongly = rule({
+  property: 'one-change-at-a-time',
+  code: 'joint-left-wrongly',
+  says: 'A joint configuration is followed by its new voters, or, if an operator asked for that, by its old ones or another joint one.',
+  source: 'paper 6, thesis 4.3',
+  on: {
+    configurationFollows(check, server, node, { configuration: old }, next) {
+      const { configuration } = next;
+      // Some libraries decide only now which of the old voters stay as learners.
+      if (
+        !isJoint(old) ||
+        (!isJoint(configuration) && areSameNodes(old.voters, configuration.voters))
+      )
+        return;
+      if (isAskedTurn(check.ledger, old, configuration)) return;
+      reportStep(check, { server, node, old, next }, configurationText({ ...old, outgoing: [] }));
+    },
+  },
+});
+
+/** All quorums of a joint configuration overlap those of either half. But a turn abandons the change. */
+function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configuration): boolean {
+  const kept = isJoint(next) ? next.outgoing : next.voters;
+  return (
+    [old.voters, old.outgoing].some((half) => countChanged(half, kept) === 0) &&
+    askedVoters.some((voters) => countChanged(voters, next.voters) === 0)
+  );
+}
+
+interface Step {
+  readonly server: Server;
+  readonly node: NodeView;
+  readonly old: Configuration;
+  readonly next: ConfigurationAt;
+}
+
+function reportStep(check: Check, { server, node, old, next }: Step, expected: string): void {
+  const { index, configuration } = next;
+  const does = check.world.raft.about.membersCountOn === 'apply' ? 'applies' : 'appends';
+  check.fail(server.id, {
+    facts: configuration.voters.length === 0 ? ['no-voters'] : [],
+    about: { index },
+    message: `${server.name} ${does} the members ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,
+    expected,
+    observed: configurationText(configuration),
+  });
+}

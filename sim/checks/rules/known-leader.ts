@@ -1,0 +1,59 @@
+import { NOBODY } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const leaderNeverElected = rule({
+  property: 'known-leader',
+  code: 'leader-never-elected',
+  says: 'A follower names as its leader only a node that has been elected.',
+  source: 'paper 5.2',
+  on: {
+    followerChanged(check, server, node) {
+      const { ledger } = check;
+      if (namesOther(ledger, node) && !ledger.hasLed(node.leaderId, -1, node.currentTerm))
+        check.fail(server.id, wrongLeader(ledger, server, node));
+    },
+  },
+});
+
+export const leaderOfEarlierTerm = rule({
+  property: 'known-leader',
+  code: 'leader-of-earlier-term',
+  says: 'A follower names the leader of its own term. A hint from an earlier term ends with its first commit in the new one.',
+  source: 'paper 5.2',
+  waivers: ['leader-hint'],
+  on: {
+    followerChanged(check, server, node, before) {
+      const { ledger, world } = check;
+      const { leaderId, currentTerm: term } = node;
+      if (!namesOther(ledger, node) || !ledger.hasLed(leaderId, -1, term)) return;
+      const isKept = leaderId === before.leaderId || term !== before.term;
+      const isHint = isKept && node.log.termAt(node.commitIndex) !== term;
+      if (isHint && !world.raft.about.can.has('exact-leader')) return check.waive('leader-hint');
+      check.fail(server.id, wrongLeader(ledger, server, node));
+    },
+  },
+});
+
+/** Whether a node follows one that was not elected in its term. */
+function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolean {
+  return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
+}
+
+function wrongLeader(
+  { leaders }: Ledger,
+  server: Server,
+  { leaderId, currentTerm: term }: NodeView,
+): Breach {
+  const elected = leaders.get(term);
+  const name = endpointName(leaderId);
+  return {
+    about: { nodes: [leaderId], term },
+    message: `${server.name} follows ${name} as the leader of term ${term}, but ${name} was not elected in that term`,
+    expected: elected === undefined ? 'no leader' : endpointName(elected),
+    observed: name,
+  };
+}

@@ -1,0 +1,42 @@
+import type { LogIndex, Term } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import type { Server } from '../../server/server.ts';
+import { firstDifference, logText } from '../facts/logs.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const leaderLacksEntry = rule({
+  property: 'leader-completeness',
+  code: 'leader-lacks-entry',
+  says: 'A leader has every entry that was committed in a lower term.',
+  source: 'paper 5.4',
+  on: {
+    becameLeader(check, server, term) {
+      const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);
+      if (index > 0) checkHolds(check, server, term, index);
+    },
+    // Leaders of newer terms must already have what a late leader commits.
+    committed(check, index, term) {
+      for (const server of check.world.nodes) {
+        const { core, generation } = server;
+        if (core === null || core.currentTerm <= term || core.role.kind !== 'leader') continue;
+        if (generation === check.ledger.generation)
+          checkHolds(check, server, core.currentTerm, index);
+      }
+    },
+  },
+});
+
+function checkHolds(check: Check, server: Server, term: Term, upTo: LogIndex): void {
+  const { ledger } = check;
+  if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
+  const index = firstDifference(ledger, server, upTo);
+  const { by, inTerm } = ledger.committed.get(index);
+  const missing = ledger.committedText(index);
+  check.fail(server.id, {
+    facts: by === server.id ? ['own-commit'] : [],
+    about: { nodes: [by], index, term },
+    message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,
+    expected: `entry ${missing} in its log`,
+    observed: logText(server, index),
+  });
+}

@@ -1,0 +1,41 @@
+// A leader checks its quorum once per shortest election timeout, and steps down at the first check that
+// fails. So it leads for at most two timeouts after the last answers.
+
+import { endpointNames } from '../../common/endpoint.ts';
+import { mayVote, quorumOf } from '../../common/majority.ts';
+import { waitsForDisk } from '../design.ts';
+import { rule } from '../rule.ts';
+
+export const leadsWithoutQuorum = rule({
+  property: 'convergence',
+  code: 'leads-without-quorum',
+  says: 'With check-quorum, a leader steps down if no quorum answers it for two election timeouts.',
+  source: 'thesis 6.2',
+  level: 'expectation',
+  needs: ['check-quorum'],
+  waivers: ['during-write'],
+  on: {
+    quorumSilent(check, server, { term, configuration, timeout }, leaderships) {
+      const { world } = check;
+      const { id, name, ownTicks } = server;
+      const span = 2 * timeout;
+      const isRecent = leaderships.heardBy(id, ownTicks - span);
+      if (quorumOf(world.raft.about)(configuration, isRecent)) return;
+      if (waitsForDisk(world, server)) return check.waive('during-write');
+      leaderships.restart(id);
+      const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));
+      const answers = others.some((other) => !mayVote(configuration, other))
+        ? 'non-voter-answers'
+        : 'minority-answers';
+      check.fail(id, {
+        facts: [
+          others.length === 0 ? 'no-answers' : answers,
+          ...(mayVote(configuration, id) ? [] : ['non-voter-leads']),
+        ],
+        message: `${name} still leads term ${term}, although no quorum answered it for ${span} ticks`,
+        expected: 'a leader that no quorum answers steps down',
+        observed: `${others.length === 0 ? 'no node' : endpointNames(others)} answered it`,
+      });
+    },
+  },
+});

@@ -1,0 +1,53 @@
+import { entryText } from '../../common/describe-entry.ts';
+import { endpointName, positionName } from '../../common/endpoint.ts';
+import { mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import type { Divergence } from '../facts/logs.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const positionReused = rule({
+  property: 'log-matching',
+  code: 'position-reused',
+  says: 'An index and a term name one entry, once that was sent, stored or committed.',
+  source: 'paper 5.3',
+  on: {
+    logsDiverge(check, server, node, divergence) {
+      if (divergence.own.term === divergence.other.term)
+        check.fail(server.id, mismatch(server, node, divergence));
+    },
+  },
+});
+
+export const earlierEntriesDiffer = rule({
+  property: 'log-matching',
+  code: 'earlier-entries-differ',
+  says: 'Two logs with the same index and term have the same entries before it.',
+  source: 'paper 5.3',
+  on: {
+    logsDiverge(check, server, node, divergence) {
+      if (divergence.own.term !== divergence.other.term)
+        check.fail(server.id, mismatch(server, node, divergence));
+    },
+  },
+});
+
+function mismatch(
+  { id, name }: Server,
+  { role, configuration }: NodeView,
+  { entry, first, own, other }: Divergence,
+): Breach {
+  const position = positionName(entry.index, entry.term);
+  const whose = first.by === id ? 'its own earlier log' : `the log of ${endpointName(first.by)}`;
+  const [has, had] = [entryText(own), entryText(other)];
+  return {
+    facts: [
+      ...(role.kind === 'leader' && first.by === id ? ['own-entry'] : []),
+      ...(role.kind === 'leader' && !mayVote(configuration, id) ? ['non-voter-leads'] : []),
+    ],
+    about: { nodes: [first.by], index: own.index },
+    message: `${name}’s log up to ${position} differs from ${whose}${has === had ? '' : `: it has \`${has}\` where that had \`${had}\``}`,
+    expected: `the same entries in every log that holds ${position}`,
+    observed: `the logs differ at ${has === had ? 'or below ' : ''}index ${own.index}`,
+  };
+}

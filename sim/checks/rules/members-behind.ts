@@ -1,0 +1,28 @@
+import { reportMissing, rule } from '../rule.ts';
+
+export const staysJoint = rule({
+  property: 'convergence',
+  code: 'stays-joint',
+  says: 'After all faults end, a leader finishes a joint configuration, unless that is to stay joint.',
+  source: 'paper 6',
+  parts: ['recover-alone'],
+  on: {
+    stalled(check, { isChanging }) {
+      if (isChanging) reportMissing(check, 'a change of the members stays joint');
+    },
+  },
+});
+
+export const memberBehind = rule({
+  property: 'convergence',
+  code: 'member-behind',
+  says: 'After all faults end, every running member follows the leader, and applies the new write.',
+  source: 'paper 5.6',
+  parts: ['recover-alone'],
+  on: {
+    // It is the last in the list, and names every stall that no other rule does.
+    stalled(check) {
+      reportMissing(check, 'the logs of the members are not equal and committed');
+    },
+  },
+});

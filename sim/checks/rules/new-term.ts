@@ -1,0 +1,91 @@
+// A term lasts while a quorum is in contact with its leader.
+
+import { endpointName } from '../../common/endpoint.ts';
+import { NEVER } from '../../common/latency.ts';
+import { hasMajority } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import type { Contacts } from '../facts/contacts.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const termWithoutCampaign = rule({
+  property: 'no-disruption',
+  code: 'term-without-campaign',
+  says: 'While a quorum is in contact with a leader, no node enters a term for which nobody has campaigned.',
+  source: 'thesis 9.6',
+  needs: ['pre-vote', 'check-quorum'],
+  on: {
+    termRaised(check, server, node, { by, since }, contacts) {
+      if (by !== 'no-campaign' || !disrupts(check.world, node, since, contacts)) return;
+      const what = `enters term ${node.currentTerm} without any campaign for it,`;
+      check.fail(
+        server.id,
+        disruption(server, contacts, what, `term ${node.currentTerm} in tick ${since}`),
+      );
+    },
+  },
+});
+
+export const campaignWithoutPreVotes = rule({
+  property: 'no-disruption',
+  code: 'campaign-without-pre-votes',
+  says: 'While a quorum is in contact with a leader, no node campaigns without asking for pre-votes.',
+  source: 'thesis 9.6',
+  needs: ['pre-vote', 'check-quorum'],
+  waivers: ['during-write'],
+  on: {
+    termRaised(check, server, node, { by, since }, contacts) {
+      if (by !== 'no-pre-votes' || !disrupts(check.world, node, since, contacts)) return;
+      if (mayObeyLate(check.ledger, node)) return check.waive('during-write');
+      const what = `campaigns for term ${node.currentTerm}`;
+      check.fail(server.id, disruption(server, contacts, what, 'it requested no pre-votes'));
+    },
+  },
+});
+
+export const preVotesAgainstLeader = rule({
+  property: 'no-disruption',
+  code: 'pre-votes-against-leader',
+  says: 'While a quorum is in contact with a leader, no node wins a pre-vote.',
+  source: 'thesis 9.6',
+  needs: ['pre-vote', 'check-quorum'],
+  waivers: ['during-write'],
+  on: {
+    termRaised(check, server, node, { by, since }, contacts) {
+      if (by !== 'pre-votes' || !disrupts(check.world, node, since, contacts)) return;
+      if (mayObeyLate(check.ledger, node)) return check.waive('during-write');
+      const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
+      check.fail(
+        server.id,
+        disruption(server, contacts, `campaigns for term ${node.currentTerm}`, observed),
+      );
+    },
+  },
+});
+
+/** Whether a node has left a term whose leader has had a quorum in contact, without a break since `tick`. */
+function disrupts({ before }: World, node: NodeView, tick: number, contacts: Contacts): boolean {
+  if (node.currentTerm !== contacts.term + 1) return false;
+  // Followers may vote for their own leader once it has stepped down or restarted.
+  if (node.id === contacts.leader && before.role !== 'leader') return false;
+  return hasMajority(node.configuration, (id) => (contacts.of(id)?.since ?? NEVER) < tick);
+}
+
+/** A library that waits for its disk may show only now that it has obeyed an order. */
+function mayObeyLate({ orders }: Ledger, { id, currentTerm }: NodeView): boolean {
+  const { mayForceLate, orderedInTerm } = orders.of(id);
+  return mayForceLate && orderedInTerm === currentTerm - 1;
+}
+
+function disruption(server: Server, contacts: Contacts, what: string, observed: string): Breach {
+  const { leader, term } = contacts;
+  return {
+    facts: contacts.factsOf(server),
+    about: { nodes: [leader], term },
+    message: `${server.name} ${what} although a quorum is in contact with ${endpointName(leader)}, leader of term ${term}`,
+    expected: `the term stays ${term} while a quorum is in contact with its leader`,
+    observed,
+  };
+}

@@ -1,0 +1,84 @@
+// Under load, a learner never has the whole log, so its promotion must not require that.
+
+import type { Configuration, Leader, LogIndex, Node, NodeId, Term } from '../../../core/index.ts';
+import { endpointName, endpointNames } from '../../common/endpoint.ts';
+import { isJoint } from '../../common/majority.ts';
+import { insideOf } from '../../common/node-view.ts';
+import type { World } from '../../world.ts';
+import { reportMissing, rule } from '../rule.ts';
+
+/** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
+interface Chance {
+  readonly configuration: Configuration;
+  readonly term: Term;
+  /** The end of the leader's log in each of these ticks. */
+  readonly lastIndexes: readonly LogIndex[];
+}
+
+export const noPromotion = rule({
+  property: 'convergence',
+  code: 'no-promotion',
+  says: 'A learner that waits for its promotion gets it once it keeps up.',
+  source: 'thesis 4.2.1',
+  level: 'expectation',
+  needs: ['automatic-promotion'],
+  state: () => ({ chance: null as Chance | null }),
+  on: {
+    faulted({ state }) {
+      state.chance = null;
+    },
+    tickEnded(check) {
+      const { world, state } = check;
+      const { chance } = state;
+      state.chance = null;
+      const core = insideOf(world.leader()?.core ?? null);
+      if (core?.role.kind !== 'leader' || core.configuration.staged.length === 0 || world.halted)
+        return;
+      const { configuration, currentTerm: term, log, options, role } = core;
+      const [learner] = configuration.staged;
+      if (!couldPromote(world, core, role, learner)) return;
+      const isSame = chance?.configuration === configuration && chance.term === term;
+      const lastIndexes = [...(isSame ? chance.lastIndexes : []), log.lastIndex];
+      const timeout = options.electionTimeoutTicksMin;
+      const lag = timeout >> 1;
+      if ((role.matchIndex[learner] ?? 0) < (lastIndexes.at(-1 - lag) ?? 0)) return;
+      // The round that is under way may be a slow one, but the next is not.
+      if (lastIndexes.length <= 2 * timeout) {
+        state.chance = { configuration, term, lastIndexes };
+        return;
+      }
+      const name = endpointName(learner);
+      check.fail(core.id, {
+        facts: ['learner-keeps-up'],
+        message: `${endpointName(core.id)} does not promote ${name}, although ${name} has kept up for ${2 * timeout} ticks`,
+        expected: `a configuration in which ${name} votes`,
+        observed: `${name} confirmed every entry within ${lag} ticks, and is still a learner`,
+      });
+    },
+    stalled(check, { unpromoted }) {
+      if (unpromoted.length > 0)
+        reportMissing(check, `${endpointNames(unpromoted)} did not become a voter`);
+    },
+  },
+});
+
+/** Whether the leader may change its configuration, and regularly hears from the learner. */
+function couldPromote(
+  { network, nodes, now }: World,
+  core: Node,
+  role: Leader,
+  learner: NodeId,
+): boolean {
+  const { configuration, commitIndex, options } = core;
+  return (
+    role.transfer === null &&
+    !isJoint(configuration) &&
+    core.configurationIndex <= commitIndex &&
+    core.log.termAt(commitIndex) === core.currentTerm &&
+    network.isReliable &&
+    options.heartbeatTicks + 2 * network.latencyMax < options.electionTimeoutTicksMin &&
+    nodes[learner].core?.leaderId === core.id &&
+    nodes[learner].generation === nodes[core.id].generation &&
+    [core.id, learner].every((id) => nodes[id].isHealthySince(now))
+  );
+}

@@ -1,0 +1,54 @@
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointName, positionName } from '../../common/endpoint.ts';
+import { hasMajority, isSoleVoter } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { type DoubtfulCommit, quorumFacts } from '../facts/commits.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const noQuorum = rule({
+  property: 'commit-durability',
+  code: 'no-quorum',
+  says: 'When a leader commits an entry, a quorum has it on disk.',
+  source: 'paper 5.3',
+  on: {
+    commitInDoubt(check, server, node, commit) {
+      if (!commit.isDurable && !lacksOnlyOwn(server, commit))
+        reportCommit(check, server, node, commit);
+    },
+  },
+});
+
+export const ownWriteCountedEarly = rule({
+  property: 'commit-durability',
+  code: 'own-write-counted-early',
+  says: 'A leader counts itself for a commit only once its own write is durable.',
+  source: 'thesis 10.2.1',
+  on: {
+    commitInDoubt(check, server, node, commit) {
+      if (!commit.isDurable && lacksOnlyOwn(server, commit))
+        reportCommit(check, server, node, commit);
+    },
+  },
+});
+
+function lacksOnlyOwn(leader: Server, { configurations, isStored }: DoubtfulCommit): boolean {
+  return hasMajority(configurations[0], (id) => id === leader.id || isStored(id));
+}
+
+function reportCommit(
+  check: Check,
+  { id, name }: Server,
+  { currentTerm: term }: NodeView,
+  { entry, configurations: [configuration], isStored }: DoubtfulCommit,
+): void {
+  const holders = [...check.world.nodes.keys()].filter(isStored);
+  const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
+  check.fail(id, {
+    facts: isSoleVoter(configuration, id) ? ['sole-voter'] : quorumFacts(configuration, holders),
+    about: { index: entry.index, term },
+    message: `${name} commits ${positionName(entry.index, entry.term)} in term ${term}, but no quorum has it on disk`,
+    expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,
+    observed: `it is on ${holders.length === 0 ? 'no disk' : disks}`,
+  });
+}

@@ -1,0 +1,27 @@
+import { reportMissing, rule } from '../rule.ts';
+
+export const noLeader = rule({
+  property: 'convergence',
+  code: 'no-leader',
+  says: 'After all faults end, the cluster elects a leader.',
+  source: 'paper 5.6',
+  parts: ['recover-alone'],
+  on: {
+    stalled(check, { leader }) {
+      if (leader === undefined) reportMissing(check, 'there is no leader');
+    },
+  },
+});
+
+export const noWrite = rule({
+  property: 'convergence',
+  code: 'no-write',
+  says: 'After all faults end, a new write succeeds.',
+  source: 'paper 5.6',
+  parts: ['recover-alone'],
+  on: {
+    stalled(check, { hasWritten }) {
+      if (!hasWritten) reportMissing(check, 'a new write did not succeed');
+    },
+  },
+});

@@ -1,0 +1,100 @@
+// A leader may count only the acknowledgements that have reached it in its own term. The disks may hold
+// more, but it cannot know that.
+
+import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames, positionName } from '../../common/endpoint.ts';
+import { mayVote, quorumOf } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { DoubtfulCommit } from '../facts/commits.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { rule } from '../rule.ts';
+
+export const notAcknowledged = rule({
+  property: 'commit-durability',
+  code: 'not-acknowledged',
+  says: 'A leader commits an entry only once a quorum has acknowledged it.',
+  source: 'paper 5.3',
+  on: {
+    commitInDoubt(check, { id, name }, node, commit) {
+      const tally = tallyOf(check.ledger, node, commit);
+      const {
+        entry,
+        configurations: [configuration],
+      } = commit;
+      const { index } = entry;
+      if (tally === undefined || tally.terms.some((term) => tally.isCounted(term, index))) return;
+      const { currentTerm: term } = node;
+      const arrived = [...check.world.nodes.keys()].filter(
+        (peer) => peer !== id && tally.has(peer, term, index),
+      );
+      check.fail(id, {
+        facts: arrived.some((peer) => !mayVote(configuration, peer))
+          ? ['non-voter-acknowledged']
+          : [],
+        about: { index, term },
+        message: `${name} commits ${positionName(index, entry.term)} in term ${term} before a quorum has acknowledged it`,
+        expected: `acknowledgements of a quorum of ${configurationText(configuration)}`,
+        observed: `it has those of ${endpointNames(arrived)}`,
+      });
+    },
+  },
+});
+
+export const earlierTermCounted = rule({
+  property: 'leader-completeness',
+  code: 'earlier-term-counted',
+  says: 'A leader commits an entry of an earlier term only with one of its own, unless all voters have that entry.',
+  source: 'paper 5.4.2, Figure 8',
+  on: {
+    commitInDoubt(check, { id, name }, node, commit) {
+      const tally = tallyOf(check.ledger, node, commit);
+      const { entry, configurations, isStored } = commit;
+      const { index } = entry;
+      const term = tally?.terms.find((each) => tally.isCounted(each, index));
+      if (term === undefined) return;
+      if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(isStored)))
+        return;
+      const position = positionName(index, entry.term);
+      check.fail(id, {
+        about: { index, term },
+        message: `${name} commits ${position} in term ${term}, although no quorum has acknowledged an entry of that term`,
+        expected:
+          'an entry of an earlier term is committed only together with one of the leader’s own',
+        observed: `it counts the copies of ${position}, which a later leader may still replace`,
+      });
+    },
+  },
+});
+
+interface Tally {
+  /** In which the node may have committed. A write may have hidden that until it no longer leads. */
+  readonly terms: readonly Term[];
+  has(peer: NodeId, term: Term, upTo: LogIndex): boolean;
+  isCounted(term: Term, upTo: LogIndex): boolean;
+}
+
+/** Undefined unless the entry is durable, and no quorum has acknowledged it with one of the leader's term. */
+function tallyOf(
+  { world: { evidence, raft } }: Ledger,
+  node: NodeView,
+  { entry, configurations, isStored, isDurable }: DoubtfulCommit,
+): Tally | undefined {
+  if (!isDurable || evidence === undefined) return undefined;
+  const { id } = node;
+  const has: Tally['has'] = (peer, term, upTo) =>
+    peer === id ? isStored(id) : evidence.acknowledgedIn(id, term, peer) >= upTo;
+  const isCounted: Tally['isCounted'] = (term, upTo) =>
+    configurations.some((one) => quorumOf(raft.about)(one, (peer) => has(peer, term, upTo)));
+  const terms = [node.currentTerm, ...evidence.termsOf(id)].filter((term) => term >= entry.term);
+  const isSound = terms.some((term) => isCounted(term, firstOfTerm(node, term, entry.index)));
+  return isSound ? undefined : { terms, has, isCounted };
+}
+
+/** The first entry of a term from `from` on; Infinity if the log has none. */
+function firstOfTerm({ log }: NodeView, term: Term, from: LogIndex): LogIndex {
+  for (let index = from; index <= log.lastIndex; index++) {
+    if (log.termAt(index) === term) return index;
+  }
+  return Infinity;
+}

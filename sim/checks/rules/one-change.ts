@@ -1,0 +1,67 @@
+import type { Entry } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { positionName } from '../../common/endpoint.ts';
+import { isJoint, isSoleVoter } from '../../common/majority.ts';
+import type { Server } from '../../server/server.ts';
+import { countChanged } from '../facts/configurations.ts';
+import { rule } from '../rule.ts';
+
+export const earlierChangeOpen = rule({
+  property: 'one-change-at-a-time',
+  code: 'earlier-change-open',
+  says: 'A leader appends a membership change only once the one before is committed.',
+  source: 'thesis 4.1',
+  on: {
+    changeAppended(check, server, _node, { entry, before, earlierIndex, commitIndex }) {
+      if (earlierIndex <= commitIndex) return;
+      const { index, configuration } = entry;
+      const earlier = configuration === null ? 'another' : configurationText(before.configuration);
+      check.fail(server.id, {
+        about: { index },
+        message: `${appending(server, entry)} after ${earlier}, which is at index ${earlierIndex} and not committed`,
+        expected: 'no other configuration until it is committed',
+        observed: configuration === null ? 'a change' : configurationText(configuration),
+      });
+    },
+  },
+});
+
+export const noCommitInTerm = rule({
+  property: 'one-change-at-a-time',
+  code: 'no-commit-in-term',
+  says: 'A leader with other voters commits an entry of its term before it appends a change of one voter that takes effect at once.',
+  source: 'thesis 4.1, as corrected',
+  on: {
+    changeAppended(
+      check,
+      server,
+      node,
+      { entry, before: { configuration: old }, earlierIndex, commitIndex },
+    ) {
+      const { index, term, configuration } = entry;
+      if (earlierIndex > commitIndex || configuration === null) return;
+      const isSingle =
+        !isJoint(old) &&
+        !isJoint(configuration) &&
+        countChanged(old.voters, configuration.voters) === 1;
+      const committedTerm =
+        check.ledger.committed.at(commitIndex)?.term ?? node.log.termAt(commitIndex) ?? 0;
+      // An earlier leader's change of another voter may still win, unless it needs the vote of a sole voter.
+      if (!isSingle || committedTerm >= term || isSoleVoter(old, server.id)) return;
+      check.fail(server.id, {
+        about: { index, term },
+        message: `${appending(server, entry)} before it has committed an entry of term ${term}`,
+        expected: 'without a joint configuration, a leader first commits an entry of its own term',
+        observed: `commitIndex ${node.commitIndex}`,
+      });
+    },
+  },
+});
+
+function appending({ name }: Server, { index, term, configuration }: Entry): string {
+  const what =
+    configuration === null
+      ? 'a change of the members'
+      : `the members ${configurationText(configuration)}`;
+  return `${name} appends ${what} at ${positionName(index, term)}`;
+}

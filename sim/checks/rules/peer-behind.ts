@@ -1,0 +1,16 @@
+import { reportMissing, rule } from '../rule.ts';
+
+export const peerBehind = rule({
+  property: 'convergence',
+  code: 'peer-behind',
+  says: 'After all faults end, a read-only peer with an intact source gets what is committed.',
+  source: 'paper 5.6',
+  needs: ['read-only-peers'],
+  parts: ['read-only-peers'],
+  on: {
+    stalled(check, { arePeersUpToDate }) {
+      if (!arePeersUpToDate)
+        reportMissing(check, 'a read-only peer does not get what is committed');
+    },
+  },
+});

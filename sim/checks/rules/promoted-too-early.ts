@@ -1,0 +1,79 @@
+// A leader promotes a learner after a round of replication that took less than an election timeout, and
+// ended less than one ago.
+
+import type { LogIndex, NodeId } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import { mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { type Check, rule } from '../rule.ts';
+
+/** The end of a leader's log at a tick of its own clock. */
+interface Mark {
+  readonly tick: number;
+  readonly lastIndex: LogIndex;
+}
+
+export const promotedTooEarly = rule({
+  property: 'learner-catch-up',
+  code: 'promoted-too-early',
+  says: 'A learner is promoted only if it has what its leader had two election timeouts before.',
+  source: 'thesis 4.2.1',
+  // By leader, oldest first. A learner needs the first to be promoted.
+  state: () => ({ marks: [] as Mark[][] }),
+  on: {
+    changed(check, server, node, before, changedFrom) {
+      if (node.role.kind !== 'leader') return;
+      const { id, ownTicks: tick } = server;
+      if (before.role !== 'leader') check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
+      if (changedFrom === 0 || before.configuration.learners.length === 0) return;
+      const marks = (check.state.marks[id] ??= [{ tick, lastIndex: 0 }]);
+      marks.push({ tick, lastIndex: node.log.lastIndex });
+      while (marks[1].tick < tick - 2 * node.options.electionTimeoutTicksMin) marks.shift();
+      const newest = server.configurations.at(-1);
+      if (
+        newest === undefined ||
+        newest.index < changedFrom ||
+        server.generation !== check.world.generation
+      )
+        return;
+      for (const learner of before.configuration.learners) {
+        if (!mayVote(before.configuration, learner) && mayVote(newest.configuration, learner))
+          checkLearner(check, server, node, {
+            learner,
+            index: newest.index,
+            lastIndex: marks[0].lastIndex,
+          });
+      }
+    },
+    // Earlier rounds were measured against another timeout.
+    optionsChanged({ state }, { id }) {
+      state.marks[id] = [{ tick: 0, lastIndex: 0 }];
+    },
+  },
+});
+
+function checkLearner(
+  check: Check,
+  server: Server,
+  leader: NodeView,
+  { learner, index, lastIndex }: Record<'learner' | 'index' | 'lastIndex', number>,
+): void {
+  const needed = Math.max(lastIndex, learnerSince(server, learner));
+  const has = check.world.evidence.acknowledged(leader, learner);
+  if (has >= needed) return;
+  const name = endpointName(learner);
+  check.fail(server.id, {
+    about: { nodes: [learner], index },
+    message: `${server.name} makes the learner ${name} a voter in entry ${index}, although ${name} has not caught up`,
+    expected: `${name} has confirmed the log at least up to entry ${needed}`,
+    observed: has === 0 ? 'it has confirmed nothing' : `it has confirmed it up to entry ${has}`,
+  });
+}
+
+/** The index of the entry that made a node a learner. No round begins before it. */
+function learnerSince({ configurations }: Server, id: NodeId): LogIndex {
+  const earlier = configurations.slice(0, -1);
+  const last = earlier.findLastIndex(({ configuration }) => !configuration.learners.includes(id));
+  return earlier.at(last + 1)?.index ?? 0;
+}

@@ -1,0 +1,47 @@
+import type { LogIndex, RequestId } from '../../../core/index.ts';
+import { requestName } from '../../common/endpoint.ts';
+import { rule } from '../rule.ts';
+
+/** A read that the host has refused, although the library may still confirm it. */
+interface Dropped {
+  /** What the library calls it. */
+  readonly name: string;
+  readonly request: RequestId;
+  /** The newest entry whose result a client had when the read began. */
+  readonly answeredIndex: LogIndex;
+}
+
+/** How many of them are remembered. Most are never confirmed. */
+const DROPPED_MAX = 32;
+
+export const readOutlivesLeader = rule({
+  property: 'confirmed-reads',
+  code: 'read-outlives-leader',
+  says: 'A read that is confirmed after its leader has changed sees all that was answered before it began.',
+  source: 'thesis 6.4',
+  needs: ['adapter', 'reads'],
+  waivers: ['recovery'],
+  state: () => ({ dropped: [] as readonly Dropped[] }),
+  on: {
+    readDropped({ state, world }, { options }, name, request) {
+      const start = world.checks.reads.startOf(request);
+      if (options.leaseReads || start === undefined) return;
+      state.dropped = [
+        ...state.dropped.slice(1 - DROPPED_MAX),
+        { name, request, answeredIndex: start.answeredIndex },
+      ];
+    },
+    // Another host would still wait for this read, and answer it from `index` on.
+    readConfirmedLate(check, server, name, index) {
+      const read = check.state.dropped.find((each) => each.name === name);
+      if (read === undefined || index >= read.answeredIndex) return;
+      if (check.world.generation > 0) return check.waive('recovery');
+      check.fail(server.id, {
+        about: { requests: [read.request], index: read.answeredIndex },
+        message: `${server.name} confirms the read ${requestName(read.request)} after a change of leader, without entry ${read.answeredIndex}, which was answered before the read began`,
+        expected: 'a read that still waits when the leader changes is dropped, or gets a new index',
+        observed: `it is allowed from index ${index} on`,
+      });
+    },
+  },
+});

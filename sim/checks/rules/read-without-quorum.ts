@@ -1,0 +1,58 @@
+import type { Configuration, NodeId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames, requestName } from '../../common/endpoint.ts';
+import { mayVote, quorumOf } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { World } from '../../world.ts';
+import type { ReadStart } from '../facts/reads.ts';
+import { rule } from '../rule.ts';
+
+export const readWithoutQuorum = rule({
+  property: 'confirmed-reads',
+  code: 'read-without-quorum',
+  says: 'Except by a lease, a read is allowed only once a quorum has answered messages that left after it began.',
+  source: 'thesis 6.4',
+  needs: ['reads'],
+  on: {
+    readAllowed(check, server, node, read, start) {
+      const { world } = check;
+      const { id, name, options } = server;
+      if (
+        (read.manner === 'lease' && options.leaseReads) ||
+        world.checks.reads.isConfirmed(node, start)
+      )
+        return;
+      const { request } = read.packet;
+      const answered = [...world.nodes.keys()].filter(
+        (peer) => peer !== id && world.evidence.confirmed(id, peer) > start.messageId,
+      );
+      // It may have stepped down in the same call.
+      const leads = node.role.kind === 'leader' || world.before.role === 'leader';
+      check.fail(id, {
+        facts: [leads ? whyAllowed(world, node, start) : 'not-the-leader'],
+        about: { requests: [request], term: node.currentTerm },
+        message: `${name} allows the read ${requestName(request)} before a quorum has confirmed ${leads ? 'that it still leads' : 'its leader'}`,
+        expected: `answers of a quorum of ${configurationText(node.configuration)} to requests that were sent after the read began`,
+        observed: leads
+          ? `such answers of ${endpointNames(answered)}`
+          : 'no leader that had such answers has responded to it',
+      });
+    },
+  },
+});
+
+function whyAllowed(
+  { evidence, nodes, raft, checks }: World,
+  leader: NodeView,
+  start: ReadStart,
+): string {
+  const { id, configuration } = leader;
+  if (!mayVote(configuration, id)) return 'leader-is-no-voter';
+  const isLate = (peer: NodeId): boolean =>
+    peer === id || evidence.hasAnswered(leader, peer, start.answers);
+  const isQuorum = (one: Configuration): boolean =>
+    one.voters.length > 0 && quorumOf(raft.about)(one, isLate);
+  if (checks.reads.configurationsOf(leader).some(isQuorum)) return 'earlier-requests-answered';
+  const hasOthers = [...nodes.keys()].some((peer) => !mayVote(configuration, peer) && isLate(peer));
+  return hasOthers ? 'non-voter-answered' : 'too-few-answers';
+}

@@ -1,0 +1,39 @@
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import { hasLostVote, type Vote, voteText } from '../facts/votes.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const restartLosesTerm = rule({
+  property: 'term-and-vote-monotone',
+  code: 'restart-loses-term',
+  says: 'A node restarts in the term that its disk had, or in a later one.',
+  source: 'paper Figure 2',
+  on: {
+    restarted(check, server, node, durable) {
+      if (node.currentTerm < durable.term) check.fail(server.id, loss(server, node, durable));
+    },
+  },
+});
+
+export const restartLosesVote = rule({
+  property: 'term-and-vote-monotone',
+  code: 'restart-loses-vote',
+  says: 'A node that restarts in the same term has the vote that its disk had.',
+  source: 'paper Figure 2',
+  on: {
+    restarted(check, server, node, durable) {
+      if (hasLostVote(node, durable)) check.fail(server.id, loss(server, node, durable));
+    },
+  },
+});
+
+function loss({ name }: Server, node: NodeView, durable: Vote): Breach {
+  const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;
+  const observed = `term ${node.currentTerm} with ${voteText(node.votedFor)}`;
+  return {
+    about: { term: durable.term },
+    message: `${name} restarts in ${observed}, but its disk had ${expected}`,
+    expected,
+    observed,
+  };
+}

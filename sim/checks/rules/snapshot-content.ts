@@ -1,0 +1,53 @@
+import type { LogIndex } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import { foldText } from '../../common/hash.ts';
+import type { Server } from '../../server/server.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const otherIndex = rule({
+  property: 'snapshot-integrity',
+  code: 'other-index',
+  says: 'A snapshot ends at the index at which it was taken.',
+  source: 'paper 7',
+  on: {
+    usesSnapshot(check, server, { index }, { verb, taken }) {
+      if (taken.length > 0) return;
+      check.fail(server.id, {
+        ...strange(server, index, verb),
+        expected: 'a snapshot that ends where it was taken',
+        observed: `no node took one at entry ${index}`,
+      });
+    },
+  },
+});
+
+export const otherContent = rule({
+  property: 'snapshot-integrity',
+  code: 'other-content',
+  says: 'A snapshot has the content that was taken at its index.',
+  source: 'paper 7, Figure 13',
+  on: {
+    usesSnapshot(check, server, { index, data }, { verb, taken }) {
+      const last = taken.at(-1);
+      const hash = foldText(0, data);
+      if (last === undefined || taken.some((one) => one.hash === hash)) return;
+      check.fail(server.id, {
+        ...strange(server, index, verb),
+        expected: `the ${last.length} characters that ${endpointName(last.by)} took`,
+        observed: `different content of ${data.length} characters`,
+      });
+    },
+  },
+});
+
+function strange(
+  { name }: Server,
+  index: LogIndex,
+  verb: string,
+): Omit<Breach, 'expected' | 'observed'> {
+  return {
+    facts: [verb],
+    about: { index },
+    message: `${name} ${verb} a snapshot up to entry ${index} with content that no node took there`,
+  };
+}

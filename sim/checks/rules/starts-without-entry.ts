@@ -1,0 +1,17 @@
+import { rule } from '../rule.ts';
+
+export const startsWithoutEntry = rule({
+  property: 'durable-promises',
+  code: 'starts-without-entry',
+  says: 'A node does not start if an entry that it had made durable is damaged or missing, because others may have counted on it.',
+  source: 'thesis 3.8',
+  on: {
+    startsDamaged(check, { id, name }, index) {
+      check.fail(id, {
+        message: `${name} starts although entry ${index}, which it had made durable, is damaged or missing`,
+        expected: `${name} refuses to start`,
+        observed: 'its disk passes the check',
+      });
+    },
+  },
+});

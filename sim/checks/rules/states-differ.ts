@@ -1,0 +1,21 @@
+import { originOf } from '../facts/logs.ts';
+import { rule } from '../rule.ts';
+
+export const statesDiffer = rule({
+  property: 'state-machine-safety',
+  code: 'states-differ',
+  says: 'All state machines have the same state after the same index.',
+  source: 'paper 5.4.3',
+  on: {
+    stateReached(check, server, index, first) {
+      if (server.machine.digest === first) return;
+      check.fail(server.id, {
+        facts: [originOf(server)],
+        about: { index },
+        message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
+        expected: 'equal states after equal entries',
+        observed: `a different value, session or answer than when entry ${index} was first applied`,
+      });
+    },
+  },
+});

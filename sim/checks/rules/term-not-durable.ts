@@ -1,0 +1,38 @@
+// An answer without a vote or an entry only shows that its sender had not voted in a later term, which no
+// crash makes false. If the sender forgets the term, it is like a node that the request never reached: the
+// durable votes of others keep old leaders out.
+
+import { endpointName } from '../../common/endpoint.ts';
+import { isSoleVoter } from '../../common/majority.ts';
+import { rule } from '../rule.ts';
+
+export const termNotDurable = rule({
+  property: 'durable-promises',
+  code: 'term-not-durable',
+  says: 'The term of a message is on its sender’s disk. Only an answer without a vote or an entry may leave during that write.',
+  source: 'paper Figure 2',
+  on: {
+    sendsUnwrittenTerm(check, { id, name, disk, core }, message) {
+      const { kind, term } = message;
+      const isWriting = disk.pending.some((write) => write.term >= term);
+      const isEmpty =
+        'granted' in message
+          ? !message.granted
+          : 'matchIndex' in message && message.matchIndex === 0;
+      // A rejection may also repeat the term of its request without adopting it.
+      if (isEmpty && (isWriting || term > (core?.currentTerm ?? term))) return;
+      const isAlone = core !== null && isSoleVoter(core.configuration, id);
+      check.fail(id, {
+        facts: [
+          kind,
+          ...(isAlone ? ['sole-voter'] : []),
+          isWriting ? 'write-pending' : 'never-written',
+        ].sort(),
+        about: { term },
+        message: `${name} sends a message of term ${term}, which is not on its disk`,
+        expected: `a term of at most ${disk.term}`,
+        observed: `term ${term} in its ${kind} to ${endpointName(message.to)}`,
+      });
+    },
+  },
+});

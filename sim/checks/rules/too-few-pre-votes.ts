@@ -1,0 +1,30 @@
+import type { NodeId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames } from '../../common/endpoint.ts';
+import { hasMajority } from '../../common/majority.ts';
+import { rule } from '../rule.ts';
+
+export const tooFewPreVotes = rule({
+  property: 'no-disruption',
+  code: 'too-few-pre-votes',
+  says: 'A node that has asked for pre-votes raises its term only once those of a quorum have arrived.',
+  source: 'thesis 9.6',
+  waivers: ['hurried'],
+  on: {
+    preVoteEnded(check, { id, name }, { currentTerm: term, configuration }, mayHurry) {
+      const { evidence, before, nodes } = check.world;
+      const campaign = evidence.campaignOf(id);
+      if (campaign?.pre !== true || campaign.term !== term) return;
+      const hasGranted = (voter: NodeId): boolean => voter === id || campaign.everGranted[voter];
+      if ([configuration, before.configuration].some((one) => hasMajority(one, hasGranted))) return;
+      if (mayHurry) return check.waive('hurried');
+      const peers = [...nodes.keys()].filter((peer) => peer !== id && hasGranted(peer));
+      check.fail(id, {
+        about: { term },
+        message: `${name} raises its term to ${term} without the pre-votes of a quorum`,
+        expected: `pre-votes of a quorum of ${configurationText(configuration)}`,
+        observed: `it has those of ${endpointNames(peers)}`,
+      });
+    },
+  },
+});

@@ -1,0 +1,24 @@
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames } from '../../common/endpoint.ts';
+import { quorumFacts } from '../facts/commits.ts';
+import { rule } from '../rule.ts';
+
+export const tooFewVotes = rule({
+  property: 'elected-by-quorum',
+  code: 'too-few-votes',
+  says: 'A quorum of a leader’s newest configuration has voted for it.',
+  source: 'paper 5.2, 6',
+  on: {
+    votesCounted(check, { id, name }, _node, { term, configuration, voted, hasQuorum }) {
+      if (hasQuorum) return;
+      const voters = new Set([...configuration.voters, ...configuration.outgoing]);
+      check.fail(id, {
+        facts: quorumFacts(configuration, [...check.world.nodes.keys()].filter(voted)),
+        about: { term },
+        message: `${name} leads term ${term} without the votes of a quorum of ${configurationText(configuration)}`,
+        expected: `votes of a quorum of ${configurationText(configuration)}`,
+        observed: `votes of ${endpointNames([...voters].filter(voted))}`,
+      });
+    },
+  },
+});

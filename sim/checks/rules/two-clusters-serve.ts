@@ -1,0 +1,67 @@
+import type { NodeId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames, isProbe, requestName } from '../../common/endpoint.ts';
+import type { World } from '../../world.ts';
+import { hasRunningQuorum, runningIn } from '../facts/generations.ts';
+import { type Breach, rule } from '../rule.ts';
+
+/** A write or a linearizable read that a node answered. */
+interface Service {
+  readonly node: NodeId;
+  /** The node's generation, and the newest one at that time. */
+  readonly generation: number;
+  readonly newest: number;
+  readonly text: string;
+}
+
+export const twoClustersServe = rule({
+  property: 'no-split-brain',
+  code: 'two-clusters-serve',
+  says: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
+  source: 'paper 6, Figure 10',
+  needs: ['recovery'],
+  // By generation: its latest service.
+  state: () => ({ services: new Map<number, Service>() }),
+  on: {
+    served(check, { answer, request, from: node }) {
+      if (!answer.ok) return;
+      // A stale read promises nothing.
+      if (answer.kind !== 'applied' && (answer.kind !== 'read' || answer.staleTicks >= 0)) return;
+      const {
+        world,
+        state: { services },
+      } = check;
+      const { generation, name, core } = world.node(node);
+      const kind = answer.kind === 'read' ? 'read' : 'write';
+      const what = isProbe(request.client)
+        ? `a trial ${kind}`
+        : `the ${kind} ${requestName(request)}`;
+      const members = core === null ? '' : ` of ${configurationText(core.configuration)}`;
+      const text = `${name}${members} answered ${what} in tick ${world.now}`;
+      const service = { node, generation, newest: world.generation, text };
+      services.set(generation, service);
+      const rival = [...services.values()].find((other) => isRival(world, other, generation));
+      if (rival !== undefined && !world.halted) check.fail(node, split(world, rival, service));
+    },
+  },
+});
+
+/** An older generation is no rival if it served only before this one began, or has been stopped. */
+function isRival(world: World, other: Service, generation: number): boolean {
+  if (other.generation >= generation) return other.generation > generation;
+  const running = runningIn(world, other.generation);
+  return other.newest >= generation && running.some((server) => hasRunningQuorum(world, server));
+}
+
+function split(world: World, first: Service, second: Service): Breach {
+  const [older, newer] = first.generation < second.generation ? [first, second] : [second, first];
+  const old = runningIn(world, older.generation).map(({ id }) => id);
+  return {
+    facts: ['old-cluster-runs'],
+    about: { nodes: old },
+    message: `two clusters serve clients: ${endpointNames(old)} kept running beside the recovered cluster of ${endpointNames([newer.node])}`,
+    expected: 'only the recovered cluster serves clients',
+    observed: `${first.text}, and ${second.text}`,
+    why: ['to stop the old cluster, end the last `recover` line with `, fencing all`'],
+  };
+}

@@ -1,0 +1,61 @@
+// These look at nodes, not at clients, because a client that retries elsewhere hides a silent node.
+
+import type { Ask } from '../../../core/client/index.ts';
+import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
+import { checkGap } from '../../common/gaps.ts';
+import { type Need, waitsForDisk } from '../design.ts';
+import { clearTicks } from '../facts/clear-link.ts';
+import { REPORTED } from '../facts/request-waits.ts';
+import { kindOf } from '../facts/requests.ts';
+import { type Rule, rule } from '../rule.ts';
+
+export const unansweredCommand = unanswered('command', 'a command', []);
+export const unansweredRead = unanswered('read', 'a read', []);
+export const unansweredChange = unanswered('change', 'a membership change', ['changes']);
+export const unansweredTransfer = unanswered('transfer', 'a leadership transfer', ['transfer']);
+
+function unanswered<const Kind extends Ask['kind']>(
+  kind: Kind,
+  what: string,
+  needs: readonly Need[],
+): Rule<`unanswered-${Kind}`> {
+  return rule({
+    property: 'responsiveness',
+    code: `unanswered-${kind}`,
+    says: `A node answers or rejects ${what} within an election timeout, once it needs nothing more from other nodes or its disk.`,
+    source: 'thesis 6.2, 6.4',
+    needs,
+    waivers: ['during-write', 'unseen-wait'],
+    on: {
+      requestOwed(check, server, { options }, open, { since, after, because }) {
+        const { world } = check;
+        const { packet, arrivedAt } = open;
+        const { id, name, ownTicks } = server;
+        const bound = options.electionTimeoutTicksMin;
+        if (kindOf(packet) !== kind || world.halted) return;
+        if (waitsForDisk(world, server)) {
+          if (world.now - arrivedAt > bound) check.waive('during-write');
+          return;
+        }
+        if (ownTicks - since <= bound) return;
+        const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
+        open.wait = REPORTED;
+        check.fail(id, {
+          facts: [`after-${after}`],
+          message: `${name} neither answers nor refuses the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
+          expected: `an answer or a refusal within ${bound} ticks, because ${because}`,
+          observed: `none after ${ownTicks - since} ticks`,
+          request: packet.request,
+        });
+      },
+      // Counts a request that stays open for so long that its node might deserve the blame.
+      requestUnseen(check, server, { packet, arrivedAt }) {
+        const { world } = check;
+        const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
+        if (kindOf(packet) !== kind || world.now - arrivedAt <= 2 * bound) return;
+        world.noteGap(checkGap('slow-answers', 'unseen-wait'));
+        check.waive('unseen-wait');
+      },
+    },
+  });
+}

@@ -1,0 +1,30 @@
+import type { NodeId } from '../../../core/index.ts';
+import { configurationText } from '../../common/describe-requests.ts';
+import { endpointNames } from '../../common/endpoint.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import { rule } from '../rule.ts';
+
+export const votesNotArrived = rule({
+  property: 'elected-by-quorum',
+  code: 'votes-not-arrived',
+  says: 'A candidate leads only once the votes of a quorum have reached it.',
+  source: 'paper 5.2',
+  on: {
+    votesCounted(check, { id, name }, _node, { term, configurations, configuration, hasQuorum }) {
+      const { evidence, nodes } = check.ledger.world;
+      const campaign = evidence?.campaignOf(id);
+      // After a restart, it is unknown which had.
+      if (!hasQuorum || campaign?.term !== term || campaign.pre) return;
+      const hasArrived = (voter: NodeId): boolean => voter === id || campaign.everGranted[voter];
+      if (configurations.some((one) => hasMajority(one, hasArrived))) return;
+      const peers = [...nodes.keys()].filter((peer) => peer !== id && hasArrived(peer));
+      check.fail(id, {
+        facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],
+        about: { term },
+        message: `${name} leads term ${term} before the votes of a quorum have reached it`,
+        expected: `votes of a quorum of ${configurationText(configuration)}`,
+        observed: `it has those of ${endpointNames(peers)}`,
+      });
+    },
+  },
+});

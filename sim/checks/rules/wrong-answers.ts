@@ -1,0 +1,28 @@
+import { WORLD } from '../../common/endpoint.ts';
+import { rule } from '../rule.ts';
+
+export const staleRead = rule({
+  property: 'linearizability',
+  code: 'stale-read',
+  says: 'A read sees every write that ended before it began.',
+  source: 'paper 8',
+  parts: ['lease-reads'],
+  on: {
+    answeredWrongly(check, answer) {
+      if (answer.facts !== undefined) check.fail(WORLD, answer);
+    },
+  },
+});
+
+export const unexplainedAnswer = rule({
+  property: 'linearizability',
+  code: 'unexplained-answer',
+  says: 'Some order of all requests explains every answer.',
+  source: 'Herlihy and Wing, 1990',
+  on: {
+    // Without facts the cause is unknown, so the finding is like no other.
+    answeredWrongly(check, answer) {
+      if (answer.facts === undefined) check.fail(WORLD, answer);
+    },
+  },
+});

@@ -1,0 +1,16 @@
+// Why a rule may let something pass that looks like a breach.
+
+import { GAP_REASONS } from '../common/gaps.ts';
+
+export const WAIVERS = {
+  ...GAP_REASONS,
+  'during-write': 'a write was under way, and a library may show only later what it did meanwhile',
+  'storage-error': 'the test gave the library a storage error, which it may meet at any time',
+  hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',
+  'leader-hint':
+    'the library does not claim `exact-leader`, so it may name an earlier leader as a hint',
+  'unknown-configuration':
+    'a node that joined with an empty disk may never learn the first configuration',
+} as const;
+
+export type WaiverName = keyof typeof WAIVERS;

@@ -1,0 +1,21 @@
+// What the checks are told of a fault.
+
+export type Fault =
+  /** A node is told to campaign. */
+  | { readonly kind: 'campaign'; readonly force: boolean; readonly breaksLease: boolean }
+  | {
+      readonly kind:
+        | 'step-down'
+        | 'forget-leader'
+        /** A node's present election timeout is set. */
+        | 'election-timeout'
+        /** A node is told that a peer is unreachable. */
+        | 'unreachable'
+        | 'pause'
+        | 'clock-stop'
+        | 'clock-rate'
+        /** A wiped node comes back as a new member. */
+        | 'renew'
+        /** No check depends on what it is. */
+        | 'other';
+    };
