@@ -6,6 +6,8 @@
 export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
 export { levelOf, needsOf, type RuleCode, RULES } from './checks/catalogue.ts';
+export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
+export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {

@@ -300,6 +300,7 @@ export class Outcome {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...this.toleratedInCopies];
     const gaps = gapsOf(world.raft.about, world.gaps);
+    const { waived } = world.checks.rules;
     const warnings = this.verdict === 'passed' ? this.warnings.list() : [];
     return {
       file: test.file,
@@ -313,6 +314,7 @@ export class Outcome {
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
       ...(gaps.length === 0 ? {} : { gaps }),
+      ...(waived.length === 0 ? {} : { waived }),
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
       ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
       output: this.output,

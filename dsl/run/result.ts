@@ -169,6 +169,8 @@ export interface TestResult {
   readonly skipped?: { readonly reason: string; readonly line: number };
   /** What was skipped, excused or unchecked. Absent if everything was tested. */
   readonly gaps?: readonly Gap[];
+  /** The rules that let something pass, each as `rule/waiver`. Absent if there are none. */
+  readonly waived?: readonly string[];
   /** All events; present only if the run kept its trace. */
   readonly trace?: readonly TraceEvent[];
   /** The situations that occurred; present only if the run recorded them. */

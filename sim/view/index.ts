@@ -33,6 +33,7 @@ export {
 } from './text/replay-line.ts';
 export { brokenAt, printable } from './text/printable.ts';
 export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
+export { renderRuleCoverage } from './text/rule-coverage.ts';
 export { renderState } from './text/state-table.ts';
 export { PLAIN, type Style } from './text/style.ts';
 export { renderPath } from './text/request-path.ts';

@@ -1,7 +1,7 @@
 // The generated parts of the pages. A page marks them with `<!-- generated: NAME -->` and `<!-- end -->`;
 // `npm run docs` writes them.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { PROMPT_WORDS } from '../../apps/cli/repl/words-of-prompt.ts';
@@ -26,21 +26,8 @@ import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
 import { PROTOCOL_TABLES } from './protocol.ts';
+import { RULE_TABLES } from './rules.ts';
 import { type Cells, code, list, table } from './table.ts';
-
-/** Where violations are reported. */
-const CHECKS = [
-  ...['sim/safety', 'sim/liveness'].flatMap((folder) =>
-    readdirSync(folder).map((name) => `${folder}/${name}`),
-  ),
-  'sim/checks/facts/client-history.ts',
-  'sim/clients/split-brain.ts',
-  'sim/guard.ts',
-  'dsl/run/test-run.ts',
-];
-
-/** The beginning of a function or a method. */
-const FUNCTION = /^(?:(?:export )?function | {2}(?:private )?)(\w+)(?:<\w+>)?\((?:.*\{)?$/gm;
 
 /** Options that more than three statements have with the same effect. They are explained once. */
 const SHARED_OPTIONS = new Map(
@@ -97,19 +84,12 @@ const TABLES: Readonly<Record<string, () => string>> = {
     ),
   invariants: () =>
     table(
-      [
-        'property',
-        '[level](known-findings.md#levels)',
-        'what must be true',
-        'source',
-        'checked in',
-      ],
+      ['property', '[level](known-findings.md#levels)', 'what must be true', 'source'],
       PROPERTIES.map(({ id, name, level, statement, source }) => [
         `${name} (\`${id}\`)`,
         level,
         statement,
         source,
-        placesThatReport(id),
       ]),
     ),
   excuses: () =>
@@ -121,13 +101,6 @@ const TABLES: Readonly<Record<string, () => string>> = {
     table(
       ['reason', 'meaning'],
       Object.entries(OMISSIONS).map(([id, text]) => [code(id), text]),
-    ),
-  'property-needs': () =>
-    table(
-      ['property', 'capability', 'the implementation can'],
-      PROPERTIES.flatMap(({ name, needs }) =>
-        needs.map((need) => [name, code(need), CAPABILITIES[need]]),
-      ),
     ),
   situations: () =>
     table(
@@ -160,6 +133,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
       PROMPT_WORDS.map(({ forms, help }) => [list(forms), help]),
     ),
   ...PROTOCOL_TABLES,
+  ...RULE_TABLES,
 };
 
 function statementsOf(family: string): string {
@@ -227,29 +201,6 @@ function documented(file: string, member: RegExp, head: string): string {
     [head, 'meaning'],
     members.map(([, comment = '', name = '']) => [code(name), comment]),
   );
-}
-
-/** The files and functions that report a violation of a property. */
-function placesThatReport(property: string): string {
-  const report = new RegExp(
-    `(\\breport\\(|\\bproperty:|\\bviolate\\('stalled',)\\s*'${property}'`,
-    'g',
-  );
-  const places = CHECKS.flatMap((file) => {
-    const text = read(file);
-    const names = [...text.matchAll(report)].map(({ index }) => functionAt(text, index));
-    return names.length === 0 ? [] : [`${code(file)}: ${[...new Set(names)].map(code).join(', ')}`];
-  });
-  if (places.length === 0) throw new Error(`no call in ${CHECKS.join(', ')} reports ${property}`);
-  return places.join('<br>');
-}
-
-/** The name of the function or method around a position. */
-function functionAt(text: string, position: number): string {
-  const name = [...text.slice(0, position).matchAll(FUNCTION)].at(-1)?.[1];
-  if (name === undefined)
-    throw new Error(`no function before ${text.slice(position, position + 40)}`);
-  return name;
 }
 
 function words(head: string, meaning: string, of: Readonly<Record<string, string>>): string {

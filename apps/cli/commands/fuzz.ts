@@ -66,7 +66,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .option('--shrink-runs <count>', 'candidates to try for each bug', wholeNumber(1, RUNS_MAX))
     .option(
       '--coverage',
-      'show which situations occurred; with 1,000 runs or more, fail if one did not',
+      'show which rules were checked and which situations occurred; with 1,000 runs or more, fail if a situation did not',
     )
     .option('--check-determinism', 'run everything twice and compare')
     .option('--ticks <count>', 'ticks of the random part of each run')

@@ -2,9 +2,20 @@
 
 import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
 import { canDoFault, isDrawnIn } from '../../../fuzz/index.ts';
-import { CORE, Coverage, EDITIONS, situationsOn, type SituationId } from '../../../sim/index.ts';
+import {
+  CORE,
+  Coverage,
+  EDITIONS,
+  type RuleCounts,
+  type RuleCoverage,
+  ruleCoverage,
+  rulesOff,
+  situationsOn,
+  type SituationId,
+} from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
+import { countsWaivers } from './totals.ts';
 
 /** Runs from which on a fuzz session must have seen everything. */
 const COVERAGE_RUNS_MIN = 1_000;
@@ -22,13 +33,26 @@ export interface MissingCoverage {
 export interface Reach {
   readonly situations: readonly SituationId[];
   readonly faults: readonly RandomFault[];
+  /** Shards of 0.6.0 do not say. */
+  readonly rulesOff?: RuleCounts['off'] | undefined;
 }
 
 export function reachOf(about = CORE.about): Reach {
   return {
     situations: situationsOn(about),
     faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault)),
+    rulesOff: rulesOff(about),
   };
+}
+
+/** Undefined if a version that counted no waivers made some of the runs. */
+export function rulesIn(
+  totals: Totals,
+  { rulesOff: off }: Reach,
+): readonly RuleCoverage[] | undefined {
+  const { runs, skipped, waived = {}, gaps } = totals;
+  if (off === undefined || !countsWaivers(totals)) return undefined;
+  return ruleCoverage({ runs: runs - skipped, off, waived, gaps });
 }
 
 /**

@@ -64,7 +64,7 @@ export async function replayCommand(
   const engine: Engine = { ...engineOf(modules, random), start: () => run };
   const keepPage = await pageKeeper(typed, engineOf(modules), host);
   const reporterName = typed.json === true ? 'json' : 'text';
-  const reporter = reporterOn(host.out, reporterName, engine, typed.traceForm);
+  const reporter = reporterOn(host.out, reporterName, engine, typed);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
   const traced = typed.traceOut === undefined ? undefined : openFile(typed.traceOut, host);

@@ -17,6 +17,7 @@ import {
   quoted,
   rateText,
   renderCoverage,
+  renderRuleCoverage,
   renderTable,
   type Style,
   type Tested,
@@ -254,6 +255,8 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
       print('', ...(reason === null ? lines.map(style.bad) : lines));
     },
     end: (summary) => {
+      if (summary.session.coverage && summary.rules !== undefined)
+        print('', ...renderRuleCoverage(summary.rules, { width, style }));
       const account = accountLines(summary).flatMap((line) => hanging(printable(line), width));
       if (account.length > 0) print('', ...account);
       print('', summaryLine(summary, style));

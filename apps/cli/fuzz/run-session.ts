@@ -7,7 +7,7 @@ import { createProgress, speedText } from '../../system/progress.ts';
 import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
-import { isMissing, missingIn } from './coverage.ts';
+import { isMissing, missingIn, rulesIn } from './coverage.ts';
 import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
@@ -70,6 +70,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     different: different.length,
     runsHere: totals.runs - before.totals.runs,
     gaps: totals.gaps,
+    rules: rulesIn(totals, examiner.reach),
     knownFindings: examiner.knownSummary(totals),
     shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
   });

@@ -163,6 +163,8 @@ const TotalsSchema = closed({
       runs: Count,
     } satisfies FieldsOf<CountedGap>),
   ),
+  /** By `rule/waiver`: the runs that used it. Absent if a version before 0.7.0 made some of the runs. */
+  waived: optional(Counts),
   /** A hash over the hashes of all runs. */
   digest: Type.Tuple([Half, Half]),
   bugs: Type.Array(BugSchema),

@@ -93,5 +93,5 @@ function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
     statements: 0,
     plan: null,
   });
-  return { ...NOTHING, runs: 1, failed: 1, digest: digestOf(index, hash), bugs: [bug] };
+  return { ...NOTHING, runs: 1, failed: 1, waived: {}, digest: digestOf(index, hash), bugs: [bug] };
 }

@@ -6,7 +6,7 @@ import { engineOf, type Modules, type RunningTest } from '../../system/engine-lo
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
-import { countedGaps } from '../report/account.ts';
+import { countedGaps, countedWaivers } from '../report/account.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
 import { brokenBy, signatureIn } from './signature.ts';
@@ -162,6 +162,7 @@ function totalsOf(
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     gaps: countedGaps(result),
+    waived: countedWaivers(result),
     digest: digestOf(index, hash),
     bugs: failed === null ? [] : [bugOf(failed)],
     coverage: coverage ?? null,

@@ -3,7 +3,7 @@
 
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, type CoverageData, foldText } from '../../../sim/index.ts';
-import { joinedGaps } from '../report/account.ts';
+import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import type { Bug, FailedRun, Totals } from './schemas.ts';
 
 export const NOTHING: Totals = {
@@ -37,6 +37,11 @@ export function heldIn({ runs, failed, skipped, accepted, continued }: Totals): 
   return runs - failed - skipped - accepted - continued;
 }
 
+/** Whether the waivers of all its runs are known. */
+export function countsWaivers({ runs, waived }: Totals): boolean {
+  return runs === 0 || waived !== undefined;
+}
+
 /** The totals of two groups of runs. */
 export function sumOf(one: Totals, other: Totals): Totals {
   const [a, b] = one.digest;
@@ -55,6 +60,9 @@ export function sumOf(one: Totals, other: Totals): Totals {
     continued: one.continued + other.continued,
     seen,
     gaps: joinedGaps(one.gaps, other.gaps),
+    ...([one, other].every(countsWaivers) && {
+      waived: joinedWaivers(one.waived ?? {}, other.waived ?? {}),
+    }),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
     bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),

@@ -2,7 +2,7 @@
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { Gap } from '../../../sim/index.ts';
+import type { Gap, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { counted, quoted } from '../../../sim/view/index.ts';
 
@@ -12,6 +12,8 @@ export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: 
 /** The part of a summary that `run` and `fuzz` share. */
 export interface Account {
   readonly gaps: readonly CountedGap[];
+  /** Undefined if some of the runs were made by a version that counted no waivers. */
+  readonly rules?: readonly RuleCoverage[] | undefined;
   /** With `--known`. */
   readonly knownFindings?: KnownSummary | undefined;
 }
@@ -43,6 +45,21 @@ export function joinedGaps(
     joined.set(gap.code, old === undefined ? gap : { ...old, runs: old.runs + gap.runs });
   }
   return [...joined.values()].sort((a, b) => b.runs - a.runs || (a.code < b.code ? -1 : 1));
+}
+
+/** The waivers of one run. Those of a skipped one do not count. */
+export function countedWaivers({ waived = [], skipped }: TestResult): RuleCounts['waived'] {
+  return Object.fromEntries(
+    (skipped === undefined ? waived : []).toSorted().map((name) => [name, 1]),
+  );
+}
+
+export function joinedWaivers(
+  one: RuleCounts['waived'],
+  other: RuleCounts['waived'],
+): RuleCounts['waived'] {
+  const names = Object.keys({ ...one, ...other }).sort();
+  return Object.fromEntries(names.map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
 }
 
 /** A sentence for each gap and each known finding. */

@@ -7,7 +7,7 @@ import { systemReason, UsageError } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
 import { paintFor } from '../paint.ts';
-import type { ReporterName, RunOptions, TraceForm } from '../run/options.ts';
+import type { ReporterName, RunOptions } from '../run/options.ts';
 import { annotator } from './annotations.ts';
 import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
@@ -24,11 +24,11 @@ export interface OpenReporter {
 
 /** With `--output` the report goes to the file, and text to the terminal. Throws a `UsageError`. */
 export function openReporter(options: RunOptions, engine: Engine, host: Host): OpenReporter {
-  const { output, json, reporter = json ? 'json' : 'text', traceForm } = options;
+  const { output, json, reporter = json ? 'json' : 'text' } = options;
   const onOutput = (out: Output, name: ReporterName): Reporter =>
     name === 'markdown'
       ? createMarkdownReporter(out, host)
-      : reporterOn(out, name, engine, traceForm);
+      : reporterOn(out, name, engine, options);
   if (output === undefined) {
     return { reporter: annotated(host, onOutput(host.out, reporter)), close: () => undefined };
   }
@@ -42,11 +42,11 @@ export function reporterOn(
   out: Output,
   name: Exclude<ReporterName, 'markdown'>,
   engine: Engine,
-  traceForm?: TraceForm,
+  { traceForm, coverage }: Pick<RunOptions, 'traceForm' | 'coverage'> = {},
 ): Reporter {
   switch (name) {
     case 'text':
-      return new TextReporter({ out, style: paintFor(out), engine, traceForm });
+      return new TextReporter({ out, style: paintFor(out), engine, traceForm, coverage });
     case 'json':
       return createJsonReporter(out);
     case 'junit':

@@ -73,6 +73,7 @@ function testObject(outcome: TestOutcome): object {
     ...(known !== undefined && { accepted: isAccepted(outcome), known: known.reasons }),
     tolerated: result.tolerated,
     gaps: result.gaps,
+    waived: result.waived,
     ticks,
     hash,
     ticket: replay.ticket ?? replayLine(replay),

@@ -22,6 +22,7 @@ import {
   printable,
   EventStream,
   TraceDiagram,
+  renderRuleCoverage,
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
 import { accountLines, isWholeTest } from './account.ts';
@@ -50,6 +51,8 @@ export interface TextReporterOptions {
   readonly engine: Engine;
   /** How traces are drawn; what fits best without it. */
   readonly traceForm?: TraceForm | undefined;
+  /** Whether the summary lists the rules. */
+  readonly coverage?: boolean | undefined;
 }
 
 /** The report for people. */
@@ -144,7 +147,9 @@ export class TextReporter implements Reporter {
     if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
     const { style } = this.options;
     const lines: string[] = this.spaced ? [] : [''];
-    const { suite } = summary;
+    const { suite, rules } = summary;
+    if (this.options.coverage === true && rules !== undefined)
+      lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
     if (suite === undefined) lines.push(...this.skipLines());
     // Skipped tests have a list of their own.
     const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));

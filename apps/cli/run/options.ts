@@ -48,6 +48,8 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly output?: string | undefined;
   /** A folder for the pages of failures. */
   readonly html?: string | undefined;
+  /** List the rules as checked, waived or off. */
+  readonly coverage?: true | undefined;
   /** Fail a test on every warning, and look for more by leaving out lines. */
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;

@@ -157,6 +157,7 @@ class Run {
       const { seeds } = this.options;
       reporter.end({
         ...counts,
+        rules: this.tally.rulesOn(implementation),
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
         ...(this.options.isSuite && { suite: this.score.summary(), gaps: suiteGaps(counts.gaps) }),

@@ -1,9 +1,22 @@
 // Counts the results of a run, and derives the exit status.
 
 import type { Verdict } from '../../../dsl/index.ts';
+import {
+  CORE,
+  type RuleCounts,
+  type RuleCoverage,
+  ruleCoverage,
+  rulesOff,
+} from '../../../sim/index.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
-import { type CountedGap, countedGaps, joinedGaps } from '../report/account.ts';
+import {
+  type CountedGap,
+  countedGaps,
+  countedWaivers,
+  joinedGaps,
+  joinedWaivers,
+} from '../report/account.ts';
 import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
 
 /** Counts while a run goes on. */
@@ -21,6 +34,9 @@ export class Tally {
   /** By entry of the known findings: the runs that showed it. */
   readonly seen: Record<number, number> = {};
   private gaps: readonly CountedGap[] = [];
+  private waived: RuleCounts['waived'] = {};
+  /** Runs that were not skipped. */
+  private runs = 0;
   private accepted = 0;
   badFiles = 0;
   different = 0;
@@ -40,6 +56,8 @@ export class Tally {
   /** Counts one run of a test, which has several with `--seeds`. */
   countRun({ result, known }: TestOutcome): void {
     this.gaps = joinedGaps(this.gaps, countedGaps(result));
+    this.waived = joinedWaivers(this.waived, countedWaivers(result));
+    if (result.skipped === undefined) this.runs += 1;
     for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
   }
 
@@ -63,6 +81,11 @@ export class Tally {
     return (
       this.tests - this.accepted - this.verdicts.passed - this.verdicts.skipped + this.different
     );
+  }
+
+  rulesOn(about = CORE.about): readonly RuleCoverage[] {
+    const { runs, waived, gaps } = this;
+    return ruleCoverage({ runs, waived, gaps, off: rulesOff(about) });
   }
 
   summary(files: number, interrupted: boolean): Omit<RunSummary, 'runTwice'> {

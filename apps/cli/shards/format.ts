@@ -45,6 +45,7 @@ const ShardFileSchema = closed({
   reach: closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
     faults: Type.Array(oneOf(RANDOM_FAULTS)),
+    rulesOff: optional(Type.Record(Text, Text)),
   } satisfies FieldsOf<Reach>),
   known: optional(
     closed({

@@ -1,0 +1,74 @@
+// For each rule, whether some runs checked it, waived it, or had it off, and why.
+
+import type { Implementation } from '../common/implementation.ts';
+import type { PropertyId } from '../common/properties.ts';
+import { RULES, whyOff } from './catalogue.ts';
+import type { Rule } from './rule.ts';
+import { type WaiverName, WAIVERS } from './waivers.ts';
+
+export interface RuleCoverage {
+  readonly rule: string;
+  readonly property: PropertyId;
+  /** `checked`: on in every run, and never waived. `waived`: on, but some runs let something pass. */
+  readonly status: 'checked' | 'waived' | 'off';
+  /** Why it is off. */
+  readonly reason?: string;
+  /** The most frequent first. */
+  readonly waivers?: readonly {
+    readonly waiver: WaiverName;
+    readonly reason: string;
+    readonly runs: number;
+  }[];
+}
+
+/** What some runs on one implementation came to. */
+export interface RuleCounts {
+  /** Runs that were not skipped. */
+  readonly runs: number;
+  /** By rule: why it is off on the implementation. */
+  readonly off: Readonly<Record<string, string>>;
+  /** By `rule/waiver`: the runs that used it. */
+  readonly waived: Readonly<Record<string, number>>;
+  /** The gaps of the runs. One about a property, or a part of one, waives its rules. */
+  readonly gaps: readonly { readonly code: string; readonly runs: number }[];
+}
+
+export function rulesOff(about: Implementation): RuleCounts['off'] {
+  return Object.fromEntries(
+    RULES.flatMap((rule) => {
+      const reason = whyOff(rule, about);
+      return reason === undefined ? [] : [[rule.code, reason]];
+    }),
+  );
+}
+
+/** In the order of the rules. */
+export function ruleCoverage(counts: RuleCounts): readonly RuleCoverage[] {
+  return RULES.map((rule) => {
+    const names = { rule: rule.code, property: rule.property };
+    const waivers = waiversOf(rule, counts);
+    const never = waivers.find(
+      ({ waiver, runs }) => waiver === 'turned-off' && runs === counts.runs,
+    );
+    const reason = counts.off[rule.code] ?? (counts.runs === 0 ? 'no test ran' : never?.reason);
+    if (reason !== undefined) return { ...names, status: 'off', reason };
+    return waivers.length === 0
+      ? { ...names, status: 'checked' }
+      : { ...names, status: 'waived', waivers };
+  });
+}
+
+function waiversOf(rule: Rule, { waived, gaps }: RuleCounts): NonNullable<RuleCoverage['waivers']> {
+  // What keeps a cluster from recovering at the end says nothing about the rules that watched it until then.
+  const isAbout = rule.property !== 'convergence' || 'stalled' in rule.on;
+  const subjects = [...(isAbout ? [rule.property] : []), ...(rule.parts ?? [])];
+  const all = (Object.keys(WAIVERS) as WaiverName[]).map((waiver) => {
+    const inGaps = gaps.filter(({ code }) =>
+      subjects.some((subject) => code === `${subject}/${waiver}`),
+    );
+    // One run may be in several of these counts.
+    const runs = Math.max(waived[`${rule.code}/${waiver}`] ?? 0, ...inGaps.map((gap) => gap.runs));
+    return { waiver, reason: WAIVERS[waiver], runs };
+  });
+  return all.filter(({ runs }) => runs > 0).sort((one, other) => other.runs - one.runs);
+}

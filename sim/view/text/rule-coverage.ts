@@ -1,0 +1,49 @@
+// Which rules were checked, waived or off. Rules with the same reason share a paragraph.
+
+import type { RuleCoverage } from '../../index.ts';
+import { printable } from './printable.ts';
+import type { Style } from './style.ts';
+import { counted, hanging, indented, wrapped } from './words.ts';
+
+/** A list of names is wrapped even where sentences are not. */
+const LIST_WIDTH = 100;
+
+export function renderRuleCoverage(
+  rules: readonly RuleCoverage[],
+  { width, style }: { width: number; style: Style },
+): string[] {
+  const having = (status: RuleCoverage['status']): readonly RuleCoverage[] =>
+    rules.filter((rule) => rule.status === status);
+  const [checked, waived, off] = [having('checked'), having('waived'), having('off')];
+  const title = (text: string, those: readonly RuleCoverage[]): string[] =>
+    those.length === 0
+      ? []
+      : ['', style.strong(`${text}: ${those.length} of ${counted(rules.length, 'rule')}`)];
+  const names = (all: readonly string[], indent: string): string[] =>
+    indented(wrapped(all.join(', '), Math.min(width, LIST_WIDTH) - indent.length), indent);
+  const byReason = (pairs: readonly (readonly [reason: string, name: string])[]): string[] =>
+    [...new Set(pairs.map(([reason]) => reason))].flatMap((reason) => [
+      ...indented(hanging(printable(`${reason}:`), width - 2)),
+      ...names(
+        pairs.flatMap(([its, name]) => (its === reason ? name : [])),
+        '    ',
+      ),
+    ]);
+  return [
+    ...title('checked', checked),
+    ...(checked.length === 0
+      ? []
+      : names(
+          checked.map(({ rule }) => rule),
+          '  ',
+        )),
+    ...title('checked, but waived in some runs', waived),
+    ...byReason(
+      waived.flatMap(({ rule, waivers = [] }) =>
+        waivers.map(({ reason, runs }) => [reason, `${rule} (${counted(runs, 'run')})`] as const),
+      ),
+    ),
+    ...title('off', off),
+    ...byReason(off.map(({ rule, reason = '' }) => [reason, rule])),
+  ].slice(1);
+}
