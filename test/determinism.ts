@@ -1,6 +1,6 @@
 // Makes every run of the tests' campaigns twice, on other threads, in reverse order and traced,
-// with the same seeds and at least as many runs. Run `npm run build` first, then `npm run
-// check:determinism`.
+// with the same seeds and at least as many runs. Run `npm run build` first, then `bash .ci/run
+// determinism`.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,5 +1,5 @@
 // Draws tests as Mermaid, has Mermaid's own parser read them, and looks whether what it read is what was drawn:
-// every arrow and note, letter by letter. `npm ci` here and in the root first, then `npm run check:diagrams`.
+// every arrow and note, letter by letter. `npm ci` here and in the root first, then `bash .ci/run diagrams`.
 
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-// `npm run bench:adapter`: times whole commands behind adapters, in turns with those of an earlier commit.
+// `npm run bench -- adapter`: times whole commands behind adapters, in turns with those of an earlier commit.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import {
 } from './processes.ts';
 import { ratioText, spreadOf, table } from './report.ts';
 
-const HELP = `npm run bench:adapter -- [options] [CASE …]
+const HELP = `npm run bench -- adapter [options] [CASE …]
   etcd-1, etcd-2             fuzz on etcd's raft 3.7.0, with one job or two
   hashicorp-1, hashicorp-2   the same on hashicorp/raft, with a fifth of the runs
   shrink                     shrink the first failure of etcd's raft 3.5.4

@@ -1,4 +1,4 @@
-// `npm run bench:editor`: the time from an edit to its results, as an editor sees it, and what bad input
+// `npm run bench -- editor`: the time from an edit to its results, as an editor sees it, and what bad input
 // does to the server's memory and to its answers.
 
 import { spawn } from 'node:child_process';

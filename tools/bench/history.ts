@@ -1,4 +1,4 @@
-// `npm run bench:history`: how long the check of 102 histories takes. They are similar to those
+// `npm run bench -- history`: how long the check of 102 histories takes. They are similar to those
 // that Jepsen recorded of etcd, but generated from a fixed seed, so nothing is downloaded. If
 // a folder is given, its histories are measured instead. There are two numbers for each kind of
 // history, both in CPU time: the whole command, and only the check in a warm process.

@@ -1,4 +1,4 @@
-// `npm run bench:jobs`: how long the default fuzz session of the built command takes with one job and
+// `npm run bench -- jobs`: how long the default fuzz session of the built command takes with one job and
 // with two. Other numbers of runs can follow the command.
 
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// `npm run bench:start`: how long the built command takes from start to end, compared with a Node
+// `npm run bench -- start`: how long the built command takes from start to end, compared with a Node
 // process that does nothing.
 
 import { undisturbed } from './measurement.ts';

@@ -1,4 +1,4 @@
-// `npm run check:page`: drives the built page in Chromium. Each of these files also runs alone.
+// `bash .ci/run page`: drives the built page in Chromium. Each of these files also runs alone.
 
 import './access.ts';
 import './changes.ts';

@@ -1,4 +1,4 @@
-// `npm run docs:picture`: takes the picture for the README. It looks best with the fonts Inter and JetBrains Mono.
+// After `npm run page`, `npx tsx apps/web/check/picture.ts` takes the picture for the README. It looks best with the fonts Inter and JetBrains Mono.
 
 import { join } from 'node:path';
 import { DESKTOP, launch, PLAYGROUND, ROOT, settled } from './browser.ts';

@@ -1,4 +1,4 @@
-// What a fleet decides without Redis. `npm run test:queue` has the rest.
+// What a fleet decides without Redis. `bash .ci/run queue` has the rest.
 
 import { expect, test } from 'vitest';
 import { FleetRunner } from '../../../apps/cli/fleet/fleet-runner.ts';

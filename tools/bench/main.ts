@@ -1,0 +1,38 @@
+// `npm run bench -- NAME`: builds what a benchmark measures, and runs it. Without a name, it is `replication`.
+
+import { execFileSync } from 'node:child_process';
+import { progress, root } from './processes.ts';
+
+const BUILD = 'tools/build/main.ts';
+
+/** The programs to run, of which the last gets the options. */
+const BENCHMARKS = new Map([
+  ['replication', ['tools/bench/run.ts']],
+  ['storm', ['tools/bench/storm.ts']],
+  ['history', ['tools/bench/history.ts']],
+  ['start', [BUILD, 'tools/bench/start.ts']],
+  ['jobs', [BUILD, 'tools/bench/jobs.ts']],
+  ['adapter', [BUILD, 'tools/bench/adapter.ts']],
+  ['editor', [BUILD, 'tools/bench/editor.ts']],
+  ['fleet', [BUILD, 'tools/bench/fleet.ts']],
+  ['page', [BUILD, 'apps/web/build/main.ts', 'apps/web/check/scale.ts']],
+]);
+
+const given = process.argv.slice(2);
+const [name, ...options] =
+  given.at(0)?.startsWith('-') === false ? given : ['replication', ...given];
+const programs = BENCHMARKS.get(name) ?? [];
+if (programs.length === 0) {
+  progress(
+    `bench: there is no benchmark ${name}; type one of ${[...BENCHMARKS.keys()].join(', ')}`,
+  );
+  process.exitCode = 2;
+}
+try {
+  for (const program of programs) {
+    const words = ['--import', 'tsx', program, ...(program === programs.at(-1) ? options : [])];
+    execFileSync(process.execPath, words, { cwd: root, stdio: 'inherit' });
+  }
+} catch (error) {
+  process.exitCode = (error as { status: number | null }).status ?? 1;
+}
