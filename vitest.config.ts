@@ -1,20 +1,46 @@
-import { availableParallelism } from 'node:os';
+import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { defineConfig } from 'vitest/config';
 import { TotalsReporter } from './test/project/totals-reporter.ts';
+import { compiledSources } from './test/setup/compiled.ts';
 
-// `--mode long` runs the sweeps that take too long for `npm test`, and `--mode queue` the tests that need Redis.
-export default defineConfig(({ mode }) => ({
-  test: {
-    include: [`test/**/*.${mode === 'long' || mode === 'queue' ? mode : 'test'}.ts`],
-    pool: 'threads',
-    // Loading the modules anew for each file would take a third of the time.
-    isolate: false,
-    // All cores: the default leaves one idle, which on two cores is half of them.
-    maxWorkers: availableParallelism(),
-    allowOnly: false,
-    // A slow machine is slow, not wrong. What must end counts ticks and steps.
-    testTimeout: 0,
-    hookTimeout: 0,
-    reporters: ['default', new TotalsReporter()],
-  },
-}));
+/** For what is built once and used by all threads. */
+const shared = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-tests-')));
+process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
+// Root can read everything, so some tests run the command as another user.
+chmodSync(shared, 0o755);
+
+/** `--mode long` runs the whole sweeps, and `--mode queue` the tests that need Redis. */
+function filesFor(mode: string): string[] {
+  if (mode === 'queue') return ['test/**/*.queue.ts'];
+  const tests = 'test/**/*.test.ts';
+  if (mode !== 'long') return [tests];
+  const hasSweep = (file: string): boolean => readFileSync(file, 'utf8').includes('/sweep.ts');
+  return ['test/**/*.long.ts', ...globSync(tests, { ignore: '**/node_modules' }).filter(hasSweep)];
+}
+
+export default defineConfig(({ mode }) => {
+  // Only a hang takes this long, even on a slow and busy machine. Tests themselves count ticks and steps.
+  const timeout = (mode === 'long' ? 20 : 5) * 60_000;
+  return {
+    plugins: [compiledSources(join(shared, 'compiled-sources'))],
+    test: {
+      include: filesFor(mode),
+      globalSetup: 'test/setup/whole-run.ts',
+      setupFiles: 'test/setup/each-file.ts',
+      env: { WHITEWATER_TESTS: shared, WHITEWATER_SWEEPS: mode === 'long' ? 'whole' : 'sample' },
+      server: { deps: { external: [/\/compiled-sources\//, /\.mjs$/] } },
+      pool: 'threads',
+      // Loading the modules anew for each file would take a third of the time.
+      isolate: false,
+      // All cores: the default leaves one idle, which on two cores is half of them.
+      maxWorkers: availableParallelism(),
+      allowOnly: false,
+      testTimeout: timeout,
+      hookTimeout: timeout,
+      reporters: ['default', new TotalsReporter()],
+    },
+  };
+});

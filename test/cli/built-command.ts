@@ -1,28 +1,27 @@
 // Bundles the command from the current sources, as it would be installed, and runs it as a process.
 
-import { type ChildProcess, spawn } from 'node:child_process';
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
+import { TEST_V8_FLAGS } from '../setup/v8-flags.ts';
 import type { Ended } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 
-/** A package with the command, built when first needed, and removed after the tests. */
-let home: string | undefined;
-
+/** A package with the command. The thread that first needs it builds it for all. */
 function main(): string {
-  home ??= build();
+  const home = join(process.env.WHITEWATER_TESTS!, 'package');
+  const ended = join(home, 'ended');
+  if (mkdirSync(home, { recursive: true }) !== undefined) {
+    try {
+      build(home);
+    } finally {
+      writeFileSync(ended, '');
+    }
+  }
+  while (!existsSync(ended)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
   return join(home, CAN_LINK ? 'path/whitewater' : 'bin/whitewater.js');
 }
 
@@ -35,9 +34,7 @@ function environment(): NodeJS.ProcessEnv {
   };
 }
 
-function build(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'whitewater-built-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+function build(folder: string): void {
   buildCommand(join(folder, 'dist/command'));
   cpSync('package.json', join(folder, 'package.json'));
   // The page without its application, which needs libraries and a browser of its own.
@@ -50,9 +47,10 @@ function build(): string {
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'path'));
   if (CAN_LINK) symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));
-  // Root can read everything, so some tests run the command as another user.
-  chmodSync(folder, 0o755);
-  return folder;
+  // Fills the code cache, which halves the cost of every later start.
+  spawnSync(process.execPath, [...TEST_V8_FLAGS, 'bin/whitewater.js', 'run', 'scenarios/clients'], {
+    cwd: folder,
+  });
 }
 
 /** A running process. */
@@ -69,7 +67,7 @@ export function startWriting(
   words: readonly string[],
   output: number,
 ): { readonly ended: Promise<Ended> } {
-  const child = spawn(process.execPath, [main(), ...words], {
+  const child = spawn(process.execPath, [...TEST_V8_FLAGS, main(), ...words], {
     cwd: folder,
     env: environment(),
     stdio: ['ignore', output, 'pipe'],
@@ -96,7 +94,7 @@ export function start(
   env: NodeJS.ProcessEnv = {},
   user: { readonly uid?: number; readonly gid?: number } = {},
 ): Started {
-  const child = spawn(process.execPath, [main(), ...words], {
+  const child = spawn(process.execPath, [...TEST_V8_FLAGS, main(), ...words], {
     cwd: folder,
     env: { ...environment(), FORCE_COLOR: undefined, NO_COLOR: undefined, ...env },
     ...user,

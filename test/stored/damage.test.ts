@@ -11,8 +11,9 @@ import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/
 import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
-const PLACES = Number(process.env.DAMAGE_PLACES ?? 20);
+const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3));
 
 /** Damaged copies of a text. Those that are `isSubtle` differ in one printable character. */
 function damaged(whole: string, places = PLACES): { text: string; isSubtle: boolean }[] {
@@ -114,9 +115,9 @@ test('a damaged code cache is replaced', async () => {
   const folder = folderWith({ 'a.raft': 'cluster of 1\n' });
   const { child, ended } = start(folder, ['run']);
   await ended;
-  const home = join(dirname(child.spawnargs[1]), '../dist/command');
+  const home = join(dirname(child.spawnargs.at(-2)!), '../dist/command');
   const [cache] = readdirSync(home)
-    .filter((name) => name.endsWith('.cache'))
+    .filter((name) => /\.run\..*\.cache$/.test(name))
     .map((name) => join(home, name));
   const bytes = readFileSync(cache);
   const middle = bytes.length >> 1;
@@ -125,7 +126,7 @@ test('a damaged code cache is replaced', async () => {
       .fill(0, middle, middle + 4096)
       .toString('latin1'),
   };
-  for (const { text } of [zeroed, ...damaged(bytes.toString('latin1'), 1)]) {
+  for (const { text } of sampleOf([zeroed, ...damaged(bytes.toString('latin1'), 1)], 1)) {
     writeFileSync(cache, text, 'latin1');
     expect(await start(folder, ['run']).ended).toMatchObject({ status: 0, err: '' });
     expect(readFileSync(cache, 'latin1') === text).toBe(false);

@@ -1,0 +1,71 @@
+// Compiles the sources once for a test run, so that Node loads them itself. Through vitest, every use of an
+// import is a call of a getter, and every new thread would need tsx. Only the test files go through vitest.
+
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
+import { globSync } from 'tinyglobby';
+import type { Plugin } from 'vitest/config';
+
+const ROOT = resolve(import.meta.dirname, '../..');
+const SOURCES = ['index.ts', '{api,apps,core,dsl,fuzz,integrations,sim,test,tools}/**/*.ts'];
+const OTHERS = ['**/node_modules', '**/*.{d,test,long,queue}.ts'];
+/** Relative imports, as esbuild prints them. */
+const IMPORT = /^((?:import|export|\}) (?:.*from )?"\.[^"]*)\.ts";$/gm;
+const LATE_IMPORT = /(\bimport\("\.[^"]*)\.ts"\)/g;
+const COMPUTED_IMPORT = /\/\* @vite-ignore \*\/(\s*)([\w.]+)/g;
+
+/** Makes tests import the sources from `folder`. Does nothing in watch mode, in which sources change. */
+export function compiledSources(folder: string): Plugin {
+  const files = new Set(
+    globSync(SOURCES, { cwd: ROOT, ignore: OTHERS }).map((file) => resolve(ROOT, file)),
+  );
+  let compiling: Promise<void> | undefined;
+  return {
+    name: 'compiled-sources',
+    enforce: 'pre',
+    configureVitest({ vitest }) {
+      if (vitest.config.watch) files.clear();
+    },
+    async resolveId(id, importer) {
+      if (importer === undefined || !id.startsWith('.')) return undefined;
+      const file = resolve(dirname(importer), id);
+      if (!files.has(file)) return undefined;
+      await (compiling ??= compile([...files], folder));
+      return join(folder, relative(ROOT, file)).replace(/\.ts$/, '.js');
+    },
+  };
+}
+
+async function compile(entryPoints: string[], folder: string): Promise<void> {
+  const { outputFiles } = await build({
+    ...{ entryPoints, outbase: ROOT, outdir: folder, write: false },
+    ...{ format: 'esm', target: 'node20', sourcemap: 'linked', sourcesContent: false },
+    // A line for `placeOf`.
+    banner: { js: ';' },
+  });
+  const [from, to] = [ROOT, folder].map((path) => JSON.stringify(pathToFileURL(path).href));
+  for (const { path, text } of outputFiles) {
+    mkdirSync(dirname(path), { recursive: true });
+    const source = join(ROOT, relative(folder, path)).replace(/\.js$/, '.ts');
+    const code = text
+      .replace(IMPORT, '$1.js";')
+      .replace(LATE_IMPORT, '$1.js")')
+      .replace(
+        COMPUTED_IMPORT,
+        (_, gap: string, url: string) =>
+          `${gap}${url}.replace(${from}, ${to}).replace(/\\.ts$/, ".js")`,
+      );
+    writeFileSync(path, path.endsWith('.map') ? text : placeOf(source, text) + code);
+  }
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+}
+
+/** Code that lets a module find the files beside its source. Only its threads start from compiled files. */
+function placeOf(source: string, text: string): string {
+  if (!text.includes('import.meta') || text.includes('workerFile(')) return '';
+  const place = { url: pathToFileURL(source).href, dirname: dirname(source) };
+  return `Object.assign(import.meta, ${JSON.stringify(place)})`;
+}

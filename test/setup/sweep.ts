@@ -1,0 +1,16 @@
+// The size of a sweep. `npm test` runs a sample. `npm run test:long` runs each test file that imports this
+// one again, with all of its cases.
+
+/** Guards a test that makes hundreds of runs, and has no smaller form. */
+export const IS_LONG = process.env.WHITEWATER_SWEEPS === 'whole';
+
+/** `whole` in `npm run test:long`, and `sample` in `npm test`. */
+export function sweep<Size>(whole: Size, sample: Size): Size {
+  return IS_LONG ? whole : sample;
+}
+
+/** All cases in `npm run test:long`, and at most `count` evenly spaced ones in `npm test`. */
+export function sampleOf<Case>(cases: readonly Case[], count: number): readonly Case[] {
+  const step = sweep(1, Math.ceil(cases.length / count));
+  return cases.filter((_, at) => at % step === 0);
+}

@@ -1,0 +1,25 @@
+// Prepares the process before the threads of the tests start.
+
+import { setFlagsFromString } from 'node:v8';
+import type { TestProject } from 'vitest/node';
+import { BRIEF_V8_FLAGS, V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
+import { TEST_V8_FLAGS } from './v8-flags.ts';
+import { watchThreads } from './watchdog.ts';
+
+/** The timeout of vitest goes first, because the other tests continue after it. */
+const GRACE_MS = 10_000;
+
+export default function setup({ config }: TestProject): () => void {
+  // The first worker pool would set the product's flags for the whole process anyway.
+  for (const flag of [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...TEST_V8_FLAGS]) setFlagsFromString(flag);
+  // Reading certificates triples the cost of starting Node, and no test uses the network.
+  delete process.env.NODE_EXTRA_CA_CERTS;
+  if (config.testTimeout === 0) return () => undefined;
+  return watchThreads(config.testTimeout + GRACE_MS, (name) => {
+    const hint = 'look for an endless loop; to debug it without a limit, add --testTimeout 0';
+    process.stderr.write(
+      `\nFAIL ${name}\nstill running after ${config.testTimeout / 1000} s\nhint: ${hint}\n`,
+    );
+    process.exit(1);
+  });
+}
