@@ -14,6 +14,7 @@ import {
   ScenarioError,
 } from '../../index.ts';
 import { expectFile, runFile } from '../../integrations/node/index.ts';
+import { sweep } from '../setup/sweep.ts';
 
 /** A cluster that n0 leads. */
 function led(options: ClusterOptions = {}): Cluster {
@@ -278,7 +279,7 @@ describe('a cluster', () => {
         expect(tests[0]?.hash, `${cluster.scenario()}\n${report}`).toBe(cluster.hash);
       }),
       // A refusal during a random run, after a failure that makes the scenario a plan.
-      { numRuns: 60, seed: 1, examples: [[[18, 0, 0, 7, 3, 14], ' ']] },
+      { numRuns: sweep(60, 8), seed: 1, examples: [[[18, 0, 0, 7, 3, 14], ' ']] },
     );
   });
 

@@ -8,6 +8,7 @@ import { type Bug, plantBug, plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { runText } from './planted.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const LED = 'cluster of 3 with preVote off, checkQuorum off; campaign 0; settle';
 
@@ -114,7 +115,7 @@ const CASES: Record<string, [string, string, string, string]> = {
 
 const engine = { ...dsl, ...fuzz };
 
-it.each(Object.entries(CASES))('%s', async (rule, [file, find, replace, lines]) => {
+it.each(sampleOf(Object.entries(CASES), 2))('%s', async (rule, [file, find, replace, lines]) => {
   const text = `${lines.replaceAll('; ', '\n')}\nno convergence`;
   const bug = { id: rule, edits: [{ file: `core/${file}.ts`, find, replace }] } as unknown as Bug;
   expect(runText(engine, text).failure?.message).toBeUndefined();

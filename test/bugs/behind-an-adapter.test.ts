@@ -8,6 +8,7 @@ import { loadBug, plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 /** By feature that the protocol does not have. */
 const LEFT_OUT = {
@@ -51,7 +52,7 @@ const bugs = bugIds
   );
 const engine = { ...dsl, ...fuzz };
 
-test.each(bugs)('$id', async (bug) => {
+test.each(sampleOf(bugs, 3))('$id', async (bug) => {
   const text = cleanTwin(scenarioOf(bug.id));
   const { seed } = runText(engine, text);
   const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
@@ -69,7 +70,7 @@ test('at least 95% are found', () => {
 
 test('the clean core holds in random runs', () => {
   const raft = coreAdapter();
-  for (let index = 0; index < 30; index++) {
+  for (let index = 0; index < sweep(30, 2); index++) {
     const run = new fuzz.RandomRun(
       { seed: `1.${index}`, profile: 'everything', overrides: {} },
       { raft },

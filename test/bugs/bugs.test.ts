@@ -3,30 +3,36 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
+import { findSourceRoot, loadBug, plantBug, plantedSources } from '../../tools/planting/index.ts';
+import * as dsl from '../../dsl/index.ts';
+import * as fuzz from '../../fuzz/index.ts';
 import { findProperty } from '../../sim/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
-const clean = await loadCleanEngine();
+const clean = { ...dsl, ...fuzz };
+const toPlant = sampleOf(bugIds, 3);
 
 describe.each(bugIds)('%s', (id) => {
   const bug = loadBug(join(BUGS, id));
   const text = scenarioOf(id);
 
-  it('has a valid description', () => {
+  it('has a valid description, and edits that fit the sources', () => {
+    expect(plantedSources(bug, findSourceRoot()).size).toBeGreaterThan(1);
     expect(bug.id).toBe(id);
     expect(findProperty(bug.property)?.id).toBe(bug.property);
     expect(text).toMatch(/^# [A-Z].*\.\n/);
     expect(text).toContain(`expect violation of ${findProperty(bug.property)?.name ?? ''}`);
   });
 
-  it('is found by its scenario, and described truly', async () => {
-    const planted = await plantBug(bug);
-    const result = runText(planted, text, { lenient: true });
-    expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
-    expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
-  });
+  if (toPlant.includes(id))
+    it('is found by its scenario, and described truly', async () => {
+      const planted = await plantBug(bug);
+      const result = runText(planted, text, { lenient: true });
+      expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+      expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
+    });
 
   it('is not found in the clean core', () => {
     const result = runText(clean, cleanTwin(text));

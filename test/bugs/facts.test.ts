@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const FINDINGS = {
   'leader-local-read-no-quorum': 'stale-read: no-peer-asked replaced-leader',
@@ -39,7 +40,7 @@ const EARLIER: Record<string, string> = {
   'prevote-without-log-check': 'pre-vote-for-shorter-log: ',
 };
 
-it.each(Object.entries(FINDINGS))('%s is found as %s', async (id, expected) => {
+it.each(sampleOf(Object.entries(FINDINGS), 2))('%s is found as %s', async (id, expected) => {
   const planted = await plantBug(loadBug(join(BUGS, id)));
   const find = (disabled: string[]) => {
     const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true, disabled });

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { PROPERTIES, type PropertyId } from '../../sim/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 /** For each invariant except assertions, a bug that no other one detects. */
 const SEEN_ALONE: Readonly<Record<Exclude<PropertyId, 'assertion'>, string>> = {
@@ -44,7 +45,7 @@ describe('invariants', () => {
     expect(Object.keys(SEEN_ALONE).sort()).toEqual([...ids].sort());
   });
 
-  it.each(Object.entries(SEEN_ALONE))(
+  it.each(sampleOf(Object.entries(SEEN_ALONE), 2))(
     '%s detects %s, which is missed without it',
     async (property, id) => {
       const planted = await plantBug(loadBug(join(BUGS, id)));

@@ -1,18 +1,22 @@
 import { expect, it } from 'vitest';
-import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
+import * as dsl from '../../dsl/index.ts';
+import * as fuzz from '../../fuzz/index.ts';
+import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { runText } from './planted.ts';
+import { sweep } from '../setup/sweep.ts';
 
-function verdictsOf(engine: Parameters<typeof runText>[0]): Set<string> {
+function* verdictsOf(engine: Parameters<typeof runText>[0], seeds: number): Generator<string> {
   const random = engine.createRandomPort();
-  const verdicts = Array.from({ length: 60 }, (_, seed) => {
+  for (let seed = 0; seed < seeds; seed += 1) {
     const text = `seed ${seed}\ncluster of 3 with noOp off\nrun random 10 ticks with second-terms`;
-    return runText(engine, text, { random, lenient: true }).verdict;
-  });
-  return new Set(verdicts);
+    yield runText(engine, text, { random, lenient: true }).verdict;
+  }
 }
 
 it('a second term shows a batch that a leader kept from its first', async () => {
   const planted = await plantBug(loadBug('fixtures/bugs/stale-batch-sent-again'));
-  expect(verdictsOf(planted)).toContain('violated');
-  expect(verdictsOf(await loadCleanEngine())).toEqual(new Set(['passed']));
+  let verdict;
+  for (verdict of verdictsOf(planted, 60)) if (verdict === 'violated') break;
+  expect(verdict).toBe('violated');
+  expect(new Set(verdictsOf({ ...dsl, ...fuzz }, sweep(60, 6)))).toEqual(new Set(['passed']));
 });

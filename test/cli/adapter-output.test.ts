@@ -19,7 +19,7 @@ import { createInterface } from 'node:readline';
 const hello = { protocol: 1, name: 'odd', version: '1', can: [], options: [] };
 for await (const line of createInterface({ input: process.stdin })) {
   const { call } = JSON.parse(line);
-  while (call === 'start' && process.argv[2] === 'loop');
+  if (call === 'start' && process.argv[2] === 'loop') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
   if (call === 'tick') {
     const said = readFileSync(new URL('said.txt', import.meta.url));
     await new Promise((done) => process.stderr.write(said, done));
@@ -129,7 +129,7 @@ test('so does a campaign', async () => {
   const setup = { ...localSetup(undefined, true), loadModules };
   const { out, err, status } = await campaign(
     hostIn(folder),
-    { adapter, adapterTimeout: 0.05, jobs: 1 },
+    { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
     setup,
   );
   expect(status).toBe(1);

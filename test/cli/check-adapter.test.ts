@@ -89,7 +89,12 @@ test('an adapter that hides a lost log fails the last check', async () => {
   const hide = `
     if (call.call === 'start' && call.term > 0 && call.entries.length === 0)
       call.entries = globalThis.logs?.[call.id] ?? []`;
-  const { status, out } = await whitewater('.', ['check-adapter', adapterWith(remember, hide)]);
+  const { status, out } = await whitewater('.', [
+    'check-adapter',
+    adapterWith(remember, hide),
+    '-g',
+    'a planted fault',
+  ]);
   expect(status).toBe(1);
   expect(out).toContain('✗ a planted fault\n');
   expect(out).toContain(

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { inert } from '../../apps/system/inert.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 const COMMANDS = [
   '::error::X',
@@ -38,7 +39,7 @@ describe('the filter', () => {
       expect(obeyed(inert(text))).toEqual([]);
       expect(inert(text).split('\n').length).toBe(text.split('\n').length);
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
   });
 
   test('keeps the meaning of JSON', () => {
@@ -46,7 +47,7 @@ describe('the filter', () => {
       const line = inert(`${JSON.stringify({ text })}\n`);
       expect([obeyed(line), JSON.parse(line)]).toEqual([[], { text }]);
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
   });
 
   test('leaves ordinary text alone', () => {
@@ -77,20 +78,25 @@ describe('the command', () => {
       }`,
   };
 
-  test.each([
-    'run --trace',
-    'run --json --trace',
-    'diagram ::error::X.raft',
-    'fmt --check',
-    'history h.jsonl',
-    'history h.jsonl --json',
-    'replay ##[error]X',
-    'check-adapter ADAPTER',
-    'fuzz --runs 1 --jobs 1 --no-shrink --no-cause --adapter ADAPTER',
-    ...['text', 'tap', 'junit', 'markdown'].map(
-      (name) => `run --no-cause --reporter ${name} --adapter ADAPTER`,
+  test.each(
+    sampleOf(
+      [
+        'run --trace',
+        'run --json --trace',
+        'diagram ::error::X.raft',
+        'fmt --check',
+        'history h.jsonl',
+        'history h.jsonl --json',
+        'replay ##[error]X',
+        'check-adapter ADAPTER',
+        'fuzz --runs 1 --jobs 1 --no-shrink --no-cause --adapter ADAPTER',
+        ...['text', 'tap', 'junit', 'markdown'].map(
+          (name) => `run --no-cause --reporter ${name} --adapter ADAPTER`,
+        ),
+      ],
+      3,
     ),
-  ])('%s', async (line) => {
+  )('%s', async (line) => {
     const spaced = line.startsWith('fmt') ? { '::error::X.raft': ` ${SCENARIO}` } : {};
     const folder = folderWith({ ...FILES, ...spaced });
     const adapter = `"${process.execPath}" "${folder}/a.mjs"`;

@@ -9,6 +9,7 @@ import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const engine = await loadEngine();
 const KEY = 'a-key-of-many-letters-that-no-narrow-line-has-room-for';
@@ -42,7 +43,7 @@ async function run(out: Partial<Output>, typed: Partial<RunOptions> = {}): Promi
 /** Lines for copying are not broken, so that the terminal copies them as one line. */
 const isCommand = (line: string): boolean => line.includes('whitewater ');
 
-describe.each([20, 30, 40, 60, 80])('a terminal of %i columns', (columns) => {
+describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (columns) => {
   const terminal = { terminal: true, columns };
 
   test.each<[Partial<RunOptions>]>([

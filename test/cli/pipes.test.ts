@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { runProcess } from './built-command.ts';
-import { folderWith } from './surroundings.ts';
+import { withoutThreads } from './fuzz/local-workers.ts';
+import { type Ended, folderWith, whitewater } from './surroundings.ts';
 
 const TICK = { call: 'tick' as const, nodes: [0], count: 1 };
 const NEVER = 1e9;
@@ -25,7 +26,7 @@ describe.each(['with', 'without'])('%s mkfifo', (way) => {
     const adapter = started(
       'const { count } = JSON.parse(line); console.log(`{"ticks":${count}${" ".repeat(1e5)}}`)',
     );
-    const calls = Array.from({ length: 40 }, (_, at) => ({ ...TICK, count: at + 1 }));
+    const calls = Array.from({ length: 10 }, (_, at) => ({ ...TICK, count: at + 1 }));
     expect(adapter.callAll(calls)).toEqual(calls.map(({ count }) => ({ ticks: count })));
     adapter.end();
   });
@@ -59,11 +60,15 @@ describe.each(['with', 'without'])('%s mkfifo', (way) => {
 
 test('the threads of a campaign make the same runs without mkfifo', async () => {
   const adapter = `"${process.execPath}" "${join(process.cwd(), 'adapters/javascript/main.mjs')}"`;
-  const words = [...'fuzz --runs 2 --ticks 60 --jobs 1 --json --adapter'.split(' '), adapter];
-  const hashOf = async (env: NodeJS.ProcessEnv): Promise<unknown> => {
-    const { out, err, status } = await runProcess(folderWith({}), words, env);
+  const words = [
+    ...'fuzz --runs 1 --ticks 10 --nodes 2 --jobs 1 --json --adapter'.split(' '),
+    adapter,
+  ];
+  const hashOf = ({ out, err, status }: Ended): string => {
     expect(status, out + err).toBe(0);
     return /"hash":"\w+"/.exec(out)![0];
   };
-  expect(await hashOf({ PATH: '' })).toBe(await hashOf({}));
+  const relayed = await runProcess(folderWith({}), words, { PATH: '' });
+  withoutThreads();
+  expect(hashOf(relayed)).toBe(hashOf(await whitewater(folderWith({}), words)));
 });

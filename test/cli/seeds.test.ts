@@ -3,7 +3,8 @@ import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 /** Some seeds have no leader to crash. The last line fails if the crash is skipped. */
-const HASTY = 'cluster of 3\nclient foo\nlose 1%\ntick 19\ncrash leader\ncheck one node is down\n';
+const HASTY =
+  'cluster of 3\nno convergence\nclient foo\nlose 1%\ntick 19\ncrash leader\ncheck one node is down\n';
 
 describe('run --seeds', () => {
   it('reports a line for each test, and runs a test with a seed line once', async () => {
@@ -36,7 +37,10 @@ describe('run --seeds', () => {
   });
 
   it('prints the shrunk test if it cannot be saved', async () => {
-    const folder = folderWith({ 'a.raft': 'cluster of 1\ncrash leader', 'whitewater-out': '' });
+    const folder = folderWith({
+      'a.raft': 'cluster of 1\nno convergence\ncrash leader',
+      'whitewater-out': '',
+    });
     const { status, out } = await whitewater(folder, ['run', '--seeds', '1..999']);
     expect(status).toBe(1);
     expect(out).toMatch(/crash leader\n\n +not saved: /);

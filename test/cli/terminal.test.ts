@@ -7,6 +7,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 const NAME = 'a leader that nobody hears steps down before another one commits';
 const FORGED = '\\n✓forged\\n0 errors\\t.';
@@ -76,7 +77,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['rnu\n✓forged'],
 ];
 
-const WIDTHS = [20, 80, 120, Infinity];
+const WIDTHS = sweep([20, 80, 120, Infinity], [20]);
 
 /** Everything a command prints, on both outputs. */
 type Say = (host: CapturedHost) => Promise<unknown>;
@@ -103,7 +104,7 @@ async function expectSameInColour(say: Say): Promise<void> {
   for (const columns of WIDTHS) {
     const plain = await said(say, look(columns, 0));
     expectNothingForged(plain);
-    for (const colours of [1, 3] as const) {
+    for (const colours of sweep<(1 | 3)[]>([1, 3], [3])) {
       const coloured = await said(say, look(columns, colours));
       expect(stripVTControlCharacters(coloured), `${columns} columns`).toBe(plain);
     }
@@ -111,12 +112,15 @@ async function expectSameInColour(say: Say): Promise<void> {
 }
 
 describe('colour does not change the text, and names cannot add lines', () => {
-  test.each(COMMANDS.map((words) => [words.join(' '), words] as const))('%s', (_line, words) =>
-    expectSameInColour((host) => runCommandLine(words, host)),
+  test.each(sampleOf(COMMANDS, 11).map((words) => [words.join(' '), words] as const))(
+    '%s',
+    (_line, words) => expectSameInColour((host) => runCommandLine(words, host)),
   );
 
   test('fuzz', () =>
-    expectSameInColour((host) => campaign(host, { runs: 8, bug: BUG, shrink: false })));
+    expectSameInColour((host) =>
+      campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
+    ));
 });
 
 test('the whole name of a test is readable on every terminal', async () => {

@@ -11,6 +11,7 @@ import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
 import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
+import { sweep } from '../setup/sweep.ts';
 
 async function run(
   host: CapturedHost,
@@ -52,7 +53,9 @@ describe('a trace', () => {
   });
 
   test('in JSON has an object on each line, before the object of its test', async () => {
-    const files = { 'a.raft': `${FAILS}${LONG.replace('2000', '20')}` };
+    const files = {
+      'a.raft': `${FAILS.replace('2000', String(sweep(2000, 200)))}${LONG.replace('2000', '20')}`,
+    };
     const { out } = await run(hostIn(folderWith(files)), { trace: true, json: true });
     const objects = out
       .trim()

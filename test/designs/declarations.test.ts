@@ -10,6 +10,7 @@ import {
 import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answering } from '../protocol/mistakes.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 type Value = string | number | boolean | undefined;
 
@@ -54,7 +55,7 @@ test('every field that can be declared is tested', () => {
 });
 
 describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
-  test.each(Object.entries(truths))('of %s is %s', (design, truth) => {
+  test.each(sampleOf(Object.entries(truths), 1))('of %s is %s', (design, truth) => {
     const advice =
       truth === undefined
         ? `leave out \`${name}\``

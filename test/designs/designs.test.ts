@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { runText } from './run-text.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
-test.each(DESIGNS)('%s passes check-adapter and a random run', (design) => {
+test.each(sampleOf(DESIGNS, 2))('%s passes check-adapter and a random run', (design) => {
   const create = () => createDesign(design);
   expect(failedConformanceChecks(create)).toEqual([]);
   const { verdict, failure } = randomRun(create, `${design}-0`, { ticks: 150 }).result;

@@ -6,12 +6,14 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { parseFile, renderDiagnostic, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
+import { IS_LONG } from '../setup/sweep.ts';
 
 const WITHIN = 'cluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
 
@@ -63,6 +65,7 @@ function diagnosticsOf(page: string, block: Block): string {
 /** Runs a whole command line of Whitewater in a page's folder. */
 async function whitewater(page: string, line: string): Promise<{ status: number; text: string }> {
   const words = [...line.matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g)];
+  withoutThreads();
   const host = hostIn(folderOf(page), { columns: 100 });
   const status = await runCommandLine(
     words.map(([, single, double, bare]) => single ?? double ?? bare ?? ''),
@@ -147,10 +150,14 @@ const withExamples = PAGES.filter(
     blocksOf(page).some(({ language }) => language === 'raft' || language === 'console'),
 );
 
-describe.each(withExamples)('%s', (page) => {
+for (const page of withExamples) {
   const blocks = blocksOf(page);
+  // The commands of a page build on each other, so they run together or not at all.
+  const hasSweep = blocks.some(({ text }) =>
+    /^\$ whitewater (fuzz|explore|check-adapter) /m.test(text),
+  );
   for (const [at, block] of blocks.entries()) {
-    const place = `line ${block.line}`;
+    const place = `${page}:${block.line}`;
     if (block.language === 'raft' && block.word === 'error') {
       test(`${place} is refused in these words`, () => {
         expect(blocks[at + 1]?.language).toBe('text');
@@ -174,7 +181,7 @@ describe.each(withExamples)('%s', (page) => {
           });
         }
       });
-    } else if (block.language === 'console') {
+    } else if (block.language === 'console' && (IS_LONG || !hasSweep)) {
       test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
         if (isNpmLine(typed.command)) return;
         expect(typed.command).toMatch(/^whitewater /);
@@ -185,7 +192,7 @@ describe.each(withExamples)('%s', (page) => {
       });
     }
   }
-});
+}
 
 /** Whether a named file is there to fail: a command of its page that runs it ends with 1. */
 function isFailing(block: Block, blocks: readonly Block[]): boolean {

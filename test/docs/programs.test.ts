@@ -1,15 +1,12 @@
 // Every `ts` block of a page that is followed by a `text` block is a program that prints that text.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { join, relative, resolve } from 'node:path';
+import { format } from 'node:util';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 
-/** Between the outputs of two examples. */
-const MARK = '\u0001';
 /** Entry points that are not in api/public/. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
   '': 'index',
@@ -17,16 +14,14 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
   '/vitest': 'integrations/vitest/index',
 };
 
-const folder = mkdtempSync(join(tmpdir(), 'whitewater-library-'));
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-library-')));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A program with the package's entry points replaced by the sources. */
 function fromSources(text: string): string {
   return text.replace(/from 'whitewater(\/[a-z]+)?'/g, (_, part = '') => {
-    const source = pathToFileURL(
-      resolve(`${ELSEWHERE[String(part)] ?? `api/public${String(part)}`}.ts`),
-    );
-    return `from '${source.href}'`;
+    const source = resolve(`${ELSEWHERE[String(part)] ?? `api/public${String(part)}`}.ts`);
+    return `from ${JSON.stringify(relative(folder, source))}`;
   });
 }
 
@@ -39,24 +34,18 @@ const examples = PAGES.flatMap((page) => {
   );
 });
 
-/** What each example printed, by its place. */
-let outputs: readonly string[] = [];
-
-// One process for all of them: starting it is what takes time.
-beforeAll(() => {
-  const lines = examples.map(({ block }, at) => {
-    writeFileSync(join(folder, `example-${at}.mts`), fromSources(block.text));
-    return [
-      `await import('./example-${at}.mts').catch((error) => console.log(error));`,
-      `console.log('${MARK}');`,
-    ].join('\n');
+/** Runs a program in this thread, and returns what it has printed. */
+async function outputOf(block: Block, at: number): Promise<string> {
+  const file = join(folder, `example-${at}.mts`);
+  writeFileSync(file, fromSources(block.text));
+  let output = '';
+  const log = vi.spyOn(console, 'log').mockImplementation((...parts: unknown[]) => {
+    output += `${format(...parts)}\n`;
   });
-  const all = join(folder, 'all.mts');
-  writeFileSync(all, lines.join('\n'));
-  const ended = spawnSync(process.execPath, ['--import', 'tsx', all], { encoding: 'utf8' });
-  outputs = ended.stdout.split(`${MARK}\n`);
-  expect(ended.stderr).toBe('');
-});
+  onTestFinished(() => log.mockRestore());
+  await import(file);
+  return output;
+}
 
 function expectShown(output: string, shown: Block | undefined): void {
   expect(shown?.language).toBe('text');
@@ -69,5 +58,5 @@ function expectShown(output: string, shown: Block | undefined): void {
 
 test.each(examples.map((example, at) => ({ ...example, at })))(
   '$page:$block.line prints what is shown',
-  ({ shown, at }) => expectShown(outputs[at] ?? '', shown),
+  async ({ block, shown, at }) => expectShown(await outputOf(block, at), shown),
 );

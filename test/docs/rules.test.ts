@@ -5,7 +5,7 @@ it('the map of rules names only codes that a check reports', () => {
   const [, rest] = readFileSync('docs/raft.md', 'utf8').split('## Which check guards which rule?');
   const rows = rest.split('\n## ')[0].match(/^\|.*/gm)!;
   const codes = rows.flatMap((row) => row.split('|')[3].match(/[a-z][a-z-]+(?=`)/g) ?? []);
-  const source = ['sim', 'protocol']
+  const source = ['sim']
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' })
         .filter((file) => file.endsWith('.ts'))

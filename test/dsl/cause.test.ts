@@ -15,6 +15,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
 import { parse, run } from './helpers.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const CAUSES = join(import.meta.dirname, '../../fixtures/causes');
 const ELECTED = 'cluster of 3\ncampaign 0\nsettle\n';
@@ -30,7 +31,7 @@ describe.each(readdirSync(CAUSES))('%s', (file) => {
   const texts = readFileSync(join(CAUSES, file), 'utf8')
     .split(/^(?=test )/m)
     .slice(1);
-  test.each(texts.map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
+  test.each(sampleOf(texts, 1).map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
     const lines = text.split('\n');
     const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
     const cause = causeOf(text);

@@ -5,6 +5,7 @@ import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts
 import { createCluster, runScenario } from '../../index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.ELECT_SEEDS ?? 1) }, (_, at) => `${at + 1}`);
 const testOf = (lines: string) => parseFile('a', lines.replaceAll('; ', '\n')).tests[0];
@@ -20,7 +21,7 @@ const TURNS =
   'elect 1; check 1.state is leader; client a; tick 2; elect 0; check 0.state is leader; ' +
   'crash 2; client b; tick until 0 has committed b; restart 2; elect 2; tick 40; check 2.state is leader';
 
-test.each([...DESIGNS, 'no-timers+always-pre-vote+always-check-quorum'])(
+test.each([...sampleOf(DESIGNS, 4), 'no-timers+always-pre-vote+always-check-quorum'])(
   'each node is elected in turn: %s',
   (design) => {
     for (const seed of SEEDS) {

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { formatSource, runTest } from '../../dsl/index.ts';
 import { parse } from './helpers.ts';
 import { program } from './programs.ts';
+import { sweep } from '../setup/sweep.ts';
 
 function formatted(text: string): string {
   const result = formatSource('test.raft', text);
@@ -41,7 +42,7 @@ describe('formatting', () => {
         const once = formatted(text);
         expect(formatted(once)).toBe(once);
       }),
-      { numRuns: 300 },
+      { numRuns: sweep(300, 25) },
     );
   });
 
@@ -50,7 +51,7 @@ describe('formatting', () => {
       fc.property(program, (text) => {
         expect(meaning(formatted(text))).toEqual(meaning(text));
       }),
-      { numRuns: 300 },
+      { numRuns: sweep(300, 25) },
     );
   });
 
@@ -59,7 +60,7 @@ describe('formatting', () => {
       fc.property(program, (text) => {
         expect(comments(formatted(text))).toEqual(comments(text));
       }),
-      { numRuns: 100 },
+      { numRuns: sweep(100, 15) },
     );
   });
 
@@ -71,7 +72,7 @@ describe('formatting', () => {
           parse(source, limits).tests.map((test) => runTest(test).hash);
         expect(hashes(formatted(text))).toEqual(hashes(text));
       }),
-      { numRuns: 60 },
+      { numRuns: sweep(60, 5) },
     );
   });
 

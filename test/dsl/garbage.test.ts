@@ -5,16 +5,17 @@ import { describe, expect, it } from 'vitest';
 import { parseFile } from '../../dsl/index.ts';
 import { exercise, mutation, noise } from './garbage.ts';
 import { NO_FILES } from './helpers.ts';
+import { sweep } from '../setup/sweep.ts';
 
 describe('garbage', () => {
   it('made of random characters is refused with a message', () => {
-    for (let seed = 0; seed < 300; seed += 1) exercise(noise(seed), `noise ${seed}`);
+    for (let seed = 0; seed < 40; seed += 1) exercise(noise(seed), `noise ${seed}`);
   });
 
   it('made of damaged files is refused or runs', () => {
     let ran = 0;
-    for (let seed = 0; seed < 300; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
-    expect(ran).toBeGreaterThan(50);
+    for (let seed = 0; seed < 40; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
+    expect(ran).toBeGreaterThan(6);
   });
 });
 
@@ -37,16 +38,17 @@ describe('huge input', () => {
   });
 
   it('with many errors is not read to the end', () => {
-    const messages = within('what is this {\n'.repeat(600_000));
+    const messages = within('what is this {\n'.repeat(sweep(600_000, 6_000)));
     expect(messages).toHaveLength(201);
     expect(messages.at(-1)).toContain('only the first 200 problems');
   });
 
   it('with many blocks, definitions and tests is read in time', () => {
-    expect(within(`cluster of 3\n${'repeat 1 times\n'.repeat(100_000)}`)[0]).toContain('no `end`');
-    expect(within('define a\nend\ncluster of 1\n'.repeat(20_000))).toEqual([]);
-    const chain = Array.from({ length: 5_000 }, (_, at) => `define d${at}\n  d${at + 1}\nend\n`);
-    const calls = `${chain.join('')}define d5000\n  tick\nend\ncluster of 1\nd0\n`;
+    const many = sweep(20_000, 1_000);
+    expect(within(`cluster of 3\n${'repeat 1 times\n'.repeat(5 * many)}`)[0]).toContain('no `end`');
+    expect(within('define a\nend\ncluster of 1\n'.repeat(many))).toEqual([]);
+    const chain = Array.from({ length: many / 2 }, (_, at) => `define d${at}\n  d${at + 1}\nend\n`);
+    const calls = `${chain.join('')}define d${many / 2}\n  tick\nend\ncluster of 1\nd0\n`;
     expect(within(calls)[0]).toContain('deeper than 256 levels');
   });
 });

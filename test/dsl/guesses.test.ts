@@ -3,10 +3,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fateOf } from './guesses.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const FOLDER = 'fixtures/guesses';
 
-it.each(readdirSync(FOLDER).filter((name) => name.startsWith('round')))('%s', async (round) => {
+it.each(
+  sampleOf(
+    readdirSync(FOLDER).filter((name) => name.startsWith('round')),
+    1,
+  ),
+)('%s', async (round) => {
   const fates = readdirSync(`${FOLDER}/${round}`)
     .filter((name) => name.endsWith('.raft'))
     .map((name) => `${name}: ${fateOf(readFileSync(`${FOLDER}/${round}/${name}`, 'utf8'))}\n`);

@@ -7,6 +7,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import { parse } from './helpers.ts';
 import { type Meaning, MEANINGS } from './meanings.ts';
 import { fixed } from './wordings.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const FOLDER = 'fixtures/errors';
 const names = readdirSync(FOLDER).filter((name) => name.endsWith('.raft'));
@@ -76,26 +77,28 @@ describe('following a hint', () => {
     expect(cases.length).toBeGreaterThan(50);
   });
 
-  it.each(cases)('$title', ({ name, file, text, rest }) => {
+  it.each(sampleOf(cases, 15))('$title', ({ name, file, text, rest }) => {
     const left = problemsOf(name, file, text).map(({ message }) => message);
     expect(left.toSorted()).toEqual(rest.toSorted());
   });
 
-  it.each(cases.filter(({ code }) => !OF_STRUCTURE.includes(code)))(
-    'does what was meant: $title',
-    ({ wrong, written, choice }) => {
-      const meaning = MEANINGS.get(wrong)?.[choice];
-      if (meaning === undefined)
-        throw new Error(`add what \`${wrong}\` means to meanings.ts; the hint is \`${written}\``);
-      expectMeaning(meaning, written);
-    },
-  );
+  it.each(
+    sampleOf(
+      cases.filter(({ code }) => !OF_STRUCTURE.includes(code)),
+      10,
+    ),
+  )('does what was meant: $title', ({ wrong, written, choice }) => {
+    const meaning = MEANINGS.get(wrong)?.[choice];
+    if (meaning === undefined)
+      throw new Error(`add what \`${wrong}\` means to meanings.ts; the hint is \`${written}\``);
+    expectMeaning(meaning, written);
+  });
 });
 
 describe('a line that needs no hint does what was meant', () => {
   const forgiven = [...MEANINGS].filter(([line]) => !cases.some(({ wrong }) => wrong === line));
 
-  it.each(forgiven)('%s', (line, [meaning]) => expectMeaning(meaning, line));
+  it.each(sampleOf(forgiven, 10))('%s', (line, [meaning]) => expectMeaning(meaning, line));
 });
 
 function expectMeaning(

@@ -6,6 +6,7 @@ import { printStatements } from '../../dsl/index.ts';
 import { tree } from './helpers.ts';
 import { RUNNING_LINES } from './helpers.ts';
 import { program } from './programs.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const shape = (text: string): unknown =>
   JSON.parse(
@@ -46,7 +47,7 @@ describe('the printer', () => {
       fc.property(program, (text) => {
         expect(shape(printed(text))).toEqual(shape(text));
       }),
-      { numRuns: 200 },
+      { numRuns: sweep(200, 30) },
     );
   });
 

@@ -10,6 +10,7 @@ import {
   type SessionSettings,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const ELECT = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader';
 
@@ -366,7 +367,7 @@ test('whatever is typed, fails or is undone, the saved scenario has the same has
       if (tick !== null) expectSaved(session);
     }),
     // Two refusals, of which the first makes the scenario a plan.
-    { numRuns: 40, seed: 1, examples: [[[13, 13, 0, 13]]] },
+    { numRuns: sweep(40, 6), seed: 1, examples: [[[13, 13, 0, 13]]] },
   );
 });
 

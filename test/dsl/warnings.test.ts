@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario, type ScenarioOptions } from '../../index.ts';
 import type { TestResult } from '../../dsl/index.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const LED = 'cluster of 3 with 1 learners; campaign 0; settle';
 
@@ -107,14 +108,19 @@ describe('a doubt', () => {
     expect(run(text.replace(/«.*»/, better))).toMatchObject({ verdict: 'passed', notes: [] });
   });
 
-  it.each([
-    ['no-effect', '«cut 1 <-> 2»; tick 20'],
-    ['no-effect', 'tick 5; «isolate 0»'],
-    ['no-effect', 'crash 0; «tick 2»; eventually one leader'],
-    ['cannot-fail', '«never leader.term > 1000»; crash 0; tick 50'],
-    ['cannot-fail', 'tick 5; «check 1.state is not down»'],
-    ['cannot-fail', 'cluster of 3; «never learners.state is leader»; tick 50'],
-  ])('of kind %s is found by reruns: %s', (kind, text) => {
+  it.each(
+    sampleOf(
+      [
+        ['no-effect', '«cut 1 <-> 2»; tick 20'],
+        ['no-effect', 'tick 5; «isolate 0»'],
+        ['no-effect', 'crash 0; «tick 2»; eventually one leader'],
+        ['cannot-fail', '«never leader.term > 1000»; crash 0; tick 50'],
+        ['cannot-fail', 'tick 5; «check 1.state is not down»'],
+        ['cannot-fail', 'cluster of 3; «never learners.state is leader»; tick 50'],
+      ],
+      2,
+    ),
+  )('of kind %s is found by reruns: %s', (kind, text) => {
     const [statement, lines] = marked(text);
     expect(run(lines).notes).toEqual([]);
     expect(run(lines, { strict: true })).toMatchObject({
@@ -123,20 +129,25 @@ describe('a doubt', () => {
     });
   });
 
-  it.each([
-    'always 3.state is follower; never all.term > 3; isolate 1; tick 50',
-    'crash 0; tick 2; check no leader; eventually one leader',
-    'repeat 2 times; heal; tick 5; isolate 1; tick 5; end',
-    'drop next append-request; tick 5',
-    'crash 1 before next sync; client a; tick 5',
-    'isolate 1 for 5; isolate 2; tick 20',
-    'wipe 2; add 2; tick 50',
-    'transfer leadership to 1; settle',
-    'client 1 sends a to 1 without redirects; eventually client 1 got not-leader',
-    'for $loss in 0 50; cluster of 3; lose $loss%; tick 50',
-    'cluster of 3; set 2.leaderTimeout to 100; eventually one leader',
-    'run random 100 ticks; eventually one leader',
-  ])('is not raised about a good test: %s', (lines) => {
+  it.each(
+    sampleOf(
+      [
+        'always 3.state is follower; never all.term > 3; isolate 1; tick 50',
+        'crash 0; tick 2; check no leader; eventually one leader',
+        'repeat 2 times; heal; tick 5; isolate 1; tick 5; end',
+        'drop next append-request; tick 5',
+        'crash 1 before next sync; client a; tick 5',
+        'isolate 1 for 5; isolate 2; tick 20',
+        'wipe 2; add 2; tick 50',
+        'transfer leadership to 1; settle',
+        'client 1 sends a to 1 without redirects; eventually client 1 got not-leader',
+        'for $loss in 0 50; cluster of 3; lose $loss%; tick 50',
+        'cluster of 3; set 2.leaderTimeout to 100; eventually one leader',
+        'run random 100 ticks; eventually one leader',
+      ],
+      3,
+    ),
+  )('is not raised about a good test: %s', (lines) => {
     const { verdict, doubts } = run(lines, { strict: true });
     expect([verdict, doubts]).toEqual(['passed', undefined]);
   });

@@ -7,6 +7,7 @@ import { leavesOfPattern } from '../../dsl/syntax/wordings/pattern.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 import { parse, problems, run, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 function formatted(text: string): string {
   const result = formatSource('test.raft', text);
@@ -24,11 +25,21 @@ function passes(text: string): void {
 }
 
 describe('a line in other words', () => {
-  it.each(WORDINGS.filter(({ runs }) => runs))('$line', ({ line, meant }) => {
+  it.each(
+    sampleOf(
+      WORDINGS.filter(({ runs }) => runs),
+      20,
+    ),
+  )('$line', ({ line, meant }) => {
     expect([below(formatted(`${ABOVE}${line}`))]).toEqual(meant);
   });
 
-  it.each(WORDINGS.filter(({ runs }) => !runs))('$line ?', ({ line, meant }) => {
+  it.each(
+    sampleOf(
+      WORDINGS.filter(({ runs }) => !runs),
+      20,
+    ),
+  )('$line ?', ({ line, meant }) => {
     const text = `${ABOVE}${line}`;
     const [{ fixes = [] }, ...more] = parse(text).diagnostics;
     expect(more).toEqual([]);
@@ -184,7 +195,7 @@ describe('any mix of words', () => {
           expect(codes.filter((code) => /syntax|unclear|unknown-command/.test(code))).toEqual([]);
         }
       }),
-      { numRuns: Number(process.env['WORDING_RUNS'] ?? 300), seed: 1 },
+      { numRuns: Number(process.env['WORDING_RUNS'] ?? sweep(300, 40)), seed: 1 },
     );
   });
 });

@@ -7,13 +7,18 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
 import { judgeReason, judgeStep, judgeViolation } from './oracle.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const javascript = (): Adapter => new Adapter(() => connectionTo(createAdapter));
 
 test.each([
-  ['the core', 40, undefined],
-  ['the JavaScript adapter', 15, javascript()],
-  ['blocking storage', 15, new Adapter(() => connectionTo(() => createDesign('blocking')))],
+  ['the core', sweep(40, 5), undefined],
+  ['the JavaScript adapter', sweep(15, 2), javascript()],
+  [
+    'blocking storage',
+    sweep(15, 2),
+    new Adapter(() => connectionTo(() => createDesign('blocking'))),
+  ],
 ])('no sentence is false with %s', (_, runs, raft) => {
   for (let number = 0; number < runs; number++) {
     const judged = judge(failed(failingText(number), raft));

@@ -7,6 +7,7 @@ import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
 import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
+import { IS_LONG, sampleOf } from '../setup/sweep.ts';
 
 const TWO_LEADERS = `${PLAIN}; never 0.state is leader and 1.state is leader; explore 2 terms, partitions`;
 
@@ -27,23 +28,29 @@ describe('a search', () => {
     expect(explored(text).search.states).toBe(states);
   });
 
-  it.each([
-    `${PLAIN}; explore 1 term, partitions`,
-    `${PLAIN}; explore 2 terms, 1 command, 1 crash`,
-    `${PLAIN}; explore 1 term, 1 change, 1 snapshot, 1 race`,
-    'cluster of 3; tick until one leader; client foo; tick 9; crash 1; explore 1 campaign, 1 command',
-  ])('counts the same over the core and over whole worlds: %s', (text) => {
+  it.each(
+    sampleOf(
+      [
+        `${PLAIN}; explore 1 term, partitions`,
+        `${PLAIN}; explore 2 terms, 1 command, 1 crash`,
+        `${PLAIN}; explore 1 term, 1 change, 1 snapshot, 1 race`,
+        'cluster of 3; tick until one leader; client foo; tick 9; crash 1; explore 1 campaign, 1 command',
+      ],
+      1,
+    ),
+  )('counts the same over the core and over whole worlds: %s', (text) => {
     const [core, worlds] = bothWays(text);
     expect(worlds.over).toBe('whole worlds');
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
-  it('counts the same if it has to forget its calls', () => {
-    const text = `${PLAIN}; explore 2 terms, partitions`;
-    expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
-      explored(text).search.states,
-    );
-  });
+  if (IS_LONG)
+    it('counts the same if it has to forget its calls', () => {
+      const text = `${PLAIN}; explore 2 terms, partitions`;
+      expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
+        explored(text).search.states,
+      );
+    });
 
   it('leaves the test as it was if nothing breaks', () => {
     const around = (line: string) =>
@@ -157,19 +164,20 @@ describe('the command', () => {
     expect((await whitewater(folder, ['run', '--strict', 'a.raft'])).status).toBe(0);
   });
 
-  it('says what it has covered at its memory limit', async () => {
-    const { status, out } = await whitewater(folderWith({}), [
-      'explore',
-      '--memory',
-      '1',
-      '--scope',
-      '2 terms, 1 command, partitions',
-    ]);
-    expect([status, out]).toEqual([
-      2,
-      expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
-    ]);
-  });
+  if (IS_LONG)
+    it('says what it has covered at its memory limit', async () => {
+      const { status, out } = await whitewater(folderWith({}), [
+        'explore',
+        '--memory',
+        '1',
+        '--scope',
+        '2 terms, 1 command, partitions',
+      ]);
+      expect([status, out]).toEqual([
+        2,
+        expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
+      ]);
+    });
 
   it('says what it has covered when it is interrupted', async () => {
     const host = hostIn(folderWith({}));

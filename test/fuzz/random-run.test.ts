@@ -13,6 +13,7 @@ import {
 import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/index.ts';
 import type { RunOptions } from '../../dsl/index.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
+import { sweep } from '../setup/sweep.ts';
 
 function specOf(seed: string, more: Partial<RunSpec> = {}): RunSpec {
   return { seed, profile: 'everything', overrides: {}, ...more };
@@ -34,7 +35,7 @@ const SEEDS = Array.from({ length: 30 }, (_, number) => `plan.${number}`);
 
 describe('a random run', () => {
   it.each(RANDOM_PROFILES)('with the profile %s becomes a plan with the same hash', (profile) => {
-    for (const seed of SEEDS.slice(0, 3)) {
+    for (const seed of SEEDS.slice(0, sweep(3, 1))) {
       const { run, result } = finished(specOf(seed, { profile, overrides: { ticks: 120 } }));
       const again = resultOf(run.planText(['a comment']));
       expect([seed, again.hash, again.verdict]).toEqual([seed, result.hash, result.verdict]);
@@ -43,7 +44,7 @@ describe('a random run', () => {
 
   it('has the same hash with a trace, in steps of any size, and from a copy', () => {
     const overrides = { pace: 'stepwise' } as const;
-    for (const seed of SEEDS.slice(0, 10)) {
+    for (const seed of SEEDS.slice(0, sweep(10, 1))) {
       const spec = specOf(seed, { overrides });
       const { result } = finished(spec);
       expect(finished(spec, { trace: true }).result.hash).toBe(result.hash);
@@ -61,7 +62,7 @@ describe('a random run', () => {
   it('is different for every seed', () => {
     const texts = new Set(SEEDS.map((seed) => specText(specOf(seed)).replaceAll(seed, '')));
     expect(texts.size).toBeGreaterThan(SEEDS.length * 0.8);
-    const few = SEEDS.slice(0, 10);
+    const few = SEEDS.slice(0, sweep(10, 3));
     const hashes = new Set(few.map((seed) => finished(specOf(seed)).result.hash));
     expect(hashes.size).toBe(few.length);
   });
@@ -148,7 +149,7 @@ describe('run random in a scenario', () => {
   });
 
   it.each(RANDOM_FAULTS)('runs with %s alone', (name) => {
-    const text = `cluster of 3\nset snapshot.every to 4\nrun random 150 ticks with ${name}`;
+    const text = `cluster of 3\nset snapshot.every to 4\nrun random ${sweep(150, 40)} ticks with ${name}`;
     const { tests } = parseFile('kind.raft', text, NO_FILES);
     const result = runTest(tests[0], { random: createRandomPort() });
     expect([name, result.verdict, result.failure?.message]).toEqual([name, 'passed', undefined]);

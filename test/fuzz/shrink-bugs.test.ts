@@ -12,6 +12,7 @@ import type { PropertyId } from '../../sim/index.ts';
 import { answersTo, findProperty } from '../../sim/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const clean = await loadCleanEngine();
 const SEEDS = 60;
@@ -36,7 +37,7 @@ function count(text: string): number {
   return text.split('\n').filter((line) => !/^(#|edition |\s*$)/.test(line)).length;
 }
 
-describe.each(['quorum-too-small', 'commit-index-regress'])('%s', (id) => {
+describe.each(sampleOf(['quorum-too-small', 'commit-index-regress'], 1))('%s', (id) => {
   it('shrinks to at most the size of its hand-written scenario', async () => {
     const bug = loadBug(join(BUGS, id));
     const property = findProperty(bug.property)?.id;

@@ -2,14 +2,16 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import * as language from '../../dsl/index.ts';
+import * as fuzz from '../../fuzz/index.ts';
 import { Shrinker, type ShrinkEngine, type ShrinkOptions } from '../../fuzz/index.ts';
 import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
 import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
+import { IS_LONG, sweep } from '../setup/sweep.ts';
 
-const clean = await loadCleanEngine();
+const clean = { ...language, ...fuzz };
 
 /** A random run that shows a forgotten vote. */
 const RANDOM_RUN = `plan
@@ -43,8 +45,11 @@ tick to 300
 heal
 `;
 
+/** Beyond the sample, the shrinker only tries more random changes. */
+const BUDGET = sweep(700, 200);
+
 function shrunk(engine: ShrinkEngine, text: string, options: ShrinkOptions): Shrinker {
-  const shrinker = new Shrinker(engine, text, { budgetRuns: 700, ...options });
+  const shrinker = new Shrinker(engine, text, { budgetRuns: BUDGET, ...options });
   while (!shrinker.advance(100)) continue;
   return shrinker;
 }
@@ -115,7 +120,7 @@ describe('a random run', async () => {
   });
 
   it('has the same result however its runs are divided', () => {
-    const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: 700 });
+    const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
     expect(other.best).toEqual(best);
@@ -124,7 +129,7 @@ describe('a random run', async () => {
   it('has a result that fails at any time', () => {
     const shrinker = new Shrinker(engine, RANDOM_RUN, options);
     let statements = statementsOf(RANDOM_RUN).length;
-    for (let round = 0; round < 12; round += 1) {
+    for (let round = 0; round < sweep(12, 4); round += 1) {
       shrinker.advance(8);
       const { text, statements: left } = shrinker.best;
       const seen = brokenBy(engine, text);
@@ -135,9 +140,10 @@ describe('a random run', async () => {
   });
 });
 
-describe('randomness', async () => {
-  const { engine, property } = await planted('inflight-quota-leak');
-  const text = `plan
+if (IS_LONG)
+  describe('randomness', async () => {
+    const { engine, property } = await planted('inflight-quota-leak');
+    const text = `plan
 seed 5
 cluster of 3 with batch 1, window 1
 campaign 0
@@ -152,14 +158,19 @@ client 1 writes x = 3
 tick to 190
 `;
 
-  it('is replaced by the one drop that matters', () => {
-    const { best } = shrunk(engine, text, { property, lenient: true, clean, budgetRuns: 300 });
-    expect(best.text).toMatch(/^drop next append-request/m);
-    expect(best.text).not.toMatch(/%|seed/);
-    expect(brokenBy(engine, best.text)).toBe(property);
-    expect(brokenBy(clean, best.text)).toBeUndefined();
+    it('is replaced by the one drop that matters', () => {
+      const { best } = shrunk(engine, text, {
+        property,
+        lenient: true,
+        clean,
+        budgetRuns: sweep(300, 120),
+      });
+      expect(best.text).toMatch(/^drop next append-request/m);
+      expect(best.text).not.toMatch(/%|seed/);
+      expect(brokenBy(engine, best.text)).toBe(property);
+      expect(brokenBy(clean, best.text)).toBeUndefined();
+    });
   });
-});
 
 describe('simpler texts of a line', () => {
   it.each([
@@ -191,18 +202,21 @@ describe('a budget', () => {
     },
   );
 
-  it('that is large enough leads to a complete result', () => {
-    const small = 'cluster of 2\ntick 40\ncheck 1.term is 9\n';
-    const shrinker = new Shrinker(language, small, { budgetRuns: 5_000 });
-    while (!shrinker.advance(100)) continue;
-    expect(shrinker.isCut).toBe(false);
-    expect(shrinker.progress.runs).toBeLessThan(5_000);
-  });
+  // The shrinker is complete only after a sweep over thousands of random changes.
+  if (IS_LONG)
+    it('that is large enough leads to a complete result', () => {
+      const small = 'cluster of 2\ntick 40\ncheck 1.term is 9\n';
+      const shrinker = new Shrinker(language, small, { budgetRuns: 5_000 });
+      while (!shrinker.advance(100)) continue;
+      expect(shrinker.isCut).toBe(false);
+      expect(shrinker.progress.runs).toBeLessThan(5_000);
+    });
 });
 
 describe('a failed check', () => {
-  it('stays the statement that fails', () => {
-    const text = `cluster of 5
+  if (IS_LONG)
+    it('stays the statement that fails', () => {
+      const text = `cluster of 5
 tick 40
 client 1 writes x = 5
 tick 20
@@ -211,11 +225,11 @@ tick 20
 check 2.term is 9
 tick 30
 `;
-    const { best } = shrunk(language, text, {});
-    // In term 0, no node would have campaigned yet, which is a different reason.
-    expect(statementsOf(best.text)).toEqual(['cluster of 1', 'campaign 0', 'check 0.term is 9']);
-    expect(best.text).toMatch(/^# 0\.term is 9 is false: n0\.term is 1$/m);
-  });
+      const { best } = shrunk(language, text, { budgetRuns: 700 });
+      // In term 0, no node would have campaigned yet, which is a different reason.
+      expect(statementsOf(best.text)).toEqual(['cluster of 1', 'campaign 0', 'check 0.term is 9']);
+      expect(best.text).toMatch(/^# 0\.term is 9 is false: n0\.term is 1$/m);
+    });
 
   it('keeps its reason', () => {
     const text = `cluster of 5
@@ -231,7 +245,7 @@ crash 0
 tick 5
 check one leader
 `;
-    const { best } = shrunk(language, text, { budgetRuns: 300 });
+    const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
     expect(best.text).toBe(`# one leader is false: there is no leader
 edition 0.5
 cluster of 3
@@ -241,8 +255,9 @@ check one leader
 `);
   });
 
-  it('does not fail because nothing has been written yet', () => {
-    const text = `cluster of 3
+  if (IS_LONG)
+    it('does not fail because nothing has been written yet', () => {
+      const text = `cluster of 3
 tick 40
 client 1 writes x = 1
 tick 20
@@ -252,16 +267,16 @@ crash 1
 check 0.stateMachine.x is 3
 check 2.term is 50
 `;
-    const { best } = shrunk(language, text, { budgetRuns: 300 });
-    expect(best.text).toContain('check 0.stateMachine.x is 3\n');
-    expect(best.text).toMatch(/^client \d writes x = /m);
-  });
+      const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
+      expect(best.text).toContain('check 0.stateMachine.x is 3\n');
+      expect(best.text).toMatch(/^client \d writes x = /m);
+    });
 
   it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
     'keeps its words: %s',
     (wait) => {
       const text = `cluster of 3\ntick 40\nclient 1 writes x = 1\n${wait}\n`;
-      const { best } = shrunk(language, text, { budgetRuns: 200 });
+      const { best } = shrunk(language, text, { budgetRuns: sweep(200, 50) });
       expect(statementsOf(best.text)).toContain(wait);
       expect(best.text).toMatch(/^# 0\.term is 9 was still false after 30 ticks.*: /);
     },
@@ -270,7 +285,7 @@ check 2.term is 50
   it('keeps the seed if it needs one', () => {
     const text =
       'cluster of 5\ntick until 3.state is leader within 30\ntick 5\ncheck 3.term is 2\n';
-    const fails = ['1', '2', '3'].map((seed) => {
+    const fails = sweep(['1', '2', '3'], ['1']).map((seed) => {
       const { best } = shrunk(language, text, { seed, budgetRuns: 100 });
       const [test] = language.parseFile('test.raft', best.text).tests;
       const result = language.runTest(test);

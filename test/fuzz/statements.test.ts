@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
 import { statementOf } from '../../fuzz/generate/statements.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const withoutSpans = (data: unknown) =>
   JSON.stringify(data, (key, value: unknown) => (key === 'span' ? undefined : value));
@@ -24,13 +25,13 @@ it.each([
 
 it('reads every line of random runs as the parser does', () => {
   const lines = new Set<string>();
-  for (let seed = 0; seed < 60; seed++) {
+  for (let seed = 0; seed < sweep(60, 10); seed++) {
     const spec = { seed: `lines.${seed}`, profile: 'everything', overrides: {} } as const;
     const { test } = new RandomRun({ ...spec, edition: '0.6' });
     const run = new TestRun(test, { random: createRandomPort(), record: true });
     while (!run.advance(10_000)) continue;
     for (const line of printStatements(run.recording.statements)) lines.add(line);
   }
-  expect(lines.size).toBeGreaterThan(1000);
+  expect(lines.size).toBeGreaterThan(sweep(1000, 100));
   for (const line of lines) expectParsed(line);
 });

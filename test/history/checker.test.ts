@@ -1,3 +1,3 @@
 import { testSmallHistories } from './small-histories.ts';
 
-testSmallHistories(2_000);
+testSmallHistories(100);

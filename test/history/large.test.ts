@@ -15,6 +15,7 @@ import {
   WORKLOADS,
 } from '../../tools/bench/history-generator.ts';
 import { hasOrder } from './twin.ts';
+import { sweep } from '../setup/sweep.ts';
 
 function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOperation[] {
   const read = readHistory(jsonLines(generateHistory(seed, { ...ETCD_LIKE, ...over })));
@@ -22,7 +23,7 @@ function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOpera
   return [...read.operations];
 }
 
-const SEEDS = Array.from({ length: 40 }, (_, seed) => String(seed));
+const SEEDS = Array.from({ length: sweep(40, 4) }, (_, seed) => String(seed));
 
 describe('an atomic register is linearizable', () => {
   test.each([
@@ -43,8 +44,12 @@ describe('an atomic register is linearizable', () => {
     }
   });
 
-  test('with 100,000 operations, in steps that grow with their number', () => {
-    const all = historyOf('large', { operations: 100_000, values: 'unique', unknownPercent: 0 });
+  test('with very many operations, in steps that grow with their number', () => {
+    const all = historyOf('large', {
+      operations: sweep(100_000, 5_000),
+      values: 'unique',
+      unknownPercent: 0,
+    });
     const { verdict, steps } = checkHistory(all);
     expect(verdict).toBe('linearizable');
     expect(steps).toBeLessThan(10 * all.length);
@@ -53,7 +58,7 @@ describe('an atomic register is linearizable', () => {
 
 describe.each(Object.entries(WORKLOADS).slice(1))('a store with %s', (_, workload) => {
   test.each([
-    { operations: 2000, unknownPercent: 2 },
+    { operations: sweep(2000, 400), unknownPercent: 2 },
     { processes: 12, unknownPercent: 0 },
   ])('is accepted in few steps: %j', (over) => {
     const all = historyOf('store', { ...workload, ...over });
@@ -103,7 +108,9 @@ describe('with one changed response it is not', () => {
 
 test('reads of an old copy are found in histories like those of etcd', () => {
   const verdicts = SEEDS.map((seed) => checkHistory(historyOf(seed, { stalePercent: 20 })).verdict);
-  expect(verdicts.filter((verdict) => verdict === 'violated').length).toBeGreaterThan(30);
+  expect(verdicts.filter((verdict) => verdict === 'violated').length).toBeGreaterThan(
+    0.75 * SEEDS.length,
+  );
 });
 
 describe('the budget', () => {

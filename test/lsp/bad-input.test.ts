@@ -7,6 +7,7 @@ import type * as Lsp from 'vscode-languageserver';
 import { runProcess } from '../cli/built-command.ts';
 import { at, editorFor, marked } from './editor.ts';
 import { CAN_LINK } from '../platform.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 const { client, folder, open, save } = editorFor();
 
@@ -15,7 +16,7 @@ const ENDLESS = 'cluster of 5\nrepeat 999999 times\n  tick 9999\nend\n';
 test('every beginning of a file gets an answer to every request', async () => {
   const text =
     'define a $n\n  crash $n # "x\nend\ntest "t"\ncluster of 3 with preVote on\nwhen 0.term in {1 2}: cut 0 <-> 1\na 2\nshow log 0\n> x';
-  for (let length = 0; length <= text.length; length += 1) {
+  for (let length = 0; length <= text.length; length += sweep(1, 13)) {
     const lines = text.slice(0, length).split('\n');
     const end = at(lines.length, lines.at(-1)!.length);
     const range = { start: { line: 0, character: 0 }, end: end.position };
@@ -53,11 +54,16 @@ test.each([
 });
 
 describe('an endless test', () => {
-  test.each([
-    [ENDLESS, 3],
-    ['cluster of 3; repeat 999999 times; repeat 999999 times; end; end', 3],
-    ['cluster of 3; run random 9000000 ticks; show trace', 2],
-  ])('is stopped, without a verdict: %j', async (lines, line) => {
+  test.each(
+    sampleOf(
+      [
+        ['cluster of 3; repeat 999999 times; repeat 999999 times; end; end', 3],
+        [ENDLESS, 3],
+        ['cluster of 3; run random 9000000 ticks; show trace', 2],
+      ] as const,
+      1,
+    ),
+  )('is stopped, without a verdict: %j', async (lines, line) => {
     const { hints, diagnostics } = await open(lines);
     expect(marked(diagnostics)).toEqual([`${line} stopped`]);
     expect(hints[1]).toMatch(/^stopped · → tick 0/);
@@ -106,11 +112,11 @@ test('edits faster than runs get only results of their own text', async () => {
   // Version N fails in line N + 2.
   const published: Lsp.PublishDiagnosticsParams[] = [];
   client.onPublish = (one) => published.push(one);
-  for (let version = 1; version <= 300; version += 1) {
+  for (let version = 1; version <= sweep(300, 50); version += 1) {
     await client.write('fast.raft', `cluster of 3\n${'tick 0\n'.repeat(version)}check 2 leaders`);
-    if (version % 50 === 0) await client.diagnostics('fast.raft', ({ length }) => length > 0);
+    if (version % 25 === 0) await client.diagnostics('fast.raft', ({ length }) => length > 0);
   }
-  expect((await client.hints('fast.raft'))[301]).toMatch(/^→ tick 0 /);
+  expect((await client.hints('fast.raft'))[sweep(301, 51)]).toMatch(/^→ tick 0 /);
   const own = published.filter(({ uri }) => uri === client.uriOf('fast.raft'));
   const versions = own.map(({ version }) => version!);
   expect(versions).toEqual(versions.toSorted((a, b) => a - b));

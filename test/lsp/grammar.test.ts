@@ -8,6 +8,7 @@ import oniguruma from 'vscode-oniguruma';
 import textmate from 'vscode-textmate';
 import { commands, highlightPattern } from '../../dsl/index.ts';
 import { whitewater } from '../cli/surroundings.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const wasm = createRequire(import.meta.url).resolve('vscode-oniguruma/release/onig.wasm');
 await oniguruma.loadWASM(readFileSync(wasm));
@@ -51,7 +52,7 @@ test('it finds the same pieces as the page and the language server, in all scena
   const lines = new Set(texts.flatMap((text) => text.split('\n')));
   const pattern = highlightPattern();
   expect(lines.size).toBeGreaterThan(1_000);
-  for (const line of lines) {
+  for (const line of sampleOf([...lines], 200)) {
     const pieces = Array.from(line.matchAll(pattern), ([text]) => text);
     expect(
       coloured(line).map(([text]) => text),

@@ -5,6 +5,7 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { type LiveRun, parseFile, runLive, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const read = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
 
@@ -19,7 +20,7 @@ test('a live run has the result of `run`', () => {
   const files = globSync('scenarios/**/*.raft').sort();
   const random = createRandomPort();
   let compared = 0;
-  for (const file of files.filter((_, at) => at % 8 === 0)) {
+  for (const file of files.filter((_, at) => at % sweep(8, 50) === 0)) {
     const [first] = parseFile(file, read(file)!, { read }).tests;
     if (first === undefined) continue;
     const { isOverBudget, result } = finished(runLive(first, { random, budget: 5_000 }));
@@ -27,7 +28,7 @@ test('a live run has the result of `run`', () => {
     expect(result, file).toEqual(runTest(first, { random }));
     compared += 1;
   }
-  expect(compared).toBeGreaterThan(files.length / 16);
+  expect(compared).toBeGreaterThan(files.length / sweep(16, 100));
 });
 
 test('a search spends the budget, although no time passes', () => {

@@ -1,8 +1,9 @@
 // Ways to damage valid input, for the properties of all parsers.
 
 import fc from 'fast-check';
+import { sweep } from '../setup/sweep.ts';
 
-export const SEEDED = { seed: 1, numRuns: 200 };
+export const SEEDED = { seed: 1, numRuns: sweep(200, 30) };
 
 const PIECES = [...'{}[]()":,#\\;=&%\n\r\t 0-.\0\u00a0\uFEFF', 'null', '1e999', '__proto__', '😀'];
 

@@ -11,6 +11,7 @@ import {
 } from '../../sim/linearizability/index.ts';
 import { readForm } from '../../sim/linearizability/read-form.ts';
 import { damagedLines, damagedText, SEEDED } from './damage.ts';
+import { sweep } from '../setup/sweep.ts';
 
 function edn(value: unknown): string {
   if (value === null) return 'nil';
@@ -135,7 +136,7 @@ test.each(Object.entries(FORMS))('%s keeps the operations and their order', (_, 
       ]),
     );
   });
-  fc.assert(property, { ...SEEDED, numRuns: 50 });
+  fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
 });
 
 test.each(Object.entries(FORMS))('damage to %s gets a place or a verdict', (name, write) => {

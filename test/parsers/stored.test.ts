@@ -19,6 +19,7 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
 import { newProgress, OLD_PROGRESS, released, traceOf, VERSION } from '../stored/samples.ts';
 import { damagedData, damagedLines, damagedText, SEEDED } from './damage.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const texts = fc.string({ unit: 'grapheme' });
 
@@ -68,11 +69,11 @@ test('a plan repeats its run, and a damaged one gets diagnostics with places', (
       );
     },
   );
-  fc.assert(property, { ...SEEDED, numRuns: 5 });
+  fc.assert(property, { ...SEEDED, numRuns: sweep(5, 1) });
   const damaged = fc.property(damagedText(plan), (text) =>
     parseFile('p.raft', text, NO_FILES).diagnostics.every(({ span }) => span.line >= 1),
   );
-  fc.assert(damaged, { ...SEEDED, numRuns: 50 });
+  fc.assert(damaged, { ...SEEDED, numRuns: sweep(50, 10) });
 });
 
 test('a trace keeps any name and seed, and is read up to any damage', async () => {
@@ -86,7 +87,7 @@ test('a trace keeps any name and seed, and is read up to any damage', async () =
     const { recorded, notices } = await traceOf(readFileSync(join(folder, 't.jsonl'), 'utf8'));
     expect([notices, recorded.result.test, recorded.result.seed]).toEqual([[], name, String(seed)]);
   });
-  await fc.assert(kept, { ...SEEDED, numRuns: 5 });
+  await fc.assert(kept, { ...SEEDED, numRuns: sweep(5, 1) });
   const lines = released('failing.trace.jsonl').trim().split('\n');
   const short = [...lines.slice(0, 12), lines.at(-1)].join('\n');
   const damaged = fc.asyncProperty(damagedLines(short), async (text) => {
@@ -113,7 +114,7 @@ test('a link keeps its run, and after damage says so or still has that run', asy
     const { link, problem } = await decodeLink(draw(damagedText, fragment), VERSION);
     if (problem === null && link.scenario) expect(link.scenario).toEqual(scenario);
   });
-  await fc.assert(property, { ...SEEDED, numRuns: 50 });
+  await fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
 });
 
 test('known findings keep their texts, and damage is named', () => {

@@ -116,19 +116,19 @@ afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true });
 });
 
-test('a project that follows the rules passes', () => {
-  expect(violationsIn(writeProject(sound))).toEqual([]);
+let violations: string[] = [];
+beforeAll(() => {
+  const planted = Object.fromEntries(faults.map(([file, code]) => [file, code]));
+  // The other half of the cycle, because a cycle is reported once.
+  planted['core/circle-b.ts'] = "import './circle-a.ts';";
+  violations = violationsIn(writeProject({ ...sound, ...planted }));
+});
+
+test('files that follow the rules pass', () => {
+  expect(violations.filter((violation) => violation.split(' ')[0] in sound)).toEqual([]);
 });
 
 describe('a planted mistake is reported', () => {
-  let violations: string[] = [];
-  beforeAll(() => {
-    const planted = Object.fromEntries(faults.map(([file, code]) => [file, code]));
-    // The other half of the cycle, because a cycle is reported once.
-    planted['core/circle-b.ts'] = "import './circle-a.ts';";
-    violations = violationsIn(writeProject({ ...sound, ...planted }));
-  });
-
   test.each(faults)('%s: %s', (file, _code, rule) => {
     expect(violations).toContain(`${file} ${rule}`);
   });

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 
-// Programs rely on the totals, so they are tested with real runs of the test runner.
+// Programs rely on the totals, so they are tested with a real run of the test runner.
 
 const root = resolve(import.meta.dirname, '../..');
 // Below the root, where the runner finds itself; a name that no pattern of the project matches.
@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const config = `
 import { TotalsReporter } from ${JSON.stringify(join(root, 'test/project/totals-reporter.ts'))};
 export default {
-  test: { include: ['*.check.ts'], exclude: [], reporters: ['default', new TotalsReporter()] },
+  test: { include: ['*.check.ts'], exclude: [], pool: 'threads', isolate: false, maxWorkers: 1, reporters: ['default', new TotalsReporter()] },
 };`;
 
 interface Run {
@@ -37,27 +37,12 @@ function runTests(files: Record<string, string>): Promise<Run> {
 
 const passing = "test('holds', () => {});";
 
-test.each<[what: string, files: Record<string, string>, run: Run]>([
-  [
-    'passed tests',
-    { 'a.check.ts': `${passing}\ndescribe('inside', () => { ${passing} });` },
-    { status: 0, lastLine: '2 passed, 0 failed' },
-  ],
-  [
-    'failed tests, but not skipped ones',
-    { 'a.check.ts': `${passing}\ntest('no', () => { throw new Error('no'); });\ntest.skip('x');` },
-    { status: 1, lastLine: '1 passed, 1 failed' },
-  ],
-  [
-    'a file that cannot be loaded',
-    { 'a.check.ts': passing, 'b.check.ts': "throw new Error('broken');" },
-    { status: 1, lastLine: '1 passed, 1 failed' },
-  ],
-  [
-    'an error outside of any test',
-    { 'a.check.ts': "test('holds', () => { void Promise.reject(new Error('lost')); });" },
-    { status: 1, lastLine: '1 passed, 1 failed' },
-  ],
-])('the last line counts %s', async (_what, files, run) => {
-  expect(await runTests(files)).toEqual(run);
+test('the last line counts tests, files that cannot be loaded and errors outside of tests', async () => {
+  const run = await runTests({
+    'passed.check.ts': `${passing}\ndescribe('inside', () => { ${passing} });\ntest.skip('x');`,
+    'failed.check.ts': "test('no', () => { throw new Error('no'); });",
+    'unloadable.check.ts': "throw new Error('broken');",
+    'outside.check.ts': "test('holds', () => { void Promise.reject(new Error('lost')); });",
+  });
+  expect(run).toEqual({ status: 1, lastLine: '3 passed, 3 failed' });
 });

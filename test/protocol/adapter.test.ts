@@ -6,6 +6,7 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { Raft, RaftFactory } from '../../sim/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const HELLO = {
   protocol: 1,
@@ -232,7 +233,7 @@ test('looking ahead changes nothing', () => {
     return run.result().hash;
   };
   const adapter = new Adapter(() => connectionTo(createAdapter));
-  const seeds = Array.from({ length: 20 }, (_, index) => `ahead ${index}`);
+  const seeds = Array.from({ length: sweep(20, 2) }, (_, index) => `ahead ${index}`);
   const expected = seeds.map((seed) => hashOf(seed, withoutLookAhead(adapter)));
   expect(seeds.map((seed) => hashOf(seed, adapter))).toEqual(expected);
 });

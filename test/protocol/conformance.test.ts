@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { type Answer, answering, failuresOf, type Mistake, starting } from './mistakes.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 let starts = 0;
 
@@ -156,7 +157,7 @@ test('the seed need not show in the first timeout', () => {
   expect(failuresOf(() => withFirstTimeout(createAdapter()))).not.toContain('different seeds');
 });
 
-describe.each(Object.entries(MISTAKES))('%s', (name, [what, mistake]) => {
+describe.each(sampleOf(Object.entries(MISTAKES), 3))('%s', (name, [what, mistake]) => {
   test(`notices an adapter that ${what}`, () => {
     expect(failuresOf(() => mistake(createAdapter()))).toContain(name);
   });

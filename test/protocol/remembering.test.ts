@@ -6,10 +6,12 @@ import * as dsl from '../../dsl/index.ts';
 import { RandomRun, Shrinker } from '../../fuzz/index.ts';
 import { Adapter, type Call, type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
+import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import type { Answer } from './mistakes.ts';
+import { sweep } from '../setup/sweep.ts';
 
 /** An adapter that passes for a process, in which each answer has so many characters. */
 function distant(create: () => Answer, length = 100) {
@@ -50,7 +52,7 @@ test.each([
 ])('runs of %s that begin alike have the same hashes from memory', (_, create) => {
   const { adapter } = distant(create);
   const hashesOf = (raft: RaftFactory): string[] =>
-    ['a', 'b'].flatMap((seed) =>
+    sweep(['a', 'b'], ['a']).flatMap((seed) =>
       [40, 80, 20, 80].map((ticks) => {
         const random = new RandomRun(
           { seed, profile: 'everything', overrides: { ticks } },
@@ -145,6 +147,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
 test('--check-determinism and check-adapter ask the adapter every time', async () => {
   const remembering = vi.spyOn(Adapter.prototype, 'remembering');
   onTestFinished(() => remembering.mockRestore());
+  withoutThreads();
   const folder = folderWith({
     'adapter.mjs': FICKLE,
     'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
@@ -153,6 +156,8 @@ test('--check-determinism and check-adapter ask the adapter every time', async (
   const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
   expect(twice.status).toBe(3);
   const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
-  expect((await whitewater(folder, ['check-adapter', sound])).status).toBe(0);
+  expect(
+    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
+  ).toBe(0);
   expect(remembering).not.toHaveBeenCalled();
 });

@@ -4,8 +4,12 @@
 import { describe, expect, it } from 'vitest';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { failureOf, scenarios } from './scenarios.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
-describe.each(scenarios)('$name', ({ text, tests, problems }) => {
+// `npm start` runs all of them.
+const toRun = sampleOf(scenarios, 40).map(({ name }) => name);
+
+describe.each(scenarios)('$name', ({ name, text, tests, problems }) => {
   it('starts with a claim, and explains each paragraph', () => {
     const [claim = '', second] = text.split('\n');
     expect(claim).toMatch(/^# [A-Z].*[^.]\.$/);
@@ -19,11 +23,15 @@ describe.each(scenarios)('$name', ({ text, tests, problems }) => {
     for (const { source } of tests.filter(isInSuite)) expect(source).toMatch(/^(paper|thesis) \S/);
   });
 
-  it('passes', () => {
+  it('parses', () => {
     expect(problems).toEqual([]);
     expect(tests.length).toBeGreaterThan(0);
-    for (const test of tests) expect(failureOf(test, 1)).toBeUndefined();
   });
+
+  if (toRun.includes(name))
+    it('passes', () => {
+      for (const test of tests) expect(failureOf(test, 1)).toBeUndefined();
+    });
 });
 
 describe('no two scenarios', () => {

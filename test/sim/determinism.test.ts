@@ -3,6 +3,7 @@ import { draw, drawBetween, drawChance, saltOf, type World } from '../../sim/ind
 import { plainState } from '../core/driver.ts';
 import { memberTick, memberWorld, stormOfMembers } from './member-storm.ts';
 import { runStorm, stormTick, stormWorld } from './storm.ts';
+import { sweep } from '../setup/sweep.ts';
 
 /** Everything that must be the same in two equal worlds. */
 function fingerprint(world: World): unknown {
@@ -14,7 +15,7 @@ function fingerprint(world: World): unknown {
   };
 }
 
-const seeds = Array.from({ length: 25 }, (_, number) => `determinism-${number}`);
+const seeds = Array.from({ length: sweep(25, 3) }, (_, number) => `determinism-${number}`);
 
 describe('a run', () => {
   it.each(seeds)('of %s can be repeated, with and without a trace', (seed) => {

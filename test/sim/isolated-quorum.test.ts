@@ -17,6 +17,7 @@ import {
 import { breakTimers } from './broken-timers.ts';
 import { memberTick, memberWorld } from './member-storm.ts';
 import { stormTick, stormWorld } from './storm.ts';
+import { sweep } from '../setup/sweep.ts';
 
 /** A cluster of five, twenty ticks after n0 became leader. */
 function led(setup: Partial<WorldSetup> = {}): World {
@@ -140,7 +141,7 @@ describe('a random majority', () => {
 
   it('recovers in the middle of any random run', () => {
     const ends: string[] = [];
-    for (let seed = 0; seed < 60; seed++) {
+    for (let seed = 0; seed < sweep(60, 6); seed++) {
       const name = `alone-${seed}`;
       const tick = seed % 2 === 0 ? stormTick : memberTick;
       const world = seed % 2 === 0 ? stormWorld(name) : memberWorld(name);
@@ -156,7 +157,7 @@ describe('a random majority', () => {
       ends.push(state === 'recovered' ? state : [name, state, reason, ...why].join('; '));
       expect(world.hash.toString()).toBe(hash);
     }
-    expect(ends.length).toBeGreaterThan(40);
+    expect(ends.length).toBeGreaterThan(sweep(40, 4));
     expect(new Set(ends)).toEqual(new Set(['recovered']));
   });
 });

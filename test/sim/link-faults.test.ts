@@ -15,6 +15,7 @@ import {
   submit,
   World,
 } from '../../sim/index.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 /** A vote-response that changes nothing, with a term that identifies it. */
 function packet(term: number, from = 0, to = 1): Packet {
@@ -204,7 +205,7 @@ describe('a shuffled order', () => {
 
   it('sometimes puts each of several candidates first', () => {
     const firsts = new Set<number>();
-    for (let seed = 1; seed <= 40; seed++) {
+    for (let seed = 1; seed <= sweep(40, 10); seed++) {
       const world = new World({ nodes: 5, seed: String(seed), options: { preVote: false } });
       faults.setShuffle(world, true);
       for (const id of [0, 2, 4]) faults.startCampaign(world, id);
@@ -252,7 +253,7 @@ describe('all link faults together', () => {
     world.tick();
   }
 
-  it.each(['1', '2', '3', '4', '5', '6'])(
+  it.each(sampleOf(['1', '2', '3', '4', '5', '6'], 1))(
     'cause no violation with seed %s, and a copy and a traced world have the same hash',
     (seed) => {
       const world = new World({ nodes: 5, seed });

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { runMemberStorm } from './member-storm.ts';
+import { sweep } from '../setup/sweep.ts';
 
 describe('random runs with membership changes', () => {
   it('violate nothing and end in a working cluster', () => {
     const ends = new Map<string, number>();
-    for (let seed = 0; seed < 40; seed++) {
+    for (let seed = 0; seed < sweep(40, 4); seed++) {
       const { end } = runMemberStorm(`members-${seed}`, 400);
       ends.set(end, (ends.get(end) ?? 0) + 1);
     }

@@ -4,8 +4,9 @@ import { expect, it } from 'vitest';
 import { oddScenario } from '../../tools/false-alarms/odd-settings.ts';
 import { oddRun } from '../../tools/false-alarms/sweep.ts';
 import { run, runWithBrokenTimers } from '../dsl/helpers.ts';
+import { sweep } from '../setup/sweep.ts';
 
-const NUMBERS = Array.from({ length: 60 }, (_, offset) => offset + 1);
+const NUMBERS = Array.from({ length: sweep(60, 8) }, (_, offset) => offset + 1);
 
 it('a healthy cluster passes with any settings', () => {
   expect(NUMBERS.map(oddRun).filter(({ alarm }) => alarm !== null)).toEqual([]);

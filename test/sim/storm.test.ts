@@ -3,8 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { Convergence } from '../../sim/index.ts';
 import { runStorm } from './storm.ts';
+import { sweep } from '../setup/sweep.ts';
 
-const seeds = Array.from({ length: 120 }, (_, number) => `storm-${number}`);
+const seeds = Array.from({ length: sweep(120, 8) }, (_, number) => `storm-${number}`);
 
 describe('a random run', () => {
   it('violates nothing and ends in a working cluster', () => {

@@ -5,6 +5,7 @@ import { renderDiagnostic, type Span } from '../../dsl/index.ts';
 import type { StateRow } from '../../sim/index.ts';
 import { cellsOf } from '../../sim/view/text/printable.ts';
 import { fitDiagnostic, hanging, renderFacts, renderState } from '../../sim/view/index.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const words = (lines: readonly string[]): string => lines.join(' ').replace(/\s+/g, ' ').trim();
 /** All characters in order, without line breaks. */
@@ -35,7 +36,7 @@ describe('a source frame', () => {
     [`client 1 writes ${'x'.repeat(90)} = 5 ${'y '.repeat(30)}`, 'a line that is cut anyway'],
   ])('of %j keeps its caret in the right place: %s', (line) => {
     const source = `cluster of 3\n${line}\n`;
-    for (let column = 1; column <= line.length; column += 1) {
+    for (let column = 1; column <= line.length; column += sweep(1, 7)) {
       for (const end of [column + 1, column + 9, line.length + 1]) {
         const text = drawn(source, spanAt(2, column, Math.min(end, line.length + 1)));
         for (const width of [12, 20, 40, Infinity]) {

@@ -13,6 +13,7 @@ import {
   traceHeader,
 } from '../../sim/view/index.ts';
 import { problemsOf, type Schema } from './schema.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 function traceOf(text: string): readonly TraceEvent[] {
   const [item] = parseFile('a.raft', text, { read: () => undefined }).tests;
@@ -215,11 +216,16 @@ describe('JSON lines', () => {
   const problems = (object: object): string[] =>
     problemsOf(JSON.parse(JSON.stringify(object)), schema, schema);
 
-  test.each([
-    ...['clients/the-path-of-a-request', 'snapshots/ahead-of-the-snapshot'],
-    ...['reconfiguration/successful', 'transfer/order-late', 'reads/stale-reads-are-labelled'],
-    ...['read-only/fed-by-a-follower', 'clients/cas', 'replication/figure-7'],
-  ])('of %s match the schema', (name) => {
+  test.each(
+    sampleOf(
+      [
+        ...['clients/the-path-of-a-request', 'snapshots/ahead-of-the-snapshot'],
+        ...['reconfiguration/successful', 'transfer/order-late', 'reads/stale-reads-are-labelled'],
+        ...['read-only/fed-by-a-follower', 'clients/cas', 'replication/figure-7'],
+      ],
+      2,
+    ),
+  )('of %s match the schema', (name) => {
     const events = traceOf(readFileSync(`scenarios/${name}.raft`, 'utf8'));
     expect(events.length).toBeGreaterThan(20);
     for (const event of events) {

@@ -6,6 +6,7 @@ import { fork, offersAt, type Target } from '../../apps/web/fork/index.ts';
 import { switchesOf, toggleLine } from '../../apps/web/fork/switches.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
 import { checkForks, eventsOf, forked, scenarioOf } from './forks.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 const START = 'cluster of 3\ncampaign 0\n';
 const CRASH = { statement: 'crash 2' };
@@ -93,16 +94,17 @@ describe('a fork', () => {
   });
 
   it.each([
-    { name: 'blocks', text: BLOCKS, count: 40 },
-    { name: 'a random run', text: 'cluster of 3\nrun random 80 ticks', count: 20 },
+    { name: 'blocks', text: BLOCKS, count: sweep(40, 8) },
+    { name: 'a random run', text: 'cluster of 3\nrun random 80 ticks', count: sweep(20, 3) },
     {
       name: 'a failing test',
       text: `${START}tick 9\ncrash 0 1\neventually one leader within 40`,
-      count: 10,
+      count: sweep(10, 3),
     },
-    ...scenarios
-      .filter(({ text }) => text.includes('# goal:'))
-      .map((each) => ({ ...each, count: 4 })),
+    ...sampleOf(
+      scenarios.filter(({ text }) => text.includes('# goal:')),
+      2,
+    ).map((each) => ({ ...each, count: 4 })),
   ])('keeps the past of $name', ({ text, count }) => {
     expect(checkForks(text, count)).toEqual([]);
   });

@@ -21,6 +21,7 @@ import { Recorder } from '../../apps/web/model/recorder.ts';
 import { statusOf } from '../../apps/web/model/status.ts';
 import { linkKey, type Timeline } from '../../apps/web/model/timeline.ts';
 import { resultOf } from './forks.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 function truthOf(world: World): string {
   const { nodes, network } = world;
@@ -97,14 +98,17 @@ function compared(text: string, limit?: number): Timeline {
 }
 
 describe('nodes, logs and links', () => {
-  it.each(STORIES)('are right in $title', ({ path }) => void compared(readFileSync(path, 'utf8')));
+  it.each(sampleOf(STORIES, 2))(
+    'are right in $title',
+    ({ path }) => void compared(readFileSync(path, 'utf8')),
+  );
 
-  it.each([2, 5, 6])(
+  it.each(sampleOf([2, 5, 6], 1))(
     'are right in random run %i',
     (seed) => void compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`),
   );
 
-  it.each([1, 2, 3, 4, 5, 6])(
+  it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
     'are right with learners and harsh hosts in random run %i',
     (seed) =>
       void compared(

@@ -12,9 +12,13 @@ import answer from '../../tools/zoo/zoo-worker.ts';
 import { runZoo } from '../../tools/zoo/zoo.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { type CapturedHost, hostIn } from '../cli/surroundings.ts';
+import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
 
 /** Bugs that are quick to find and to shrink. */
-const SAMPLE = ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'];
+const SAMPLE = sampleOf(
+  ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'],
+  1,
+);
 
 const QUORUM = 'Math.trunc(voters.length / 2) + 1';
 
@@ -51,7 +55,10 @@ beforeAll(async () => {
   for (const [id, edit] of Object.entries(BROKEN)) plantIn(join(folder, 'bugs', id), id, edit);
   host = hostIn(folder);
   const words = '--bugs bugs --seeds 1 --budget 60 --jobs 1 --json --out zoo.md'.split(' ');
-  status = await runZoo(words, host, { openWorkers, patienceMs: Infinity });
+  status = await runZoo([...words, ...sweep([], ['--no-shrink'])], host, {
+    openWorkers,
+    patienceMs: Infinity,
+  });
   for (const text of host.out.text().trim().split('\n')) {
     const object = JSON.parse(text) as Line & { readonly type: string };
     if (object.type === 'bug') lines.set(object.bug, object);
@@ -80,14 +87,19 @@ function plantIn(place: string, id: string, edit: BugEdit): void {
 }
 
 describe('a sample of the planted bugs', () => {
-  test.each(SAMPLE)('%s is found, and shrunk to at most twice the size of its fixture', (id) => {
+  test.each(SAMPLE)('%s is found', (id) => {
     const line = lines.get(id);
     expect(line).toMatchObject({ found: true });
     expect(line?.runs).toBeGreaterThan(0);
     expect(line?.seconds).toBeGreaterThan(0);
-    expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
-    expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
   });
+
+  if (IS_LONG)
+    test.each(SAMPLE)('%s is shrunk to at most twice the size of its fixture', (id) => {
+      const line = lines.get(id);
+      expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
+      expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
+    });
 
   test('contains every find', () => {
     expect(summary).toMatchObject({
@@ -119,7 +131,9 @@ test('the page has a row for each bug, names its command, and is formatted', asy
   const rows = page.split('\n').filter((line) => line.startsWith('| `'));
   const ids = rows.map((row) => /`([^`]+)`/.exec(row)?.[1]);
   expect(ids).toEqual([...SAMPLE].sort());
-  expect(page).toContain('npm run zoo -- --seeds 1 --seed 1 --budget 60 --bugs bugs --out zoo.md');
+  expect(page.replace(' --no-shrink', '')).toContain(
+    'npm run zoo -- --seeds 1 --seed 1 --budget 60 --bugs bugs --out zoo.md',
+  );
   expect(page).toMatch(/`matches-never`: .* matches never/);
   expect(await check(page, { parser: 'markdown' })).toBe(true);
 });

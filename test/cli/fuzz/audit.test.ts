@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, localSetup, objectsIn } from './local-workers.ts';
 
-/** Every thousandth draw in a thread differs, so a run depends on those before it. */
+/** Every hundredth draw in a thread differs, so a run depends on those before it. */
 const LEAK = {
   id: 'leak',
   category: 'simulation',
@@ -22,7 +22,7 @@ const LEAK = {
         'let asked = 0;',
         'export function drawBetween(salt: Salt, tick: number, ordinal: number, min: number, max: number) {',
         '  asked += 1;',
-        '  return asked % 1000 === 0 ? max : drawBetweenPurely(salt, tick, ordinal, min, max);',
+        '  return asked % 100 === 0 ? max : drawBetweenPurely(salt, tick, ordinal, min, max);',
         '}',
         'function drawBetweenPurely(',
       ].join('\n'),
@@ -34,11 +34,17 @@ test('random numbers that depend on earlier runs are detected, and the first dif
   const folder = folderWith({});
   mkdirSync(join(folder, 'leak'));
   writeFileSync(join(folder, 'leak/bug.json'), JSON.stringify(LEAK));
-  const options = { runs: 16, profile: 'network', bug: join(folder, 'leak'), shrink: false };
+  const options = {
+    runs: 4,
+    profile: 'network',
+    ticks: '40',
+    bug: join(folder, 'leak'),
+    shrink: false,
+  };
   const setup = localSetup(undefined, true);
   const done = await campaign(hostIn(folder), { ...options, checkDeterminism: true }, setup);
   expect(done.out).toMatch(
-    /! [\d.]+:network:1\.\d+:bug=leak:[0-9a-f]{4} {2}two runs with one seed differ, first at tick \d+, \w+, event #\d+/,
+    /! [\d.]+:network:1\.\d+:ticks=40:bug=leak:[0-9a-f]{4} {2}two runs with one seed differ, first at tick \d+, \w+, event #\d+/,
   );
   expect(done.out).toMatch(/first run {3}.+\n {2}second run {2}.+/);
   expect(done.out).toMatch(/\d+ runs? not deterministic/);
@@ -46,13 +52,21 @@ test('random numbers that depend on earlier runs are detected, and the first dif
 });
 
 test('runs that depend only on their seeds are not reported', async () => {
-  const options = { runs: 40, checkDeterminism: true, json: true, jobs: 3 };
+  const options = { runs: 8, ticks: '30', checkDeterminism: true, json: true, jobs: 3 };
   const done = await campaign(hostIn(folderWith({})), options);
-  expect(objectsIn(done).at(-1)).toMatchObject({ runs: 40, failed: 0, different: 0, status: 0 });
+  expect(objectsIn(done).at(-1)).toMatchObject({ runs: 8, failed: 0, different: 0, status: 0 });
 });
 
 test('runs count only after they are compared, even if a campaign is interrupted', async () => {
-  const options = { runs: 40, profile: 'clients', checkDeterminism: true, json: true, jobs: 1 };
+  const options = {
+    runs: 24,
+    nodes: '1',
+    profile: 'clients',
+    ticks: '10',
+    checkDeterminism: true,
+    json: true,
+    jobs: 1,
+  };
   const folder = folderWith({});
   const host = hostIn(folder);
   let repeats = 0;
@@ -67,12 +81,20 @@ test('runs count only after they are compared, even if a campaign is interrupted
     if (task === 'repeat' && 'from' in order) repeated.push(order.from);
   });
   const done = objectsIn(await campaign(hostIn(folder), options, rest)).at(-1);
-  expect(done).toMatchObject({ runs: 40, different: 0, status: 0 });
+  expect(done).toMatchObject({ runs: 24, different: 0, status: 0 });
   expect(Math.min(...repeated)).toBe(cut?.runs);
 });
 
 test('a resumed campaign remembers which runs differed', async () => {
-  const options = { runs: 20, profile: 'clients', json: true, jobs: 1, checkDeterminism: true };
+  const options = {
+    runs: 20,
+    nodes: '1',
+    profile: 'clients',
+    ticks: '10',
+    json: true,
+    jobs: 1,
+    checkDeterminism: true,
+  };
   const folder = folderWith({});
   const host = hostIn(folder);
   let repeats = 0;

@@ -8,6 +8,7 @@ import { ticketOf } from '../../../fuzz/index.ts';
 import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
 import { campaign } from './local-workers.ts';
+import { sampleOf } from '../../setup/sweep.ts';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 const FAILS = 'cluster of 3\ntick 5\nclient 1 writes x = 1\ntick 20\ncheck 0.term is 77\ntick 5\n';
@@ -21,14 +22,26 @@ function ticketFor(profile: 'clients' | 'everything', madeBy = version): string 
 }
 
 describe('a campaign on threads', () => {
-  const words = ['fuzz', '--runs', '120', '--profile', 'network', '--ticks', '60', '--jobs', '2'];
+  const words = [
+    'fuzz',
+    '--runs',
+    '24',
+    '--profile',
+    'network',
+    '--ticks',
+    '10',
+    '--nodes',
+    '2',
+    '--jobs',
+    '2',
+  ];
 
   test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
-    expect(audited.out).toContain('120 of 120 runs held, each made twice with the same hash');
+    expect(audited.out).toContain('24 of 24 runs held, each made twice with the same hash');
     expect(audited.status).toBe(0);
     const plain = await campaign(hostIn(folderWith({})), {
-      ...{ runs: 120, profile: 'network', ticks: '60' },
+      ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
     });
     expect(hashIn(plain)).toBe(hashIn(audited));
   });
@@ -41,17 +54,19 @@ describe('a campaign on threads', () => {
       const name = existsSync(out) && readdirSync(out).find((each) => each.endsWith('.json'));
       return name ? readFileSync(join(out, name), 'utf8') : '';
     };
-    for (const signal of ['SIGKILL', 'SIGINT'] as const) {
+    for (const signal of sampleOf(['SIGKILL', 'SIGINT'] as const, 1)) {
       const before = progress();
       const { child, ended } = start(folder, words);
-      await until(() => !['', before].includes(progress()) && !progress().includes('"runs":0,'));
+      const hasMoved = () =>
+        !['', before].includes(progress()) && !progress().includes('"runs":0,');
+      await until(() => hasMoved() || child.exitCode !== null);
       child.kill(signal);
       const { status } = await ended;
       expect([null, 0, 130]).toContain(status);
     }
     const last = await runProcess(folder, words);
-    expect(last.out).toContain('120 of 120 runs held');
-    const whole = { runs: 120, profile: 'network', ticks: '60' };
+    expect(last.out).toContain('24 of 24 runs held');
+    const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
     expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
   });
 });
@@ -110,7 +125,7 @@ describe('shrink', () => {
   });
 
   test('keeps the smallest result so far when it is interrupted', async () => {
-    const storm = 'seed 1\ncluster of 5\nrun random 300 ticks with network\ncheck 0.term is 77\n';
+    const storm = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
     const folder = folderWith({ 'storm.raft': storm });
     const host = hostIn(folder);
     let looks = 0;

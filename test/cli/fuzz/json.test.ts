@@ -28,7 +28,7 @@ test('every field of every object is documented, and properties are given by id'
   const fields = documented();
   const folder = folderWith({ 'found/old.raft': 'cluster of 1\ntick 1\n' });
   const bug = resolve('fixtures/bugs/quorum-too-small');
-  const options = { runs: 24, shrinkRuns: 40, coverage: true, json: true, bug };
+  const options = { runs: 12, ticks: '60', shrinkRuns: 2, coverage: true, json: true, bug };
   const objects = objectsIn(await campaign(hostIn(folder), options));
   const types = ['campaign', 'saved', 'run', 'bug', 'test', 'coverage', 'summary'];
   expect(new Set(objects.map(({ type }) => type))).toEqual(new Set(types));
@@ -43,9 +43,9 @@ test('every field of every object is documented, and properties are given by id'
 test('Markdown tells what the first bug did, in at most 15 lines before the folded list', async () => {
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const host = hostIn(folderWith({}));
-  await campaign(host, { runs: 24, shrinkRuns: 40, reporter: 'markdown', bug });
+  await campaign(host, { runs: 4, ticks: '60', shrinkRuns: 2, reporter: 'markdown', bug });
   const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
-  expect(lines[0]).toMatch(/^### ✗ \d+ bugs? found in 24 random runs$/);
+  expect(lines[0]).toMatch(/^### ✗ \d+ bugs? found in 4 random runs$/);
   expect(lines.join('\n')).toContain('- see it again: `whitewater run found/');
 });

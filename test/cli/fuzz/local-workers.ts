@@ -1,6 +1,7 @@
 // A campaign without threads: tasks run here one turn later, and sometimes out of order. This way,
 // a bug is compiled only once. Everything else is as in a real campaign.
 
+import { onTestFinished, vi } from 'vitest';
 import { fuzzCommand } from '../../../apps/cli/fuzz/fuzz.ts';
 import {
   type AnswerOf,
@@ -9,6 +10,7 @@ import {
   type OrderOf,
   type Setup,
   type TaskName,
+  THREADS,
   type Workers,
 } from '../../../apps/cli/fuzz/workers.ts';
 import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
@@ -43,6 +45,17 @@ export function localSetup(before: Before = () => undefined, isFresh = false): S
       return workers;
     },
   };
+}
+
+/** For the rest of this test, command lines use such workers. A new thread would compile the simulator again. */
+export function withoutThreads(): void {
+  const spy = vi.spyOn(THREADS, 'openWorkers').mockImplementation((_jobs, tested, signal) => {
+    const modules = loadModules(tested);
+    const workers = new LocalWorkers(modules, () => undefined);
+    signal.addEventListener('abort', () => workers.stop());
+    return Object.assign(workers, { close: async () => void (await modules).raft?.end() });
+  });
+  onTestFinished(() => spy.mockRestore());
 }
 
 class LocalWorkers implements Workers {

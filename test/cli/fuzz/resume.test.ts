@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
+import { sweep } from '../../setup/sweep.ts';
 
 /** The number of calls that may change files before the process is killed or the disk is full. */
 const trouble = { after: Infinity, calls: 0, code: 'EKILLED' };
@@ -87,7 +88,7 @@ describe.each(['EKILLED', 'ENOSPC'])('a campaign that fails with %s', (code) => 
     const result = await undisturbed();
     let after = 0;
     // Each file takes three calls, so every kind of call fails once.
-    for (; ; after += 4) {
+    for (; ; after += sweep(4, 10)) {
       const folder = newFolder();
       Object.assign(trouble, { after, calls: 0, code });
       const cut = await campaign(hostIn(folder), OPTIONS).catch(() => null);
@@ -96,7 +97,7 @@ describe.each(['EKILLED', 'ENOSPC'])('a campaign that fails with %s', (code) => 
       const done = await campaign(hostIn(folder), OPTIONS);
       expect(resultOf(done, folder), `after ${after} calls`).toEqual(result);
     }
-    expect(after).toBeGreaterThan(20);
+    expect(after).toBeGreaterThanOrEqual(sweep(21, 20));
   });
 });
 

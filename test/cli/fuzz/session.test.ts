@@ -13,7 +13,7 @@ import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
-const FINDS = { runs: 24, shrinkRuns: 60, bug: BUG };
+const FINDS = { runs: 12, ticks: '60', shrinkRuns: 8, cause: false, bug: BUG };
 
 /** The files of a campaign with their contents. */
 function filesIn(folder: string): Record<string, string> {
@@ -42,7 +42,7 @@ describe('a campaign that finds bugs', () => {
     expect([one.status, four.status]).toEqual([1, 1]);
     expect(findings(one).length).toBeGreaterThan(3);
     expect(findings(four)).toEqual(findings(one));
-    expect(summaryOf(four)).toMatchObject({ runs: 24, hash: summaryOf(one).hash });
+    expect(summaryOf(four)).toMatchObject({ runs: 12, hash: summaryOf(one).hash });
     expect(filesIn(join(folders[1], 'found'))).toEqual(filesIn(join(folders[0], 'found')));
   });
 
@@ -51,19 +51,19 @@ describe('a campaign that finds bugs', () => {
     const typed = relative(folder, BUG);
     const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
     expect(first.err).toBe('planting quorum-too-small …\n');
-    expect(first.out).toMatch(/^24 random runs with the bug quorum-too-small: profile everything/);
+    expect(first.out).toMatch(/^12 random runs with the bug quorum-too-small: profile everything/);
     expect(first.out).toContain(` --bug ${typed}`);
     expect(first.out).not.toContain(` --bug ${BUG}`);
     expect(first.out).toMatch(
-      /✗ [\d.]+:everything:1\.\d+:bug=quorum-too-small:[0-9a-f]{4} {2}elected-by-quorum: .*leads term/,
+      /✗ [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} {2}elected-by-quorum: .*leads term/,
     );
-    expect(first.out).toMatch(/observed {2}votes of /);
+    expect(first.out).toMatch(/observed {2}it has those of /);
     expect(first.out).toMatch(/whitewater run found\/elected-by-quorum-\S+\.raft --seed \S+ --bug/);
     expect(first.out).toMatch(
-      /whitewater replay [\d.]+:everything:1\.\d+:bug=quorum-too-small:[0-9a-f]{4} --bug/,
+      /whitewater replay [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} --bug/,
     );
     expect(first.out).toMatch(
-      /of 24 runs with the bug quorum-too-small held, \d+ failed by \d bugs? /,
+      /of 12 runs with the bug quorum-too-small held, \d+ failed by \d bugs? /,
     );
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
@@ -101,7 +101,7 @@ describe('a campaign that finds bugs', () => {
     });
     const { runs, failed } = summaryOf(one);
     expect(failed).toBe(1);
-    expect(runs).toBeLessThan(24);
+    expect(runs).toBeLessThan(12);
     expect(summaryOf(four)).toMatchObject({ runs, failed, hash: summaryOf(one).hash });
     expect(findings(four)).toEqual(findings(one));
   });
@@ -112,7 +112,7 @@ describe('a campaign that finds bugs', () => {
         return undefined;
       return { kind: 'lost', error: new Error('out of memory') };
     });
-    const options = { runs: 12, jobs: 1, json: true, profile: 'clients' };
+    const options = { runs: 12, jobs: 1, json: true, profile: 'clients', nodes: '1', ticks: '10' };
     // The first answer shows that threads work.
     const done = await campaign(hostIn(folderWith({})), options, setup);
     const failed = objectsIn(done).filter(({ type }) => type === 'run');
@@ -213,10 +213,23 @@ test('a campaign ends after a given time as well as after a number of runs, and 
   const host = hostIn(folderWith({}));
   let now = 0;
   const clock = { ...host, now: () => (now += 200) };
-  const timed = await campaign(clock, { seconds: 1, profile: 'clients', json: true });
+  const timed = await campaign(clock, {
+    seconds: 1,
+    profile: 'clients',
+    nodes: '1',
+    ticks: '10',
+    json: true,
+  });
   expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
   expect(summaryOf(timed).runs).toBeGreaterThan(0);
-  const options = { runs: 3, minutes: 1000000, profile: 'clients', json: true };
+  const options = {
+    runs: 3,
+    minutes: 1000000,
+    profile: 'clients',
+    nodes: '1',
+    ticks: '10',
+    json: true,
+  };
   const long = await campaign(hostIn(folderWith({})), options);
   expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
 });

@@ -8,6 +8,7 @@ import type { KnownFile } from '../../../apps/system/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { IS_LONG, sweep } from '../../setup/sweep.ts';
 
 const EARLY_READ = resolve('fixtures/bugs/readindex-before-noop-commit');
 const LOCAL_READ = resolve('fixtures/bugs/leader-local-read-no-quorum');
@@ -30,45 +31,84 @@ async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
   return { ...done, summary: lines.at(-1)!, bugs: lines.filter(({ type }) => type === 'bug') };
 }
 
-test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
+function staleReads(): string {
   const edits = [EARLY_READ, LOCAL_READ].flatMap(
     (bug) => json<{ edits: object[] }>(bug, 'bug.json').edits,
   );
-  const folder = folderWith({
+  return folderWith({
     'both/bug.json': JSON.stringify({ ...json<object>(EARLY_READ, 'bug.json'), id: 'both', edits }),
     'early.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')),
+    'local.raft': cleanTwin(scenarioOf('leader-local-read-no-quorum')),
     'alone.raft':
       'cluster of 1\nelect 0\nclient 1 writes x = 1\ntick 5\ncrash 0\ndisk 0 slow 3\nrestart 0\n' +
       'campaign 0\ntick until 0.state is leader\nclient 2 reads x from 0\ntick 20\n',
     'both/scenario.raft': 'cluster of 1\n',
   });
-  const first = await fuzz(folder, {
-    bug: EARLY_READ,
-    runs: 150,
-    updateKnown: true,
-    shrink: true,
-    shrinkRuns: 30,
+}
+
+test('a known stale read does not excuse one of another cause', async () => {
+  const folder = staleReads();
+  const run = (file: string, bug: string, ...more: string[]) =>
+    whitewater(folder, [
+      'run',
+      file,
+      '--bug',
+      bug,
+      '--known',
+      'known.json',
+      '--json',
+      '--no-cause',
+      ...more,
+    ]);
+  await run('early.raft', EARLY_READ, '--update-known');
+  const [earlyHarm] = json<KnownFile>(folder, 'known.json').findings;
+  expect(earlyHarm.cases[0].rule).toBe('stale-read');
+  // The other bug breaks a rule first. If that is known, its harm shows.
+  await run('local.raft', LOCAL_READ, '--update-known');
+  const list = json<KnownFile>(folder, 'known.json');
+  const findings = [list.findings[0], earlyHarm];
+  writeFileSync(join(folder, 'known.json'), JSON.stringify({ ...list, findings }));
+  const { out, status } = await run('local.raft', LOCAL_READ);
+  expect(status).toBe(1);
+  expect(JSON.parse(out.split('\n')[0])).toMatchObject({
+    accepted: false,
+    failure: { finding: { rule: 'stale-read', facts: ['no-peer-asked', 'replaced-leader'] } },
   });
-  expect(first.status).toBe(0);
-  expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
-
-  // Once the rule is known, its harm shows. At a sole voter, that is a case of its own.
-  const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
-  for (const path of ['early.raft', 'early.raft', 'alone.raft', 'found'])
-    expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
-
-  const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
-  expect(same.bugs).toEqual([]);
-  expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
-  expect(same.summary.accepted).toBeGreaterThan(0);
-
-  const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
-  expect(other.status).toBe(1);
-  // The first defect is still there and still known.
-  expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
-  for (const { signature } of other.bugs)
-    expect(signature).toMatch(/^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/);
 });
+
+// Hundreds of runs are needed to meet both bugs.
+if (IS_LONG)
+  test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
+    const folder = staleReads();
+    const first = await fuzz(folder, {
+      bug: EARLY_READ,
+      runs: 150,
+      updateKnown: true,
+      shrink: true,
+      shrinkRuns: 30,
+    });
+    expect(first.status).toBe(0);
+    expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
+
+    // Once the rule is known, its harm shows. At a sole voter, that is a case of its own.
+    const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
+    for (const path of ['early.raft', 'early.raft', 'alone.raft', 'found'])
+      expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
+
+    const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
+    expect(same.bugs).toEqual([]);
+    expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
+    expect(same.summary.accepted).toBeGreaterThan(0);
+
+    const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
+    expect(other.status).toBe(1);
+    // The first defect is still there and still known.
+    expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
+    for (const { signature } of other.bugs)
+      expect(signature).toMatch(
+        /^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/,
+      );
+  });
 
 const LOSES_A_WRITE = `cluster of 3
 campaign 0
@@ -94,7 +134,7 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
   expect(list.findings.pop()?.cases[0].property).toBe('state-machine-safety');
   writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 
-  await type('shrink', 'a.raft', '--runs', '40', '--out', 'small.raft');
+  await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
   const { out, status } = await type('run', 'small.raft', '--no-cause');
   expect(status).toBe(1);
   expect(out).toMatch(
@@ -104,8 +144,13 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
 
 test('the ticket of a run that went on past a known rule replays with the list', async () => {
   const folder = folderWith({});
-  await fuzz(folder, { bug: EARLY_ACK, runs: 10, updateKnown: true });
-  const { bugs } = await fuzz(folder, { bug: EARLY_ACK, runs: 10, out: 'later' });
+  await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
+  const { bugs } = await fuzz(folder, {
+    bug: EARLY_ACK,
+    runs: sweep(10, 4),
+    ticks: '60',
+    out: 'later',
+  });
   const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
   expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
   const words = [
@@ -125,21 +170,22 @@ test('the ticket of a run that went on past a known rule replays with the list',
   });
 });
 
-test('a run that went on past a known rule did not hold', async () => {
-  const folder = folderWith({});
-  const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
-  // Each round lists the next rule that the bug breaks.
-  for (const out of ['first', 'second', 'third'])
-    await fuzz(folder, { ...options, updateKnown: true, out });
-  const { summary } = await fuzz(folder, { ...options, out: 'json' });
-  const { continued, failed, accepted } = summary as Record<string, number>;
-  expect(continued).toBeGreaterThan(0);
-  const words = `, ${continued} went on past known findings`;
-  for (const reporter of ['text', 'markdown'] as const) {
-    const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
-    const { out } = await campaign(hostIn(folder), typed, SETUP);
-    expect(out).toContain(words);
-    if (reporter === 'text')
-      expect(out).toContain(`\n${10 - failed - accepted - continued} of 10 runs`);
-  }
-});
+if (IS_LONG)
+  test('a run that went on past a known rule did not hold', async () => {
+    const folder = folderWith({});
+    const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
+    // Each round lists the next rule that the bug breaks.
+    for (const out of ['first', 'second', 'third'])
+      await fuzz(folder, { ...options, updateKnown: true, out });
+    const { summary } = await fuzz(folder, { ...options, out: 'json' });
+    const { continued, failed, accepted } = summary as Record<string, number>;
+    expect(continued).toBeGreaterThan(0);
+    const words = `, ${continued} went on past known findings`;
+    for (const reporter of ['text', 'markdown'] as const) {
+      const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
+      const { out } = await campaign(hostIn(folder), typed, SETUP);
+      expect(out).toContain(words);
+      if (reporter === 'text')
+        expect(out).toContain(`\n${10 - failed - accepted - continued} of 10 runs`);
+    }
+  });

@@ -17,6 +17,7 @@ import { createRandomPort } from '../../../fuzz/index.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { PLAIN, stepLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
+import { runProcess } from '../built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
 import { IS_WINDOWS } from '../../platform.ts';
 
@@ -539,7 +540,9 @@ describe('words that people try', () => {
   test('`view` writes the page of the last test, unless the scenario defines it', async () => {
     const typed = ['use "a.raft"', 'cluster of 1', 'test "last"', 'cluster of 3', 'nap', 'view'];
     const files = { 'a.raft': 'define nap\n  tick 5\nend\n' };
-    const { out, folder } = await piped(typed.join('\n'), undefined, files);
+    const folder = folderWith(files);
+    // From the sources, this would build the page.
+    const { out } = await runProcess(folder, ['repl'], {}, typed.join('\n'));
     const [, page] = /^wrote (.*): last \(passed/.exec(out) ?? [out];
     expect(readFileSync(join(folder, page), 'utf8')).toContain('<html');
     const own = await piped('define view\nshow links\nend\ncluster of 1\nview\n');

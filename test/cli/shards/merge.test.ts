@@ -8,11 +8,12 @@ import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
+import { IS_LONG, sampleOf, sweep } from '../../setup/sweep.ts';
 
 const bug = resolve('fixtures/bugs/quorum-too-small');
-const FINDS = { runs: 14, ticks: '60', shrinkRuns: 8, bug, cause: false };
+const FINDS = { runs: sweep(14, 7), ticks: '60', shrinkRuns: sweep(8, 1), bug, cause: false };
 const SAME = { bug, cause: false };
-const CLEAN = { runs: 7, ticks: '30' };
+const CLEAN = { runs: 7, ticks: '10', nodes: '1' };
 
 const withoutTests = (lines: Record<string, unknown>[]) =>
   lines.filter(({ type }) => type !== 'test');
@@ -33,7 +34,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
   const options = { ...FINDS, coverage: true };
   const parts = folderWith({});
   const names = (await shards(parts, 3, options)).reverse();
-  for (const reporter of ['json', 'markdown', 'text'] as const) {
+  for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1)) {
     const [one, out] = [folderWith({}), reporter];
     const alone = await campaign(hostIn(one), { ...options, reporter, out });
     const tasks = new Set<string>();
@@ -50,7 +51,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
 
 test('without the implementation, a merge lacks only the steps of each bug', async () => {
   const [one, parts] = [folderWith({}), folderWith({})];
-  const options = { ...FINDS, coverage: true, json: true };
+  const options = { ...FINDS, runs: sweep(14, 3), coverage: true, json: true };
   const alone = await campaign(hostIn(one), options);
   const names = await shards(parts, 3, options);
   const merged = await merge(parts, names, { json: true });
@@ -74,38 +75,40 @@ test('with --bail, a merge ends at the first failed run, and needs no later shar
   const options = { ...FINDS, bail: true, json: true };
   const alone = await campaign(hostIn(folderWith({})), options);
   const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
-  expect([failed, runs < 13]).toEqual([1, true]);
+  expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
   const parts = folderWith({});
   const names = await shards(parts, 7, options);
   for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
     expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
 });
 
-test('known findings are counted over all shards, and the list must be the same', async () => {
-  const setup = { ...localSetup(undefined, true), loadModules };
-  const [one, parts] = [folderWith({}), folderWith({})];
-  const known = { ...SAME, known: 'known.json', json: true };
-  const options = { ...FINDS, ...known, shrink: false };
-  await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
-  cpSync(one, parts, { recursive: true });
-  const alone = await campaign(hostIn(one), options, setup);
-  expect(resultOf(alone).at(-1)).toMatchObject({
-    knownFindings: {
-      seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
-    },
+if (IS_LONG)
+  test('known findings are counted over all shards, and the list must be the same', async () => {
+    const setup = { ...localSetup(undefined, true), loadModules };
+    const [one, parts] = [folderWith({}), folderWith({})];
+    const known = { ...SAME, known: 'known.json', json: true };
+    const options = { ...FINDS, ...known, shrink: false };
+    await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
+    cpSync(one, parts, { recursive: true });
+    const alone = await campaign(hostIn(one), options, setup);
+    expect(resultOf(alone).at(-1)).toMatchObject({
+      knownFindings: {
+        seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
+      },
+    });
+    const names = await shards(parts, 2, options, setup);
+    expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
+    expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
+      withoutTests(resultOf(alone)),
+    );
+    expect((await merge(parts, names, SAME)).err).toContain('the shards had other known findings');
   });
-  const names = await shards(parts, 2, options, setup);
-  expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
-  expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
-    withoutTests(resultOf(alone)),
-  );
-  expect((await merge(parts, names, SAME)).err).toContain('the shards had other known findings');
-});
 
 test('shards and their merge can share a folder', async () => {
-  const alone = await campaign(hostIn(folderWith({})), { ...FINDS, json: true });
+  const few = { ...FINDS, runs: sweep(14, 2) };
+  const alone = await campaign(hostIn(folderWith({})), { ...few, json: true });
   const parts = folderWith({});
-  await shards(parts, 2, { ...FINDS, out: 'found' });
+  await shards(parts, 2, { ...few, out: 'found' });
   const merged = await merge(parts, ['found'], { ...SAME, json: true });
   expect(resultOf(merged)).toEqual(resultOf(alone));
 });

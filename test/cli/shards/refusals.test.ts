@@ -96,7 +96,7 @@ test('a shard that is cut off or changed is refused, but not one that is only fo
 });
 
 test('a shard with a right checksum must still make sense, and cannot name a file or a program', async () => {
-  const { folder, file, mergeWith } = await oneShard({ bug, runs: 14, ticks: '60', shrink: false });
+  const { folder, file, mergeWith } = await oneShard({ bug, runs: 2, ticks: '60', shrink: false });
   const changed = (from: RegExp, to: string): string =>
     shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)) as ShardFile);
   const cases = [
@@ -104,7 +104,7 @@ test('a shard with a right checksum must still make sense, and cannot name a fil
     [changed(/"seed":"1"/, '"seed":"../1"'), 'whole.campaign.seed: expected string to'],
     [changed(/"ticket":"[^"]*"/g, '"ticket":"a:/../x"'), 'a ticket of another campaign'],
     [changed(/"bail":/, '"adapter":"./x","bail":'), 'whole.adapter: unexpected property'],
-    [changed(/"runs":14,"shards"/, '"runs":15,"shards"'), 'it has 14 runs instead of 15'],
+    [changed(/"runs":2,"shards"/, '"runs":3,"shards"'), 'it has 2 runs instead of 3'],
     [changed(/"version":"[\d.]+"/g, '"version":"9.0.0"'), 'made by Whitewater 9.0.0'],
   ];
   for (const [text, sentence] of cases) expect((await mergeWith(text)).err).toContain(sentence);

@@ -1,6 +1,6 @@
 // A thread for the tests of the worker pool, which runs the order it receives.
 
-import { serve } from '../../../apps/system/workers/index.ts';
+import { serve } from '../../../apps/system/workers/heartbeat.ts';
 
 export type Order = 'double' | 'throw' | 'exit' | 'hang' | 'grow' | Wait;
 
@@ -14,7 +14,7 @@ export default serve((order: Order, pulse) => {
   if (typeof order === 'object') {
     while (!pulse.isStopped) {
       pulse.beat();
-      Atomics.add(order.beats, 0, 1);
+      Atomics.wait(order.beats, 0, Atomics.add(order.beats, 0, 1) + 1, 1);
     }
     return 'stopped';
   }

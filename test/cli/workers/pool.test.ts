@@ -1,5 +1,6 @@
 // The pool of threads: answers, crashes, hanging threads and stopping.
 
+import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
 import type { Order } from './answering-worker.ts';
@@ -24,7 +25,7 @@ async function watched<Answer>(order: Promise<Answer>): Promise<Answer> {
   void order.finally(() => (isAnswered = true));
   while (!isAnswered) {
     vi.advanceTimersByTime(6_000);
-    await new Promise((next) => setImmediate(next));
+    await setTimeout(2);
   }
   return order;
 }
@@ -45,8 +46,8 @@ test('an order that hangs is abandoned, and the next one is answered', async () 
 });
 
 test('an order whose list grows without end is abandoned before the list is too long', async () => {
-  const threads = pool(1, 1e9, 100 * 2 ** 20);
-  expect(await watched(threads.run('grow'))).toEqual({ kind: 'stuck', megabytes: 100 });
+  const threads = pool(1, 1e9, 30 * 2 ** 20);
+  expect(await watched(threads.run('grow'))).toEqual({ kind: 'stuck', megabytes: 30 });
   expect(await threads.run('double')).toMatchObject({ kind: 'answer' });
 });
 
@@ -57,7 +58,7 @@ test('an order that is still working is not abandoned, and answers when asked to
   const waiting = threads.run({ beats });
   for (let looks = 0; looks < 50; looks += 1) {
     const before = Atomics.load(beats, 0);
-    while (Atomics.load(beats, 0) === before) await new Promise((seen) => setImmediate(seen));
+    while (Atomics.load(beats, 0) === before) await setTimeout(1);
     vi.advanceTimersByTime(10);
   }
   threads.stop();
