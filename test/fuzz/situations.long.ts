@@ -1,5 +1,5 @@
-// Random runs of other implementations reach every situation that they support. Those in
-// adapters/bin are tested once `npm run adapters` has built them.
+// Random runs reach every situation that the implementation supports. Adapters in adapters/bin are
+// tested once `npm run adapters` has built them.
 
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -16,4 +16,8 @@ test.for([
   const adapter = startAdapter(command);
   onTestFinished(() => void adapter.end());
   expect(unreachedBy(adapter)).toEqual([]);
+});
+
+test('the built-in Raft', () => {
+  expect(unreachedBy()).toEqual([]);
 });
