@@ -22,6 +22,7 @@ function filesFor(mode: string): string[] {
 }
 
 export default defineConfig(({ mode }) => {
+  const cores = availableParallelism();
   // Only a hang takes this long, even on a slow and busy machine. Tests themselves count ticks and steps.
   const timeout = (mode === 'long' ? 20 : 5) * 60_000;
   return {
@@ -35,8 +36,9 @@ export default defineConfig(({ mode }) => {
       pool: 'threads',
       // Loading the modules anew for each file would take a third of the time.
       isolate: false,
-      // All cores: the default leaves one idle, which on two cores is half of them.
-      maxWorkers: availableParallelism(),
+      // V8 compiles the simulator for each worker anew, which only sweeps repay. The other cores are for
+      // that compiler, and for the processes that tests start.
+      maxWorkers: mode === 'test' ? Math.max(1, cores >> 1) : cores,
       allowOnly: false,
       testTimeout: timeout,
       hookTimeout: timeout,

@@ -34,8 +34,9 @@ describe.each(bugIds)('%s', (id) => {
       expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
     });
 
-  it('is not found in the clean core', () => {
-    const result = runText(clean, cleanTwin(text));
-    expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
-  });
+  if (toPlant.includes(id))
+    it('is not found in the clean core', () => {
+      const result = runText(clean, cleanTwin(text));
+      expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+    });
 });

@@ -10,6 +10,7 @@ import { crashWordsIn } from '../../apps/system/adapter/standard-error.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
+import { IS_LONG } from '../setup/sweep.ts';
 
 const LOG = 'a line of the log\n'.repeat(200_000);
 const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
@@ -124,15 +125,16 @@ test('run gives up on an adapter that loops', async () => {
   expect(err).toContain('did not answer in 3 runs in a row');
 });
 
-test('so does a campaign', async () => {
-  const { folder, adapter } = project('', 'loop');
-  const setup = { ...localSetup(undefined, true), loadModules };
-  const { out, err, status } = await campaign(
-    hostIn(folder),
-    { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
-    setup,
-  );
-  expect(status).toBe(1);
-  expect(out).toContain('0 of 3 runs');
-  expect(err).toContain('did not answer in 3 runs in a row');
-});
+if (IS_LONG)
+  test('so does a campaign', async () => {
+    const { folder, adapter } = project('', 'loop');
+    const setup = { ...localSetup(undefined, true), loadModules };
+    const { out, err, status } = await campaign(
+      hostIn(folder),
+      { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
+      setup,
+    );
+    expect(status).toBe(1);
+    expect(out).toContain('0 of 3 runs');
+    expect(err).toContain('did not answer in 3 runs in a row');
+  });

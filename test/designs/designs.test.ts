@@ -6,7 +6,7 @@ import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts
 import { runText } from './run-text.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
-test.each(sampleOf(DESIGNS, 2))('%s passes check-adapter and a random run', (design) => {
+test.each(sampleOf(DESIGNS, 1))('%s passes check-adapter and a random run', (design) => {
   const create = () => createDesign(design);
   expect(failedConformanceChecks(create)).toEqual([]);
   const { verdict, failure } = randomRun(create, `${design}-0`, { ticks: 150 }).result;

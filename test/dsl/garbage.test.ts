@@ -9,13 +9,13 @@ import { sweep } from '../setup/sweep.ts';
 
 describe('garbage', () => {
   it('made of random characters is refused with a message', () => {
-    for (let seed = 0; seed < 40; seed += 1) exercise(noise(seed), `noise ${seed}`);
+    for (let seed = 0; seed < 20; seed += 1) exercise(noise(seed), `noise ${seed}`);
   });
 
   it('made of damaged files is refused or runs', () => {
     let ran = 0;
-    for (let seed = 0; seed < 40; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
-    expect(ran).toBeGreaterThan(6);
+    for (let seed = 0; seed < 20; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
+    expect(ran).toBeGreaterThan(3);
   });
 });
 

@@ -24,27 +24,38 @@ function marked(lines: string): [statement: string, lines: string] {
 const lineIn = (hint = ''): string => /write `(.*?)`/.exec(hint)?.[1] ?? '';
 
 describe('a refused operation', () => {
-  it.each([
-    ['change-in-progress', 'add 4; «add 5»; tick 20'],
-    ['change-in-progress', 'add 4; «add 5»'],
-    ['change-in-progress', 'wipe 2; add 4; «add 2»; tick 50'],
-    ['no-change', 'cluster of 3; «add 1»; tick 50'],
-    ['no-change', 'when 0.commitIndex is 2: «promote 1»; client a; tick 20'],
-    ['no-change', 'after 3 ticks: «add 1»; tick 20'],
-    ['no-change', '«allow error timed-out: add 1»'],
-    ['no-change', '«expect error not-leader: add 1»'],
-    ['not-a-voter', '«transfer leadership to 3»; settle'],
-    ['not-leader', '«client 1 sends a to 1 without redirects»; tick 5'],
-    ['cas-mismatch', 'client 1 writes x = 1; «client 1 cas x from 2 to 3»; tick 20'],
-    ['cas-mismatch', 'expect error cas-mismatch: client 1 cas x from 2 to 3; «client 1 retries»'],
-    ['superseded', 'isolate 0; «client 1 sends a to 0 without redirects»; tick 60; heal; tick 20'],
-    ['not-a-voter', '«campaign 3»'],
-    ['leads-already', '«campaign 0»'],
-    ['not-leader', '«step down 1»'],
-    ['no-change', 'snapshot 0; «snapshot 0»'],
-    ['refused', '«compact 0 to 9»'],
-    ['refused', '«attach 1 to 0»'],
-  ])('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
+  it.each(
+    sampleOf(
+      [
+        ['change-in-progress', 'add 4; «add 5»; tick 20'],
+        ['change-in-progress', 'add 4; «add 5»'],
+        ['change-in-progress', 'wipe 2; add 4; «add 2»; tick 50'],
+        ['no-change', 'cluster of 3; «add 1»; tick 50'],
+        ['no-change', 'when 0.commitIndex is 2: «promote 1»; client a; tick 20'],
+        ['no-change', 'after 3 ticks: «add 1»; tick 20'],
+        ['no-change', '«allow error timed-out: add 1»'],
+        ['no-change', '«expect error not-leader: add 1»'],
+        ['not-a-voter', '«transfer leadership to 3»; settle'],
+        ['not-leader', '«client 1 sends a to 1 without redirects»; tick 5'],
+        ['cas-mismatch', 'client 1 writes x = 1; «client 1 cas x from 2 to 3»; tick 20'],
+        [
+          'cas-mismatch',
+          'expect error cas-mismatch: client 1 cas x from 2 to 3; «client 1 retries»',
+        ],
+        [
+          'superseded',
+          'isolate 0; «client 1 sends a to 0 without redirects»; tick 60; heal; tick 20',
+        ],
+        ['not-a-voter', '«campaign 3»'],
+        ['leads-already', '«campaign 0»'],
+        ['not-leader', '«step down 1»'],
+        ['no-change', 'snapshot 0; «snapshot 0»'],
+        ['refused', '«compact 0 to 9»'],
+        ['refused', '«attach 1 to 0»'],
+      ],
+      5,
+    ),
+  )('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
     const [statement, lines] = marked(text);
     const { failure } = run(lines);
     expect(failure).toMatchObject({ statement, refusal });
@@ -65,37 +76,42 @@ it.each([
 });
 
 describe('a doubt', () => {
-  it.each([
-    ['unknown-outcome', '«add 4 through 0»; tick 1; crash 0; tick 50'],
-    ['unknown-outcome', 'crash 1 2; «client a»; tick 600'],
-    ['unknown-outcome', '«client a»; no convergence'],
-    ['unknown-outcome', 'crash 1; «transfer leadership to 1»; tick 50'],
-    ['no-effect', '«heal»'],
-    ['no-effect', '«calm»'],
-    ['no-effect', '«release»'],
-    ['no-effect', '«settle»'],
-    ['no-effect', '«tick 0»'],
-    ['no-effect', '«lose 0%»'],
-    ['no-effect', '«disk 1 works»'],
-    ['no-effect', '«set all.preVote to on»'],
-    ['no-effect', 'isolate 1; «cut 0 -> 1»; tick 5'],
-    ['no-effect', 'isolate 1 for 5; tick 10; «heal»'],
-    ['no-effect', 'compact 0 to 1; «compact 0 to 1»'],
-    ['no-effect', '«drop all vote-request»; tick 20'],
-    ['no-effect', '«hold vote-request for 5»; tick 20'],
-    ['no-effect', '«crash 1 before next sync»; tick 20'],
-    ['no-effect', '«when 1.state is leader: crash 1»; tick 20'],
-    ['no-effect', '«whenever 1.state is leader: crash 1»; tick 20'],
-    ['no-effect', 'repeat 3 times; «heal»; tick; end'],
-    ['already-true', '«eventually one leader»'],
-    ['cannot-fail', '«check all.term >= 0»'],
-    ['cannot-fail', '«check 0.term is 0.term»'],
-    ['cannot-fail', '«check at most 4 leaders»'],
-    ['cannot-fail', '«check 1.state is leader or 1.state is not leader»'],
-    ['cannot-fail', 'client foo; «never 1 has fooo»; tick 9'],
-    ['cannot-fail', 'client a; tick until 1 has a; «check 1 has a»'],
-    ['cannot-fail', 'tick 9; «always one leader»'],
-  ])('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
+  it.each(
+    sampleOf(
+      [
+        ['unknown-outcome', '«add 4 through 0»; tick 1; crash 0; tick 50'],
+        ['unknown-outcome', 'crash 1 2; «client a»; tick 600'],
+        ['unknown-outcome', '«client a»; no convergence'],
+        ['unknown-outcome', 'crash 1; «transfer leadership to 1»; tick 50'],
+        ['no-effect', '«heal»'],
+        ['no-effect', '«calm»'],
+        ['no-effect', '«release»'],
+        ['no-effect', '«settle»'],
+        ['no-effect', '«tick 0»'],
+        ['no-effect', '«lose 0%»'],
+        ['no-effect', '«disk 1 works»'],
+        ['no-effect', '«set all.preVote to on»'],
+        ['no-effect', 'isolate 1; «cut 0 -> 1»; tick 5'],
+        ['no-effect', 'isolate 1 for 5; tick 10; «heal»'],
+        ['no-effect', 'compact 0 to 1; «compact 0 to 1»'],
+        ['no-effect', '«drop all vote-request»; tick 20'],
+        ['no-effect', '«hold vote-request for 5»; tick 20'],
+        ['no-effect', '«crash 1 before next sync»; tick 20'],
+        ['no-effect', '«when 1.state is leader: crash 1»; tick 20'],
+        ['no-effect', '«whenever 1.state is leader: crash 1»; tick 20'],
+        ['no-effect', 'repeat 3 times; «heal»; tick; end'],
+        ['already-true', '«eventually one leader»'],
+        ['cannot-fail', '«check all.term >= 0»'],
+        ['cannot-fail', '«check 0.term is 0.term»'],
+        ['cannot-fail', '«check at most 4 leaders»'],
+        ['cannot-fail', '«check 1.state is leader or 1.state is not leader»'],
+        ['cannot-fail', 'client foo; «never 1 has fooo»; tick 9'],
+        ['cannot-fail', 'client a; tick until 1 has a; «check 1 has a»'],
+        ['cannot-fail', 'tick 9; «always one leader»'],
+      ],
+      5,
+    ),
+  )('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
     const [statement, lines] = marked(text);
     const result = run(lines);
     expect(result).toMatchObject({ verdict: 'passed', doubts: [{ kind, statement }] });

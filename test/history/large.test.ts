@@ -23,7 +23,7 @@ function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOpera
   return [...read.operations];
 }
 
-const SEEDS = Array.from({ length: sweep(40, 4) }, (_, seed) => String(seed));
+const SEEDS = Array.from({ length: sweep(40, 2) }, (_, seed) => String(seed));
 
 describe('an atomic register is linearizable', () => {
   test.each([
@@ -46,7 +46,7 @@ describe('an atomic register is linearizable', () => {
 
   test('with very many operations, in steps that grow with their number', () => {
     const all = historyOf('large', {
-      operations: sweep(100_000, 5_000),
+      operations: sweep(100_000, 2_000),
       values: 'unique',
       unknownPercent: 0,
     });

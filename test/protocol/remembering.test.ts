@@ -11,7 +11,7 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import type { Answer } from './mistakes.ts';
-import { sweep } from '../setup/sweep.ts';
+import { IS_LONG, sweep } from '../setup/sweep.ts';
 
 /** An adapter that passes for a process, in which each answer has so many characters. */
 function distant(create: () => Answer, length = 100) {
@@ -100,13 +100,14 @@ function panicking(panics: (ticks: number) => boolean): () => Answer {
 
 const PANIC = 'cluster of 1\nno convergence\ntick 20\ntick 20\ncampaign 0\n';
 
-test('a shrunk test is the same as without memory', () => {
-  const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
-  const text = shrunk(distant(create()).adapter, PANIC);
-  expect(text).toContain('tick 7\n');
-  const inProcess = create();
-  expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
-});
+if (IS_LONG)
+  test('a shrunk test is the same as without memory', () => {
+    const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
+    const text = shrunk(distant(create()).adapter, PANIC);
+    expect(text).toContain('tick 7\n');
+    const inProcess = create();
+    expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
+  });
 
 test('a shrunk test fails with the adapter itself, not only with an answer that it gave once', () => {
   let isFirst = true;

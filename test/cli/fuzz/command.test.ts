@@ -8,7 +8,7 @@ import { ticketOf } from '../../../fuzz/index.ts';
 import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
 import { campaign } from './local-workers.ts';
-import { sampleOf } from '../../setup/sweep.ts';
+import { IS_LONG } from '../../setup/sweep.ts';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 const FAILS = 'cluster of 3\ntick 5\nclient 1 writes x = 1\ntick 20\ncheck 0.term is 77\ntick 5\n';
@@ -46,29 +46,30 @@ describe('a campaign on threads', () => {
     expect(hashIn(plain)).toBe(hashIn(audited));
   });
 
-  test('has the same hash after being killed and interrupted', async () => {
-    const folder = folderWith({});
-    const out = join(folder, 'whitewater-out');
-    /** The saved progress, whose text changes with every state. */
-    const progress = (): string => {
-      const name = existsSync(out) && readdirSync(out).find((each) => each.endsWith('.json'));
-      return name ? readFileSync(join(out, name), 'utf8') : '';
-    };
-    for (const signal of sampleOf(['SIGKILL', 'SIGINT'] as const, 1)) {
-      const before = progress();
-      const { child, ended } = start(folder, words);
-      const hasMoved = () =>
-        !['', before].includes(progress()) && !progress().includes('"runs":0,');
-      await until(() => hasMoved() || child.exitCode !== null);
-      child.kill(signal);
-      const { status } = await ended;
-      expect([null, 0, 130]).toContain(status);
-    }
-    const last = await runProcess(folder, words);
-    expect(last.out).toContain('24 of 24 runs held');
-    const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
-    expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
-  });
+  if (IS_LONG)
+    test('has the same hash after being killed and interrupted', async () => {
+      const folder = folderWith({});
+      const out = join(folder, 'whitewater-out');
+      /** The saved progress, whose text changes with every state. */
+      const progress = (): string => {
+        const name = existsSync(out) && readdirSync(out).find((each) => each.endsWith('.json'));
+        return name ? readFileSync(join(out, name), 'utf8') : '';
+      };
+      for (const signal of ['SIGKILL', 'SIGINT'] as const) {
+        const before = progress();
+        const { child, ended } = start(folder, words);
+        const hasMoved = () =>
+          !['', before].includes(progress()) && !progress().includes('"runs":0,');
+        await until(() => hasMoved() || child.exitCode !== null);
+        child.kill(signal);
+        const { status } = await ended;
+        expect([null, 0, 130]).toContain(status);
+      }
+      const last = await runProcess(folder, words);
+      expect(last.out).toContain('24 of 24 runs held');
+      const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
+      expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
+    });
 });
 
 describe('a ticket', () => {
