@@ -61,7 +61,8 @@ export function takeRequest(
 ): void {
   const { before, checks } = world;
   hashAppendRequest(world.hash, world.now, request);
-  checks.deliveredAppend(request);
+  // No keeper of facts notes that the built-in Raft gets these two kinds.
+  checks.rules.delivered(request);
   before.capture(core, -1);
   CORE.step(core, request, world.out);
   checks.heardLeader(server, core, request.term);
@@ -79,14 +80,14 @@ export function takeResponse(
   const { before, checks, out, now } = world;
   const { from, term } = response;
   hashAppendResponse(world.hash, now, response);
-  checks.deliveredAppend(response);
+  checks.rules.delivered(response);
   server.answeredAt[from] = now;
   before.capture(core, from);
   CORE.step(core, response, out);
   checks.answered(server, core, from, term, response);
   if (!before.hasSameRole(core)) afterCall(world, server, core, from);
   else if (!out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, from);
-  else checks.changed(server, core, before, 0, from);
+  else checks.progressed(server, core, before, from);
 }
 
 /** What follows any other call that took no answer of a peer, on whichever path can do it. */

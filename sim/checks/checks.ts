@@ -168,19 +168,10 @@ export class Checks implements Partial<Events> {
   }
 
   delivered(packet: Packet): void {
-    const { kind } = packet;
-    if (kind === 'append-request' || kind === 'append-response')
-      return this.deliveredAppend(packet);
     this.evidence.delivered(packet);
     this.checker.delivered(packet);
     this.receivers.delivered(packet);
     this.rules.delivered(packet);
-  }
-
-  /** `delivered`, for the two most frequent kinds. */
-  deliveredAppend(message: AppendRequest | AppendResponse): void {
-    if (this.checker.isOfLibrary) this.checker.delivered(message);
-    this.rules.delivered(message);
   }
 
   timerDue(server: Server): void {
@@ -234,6 +225,13 @@ export class Checks implements Partial<Events> {
   }
 
   advanced(server: Server, node: NodeView, before: Before): void {
+    // Most often, a follower has only committed.
+    if (
+      before.role === 'follower' &&
+      node.role.kind === 'follower' &&
+      node.currentTerm === before.term
+    )
+      return;
     this.contacts.advanced(server, node, before);
     this.leases.advanced(server, node, before);
     this.receivers.advanced(server, node, before);
@@ -244,6 +242,12 @@ export class Checks implements Partial<Events> {
     this.leaderships.changed(server, node, before);
     this.reads.changed(server, node, before);
     this.rules.changed(server, node, before, from);
+  }
+
+  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
+  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
+    this.checker.progressed(server, node, before, peer);
+    this.rules.changed(server, node, before, 0);
   }
 
   coreEvent(server: Server, event: CoreEvent): void {

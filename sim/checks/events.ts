@@ -96,15 +96,17 @@ export interface RuleEvents {
   votesCounted(server: Server, node: NodeView, election: Election): void;
   /** A node's status has changed to that of a leader. */
   becameLeader(server: Server, term: Term): void;
-  /** A call may have changed a leader. */
-  leaderChanged(server: Server, node: NodeView, before: Before): void;
+  /** A leader's commitIndex has changed. Where a removed leader may linger, any call that may have changed a leader. */
+  leaderCommitted(server: Server, node: NodeView): void;
+  /** A node has become leader, or its log has changed while it leads. `from`: as in `changed`. */
+  leaderAppended(server: Server, node: NodeView, before: Before, from: LogIndex): void;
   /** A follower has another term or leader, or commits under a leader for which it has not voted. */
   followerChanged(server: Server, node: NodeView, before: Before): void;
   /** A message leaves whose term is above that on its sender's disk. */
   sendsUnwrittenTerm(server: Server, message: TermMessage): void;
-  /** A node acknowledges entries or a snapshot. */
-  acknowledges(server: Server, response: AppendResponse | SnapshotResponse): void;
-  /** A leader has taken a response of a peer to which it still replicates. */
+  /** A node acknowledges a snapshot, or entries of which it is not plain that its disk and its leader have them. */
+  acknowledgementInDoubt(server: Server, response: AppendResponse | SnapshotResponse): void;
+  /** A leader has taken a response of a peer to which it still replicates. Left out if that only repeats what is committed. */
   progressed(server: Server, peer: NodeId, progress: Progress): void;
   /** A call has written over a log from `from` on. `entryRemoved` comes between these two. */
   overwriting(server: Server, node: NodeView, before: Before, from: LogIndex): void;
@@ -137,6 +139,8 @@ export interface RuleEvents {
   restoring(server: Server, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
   applying(server: Server, node: NodeView, entry: Entry): void;
+  /** Follows `applying`, unless that is the next entry, and the node knows that it is the committed one. */
+  applyInDoubt(server: Server, node: NodeView, entry: Entry): void;
   /** A state machine is at `index`. `first`: the digest of the first that was. */
   stateReached(server: Server, index: LogIndex, first: number): void;
   /** A client's request takes effect with `entry`. `first`: the index at which it first did. */
@@ -229,10 +233,11 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   elected: true,
   votesCounted: true,
   becameLeader: true,
-  leaderChanged: true,
+  leaderCommitted: true,
+  leaderAppended: true,
   followerChanged: true,
   sendsUnwrittenTerm: true,
-  acknowledges: true,
+  acknowledgementInDoubt: true,
   progressed: true,
   overwriting: true,
   overwritten: true,
@@ -248,6 +253,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   logBegins: true,
   restoring: false,
   applying: true,
+  applyInDoubt: true,
   stateReached: false,
   tookEffect: false,
   heedsCandidate: false,

@@ -143,13 +143,36 @@ type Handler = (check: RuleInWorld, a: unknown, b: unknown, c: unknown, d: unkno
 type Route = (this: Book, a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
 function routeOf(event: RuleEvent): Route {
-  const places = [...RULES.keys()].filter((at) => event in RULES[at].on);
-  const handlers = places.map((at) => RULES[at].on[event] as Handler);
+  return routeTo(
+    [...RULES.keys()].filter((at) => event in RULES[at].on),
+    event,
+  );
+}
+
+/** V8 inlines a call to a constant of a closure, but none through a list, and no function into itself. */
+function routeTo(places: readonly number[], event: RuleEvent): Route {
+  if (places.length === 0) return () => undefined;
+  if (places.length > 2) {
+    const head = routeTo(places.slice(0, 2), event);
+    const rest = routeTo(places.slice(2), event);
+    return function (a, b, c, d) {
+      head.call(this, a, b, c, d);
+      rest.call(this, a, b, c, d);
+    };
+  }
+  const [one, other] = places;
+  const [first, second] = places.map((at) => RULES[at].on[event] as Handler);
+  if (places.length === 1) {
+    return function (a, b, c, d) {
+      const check = this.checks[one];
+      if (check !== undefined) first(check, a, b, c, d);
+    };
+  }
   return function (a, b, c, d) {
-    for (let at = 0; at < places.length; at++) {
-      const check = this.checks[places[at]];
-      if (check !== undefined) handlers[at](check, a, b, c, d);
-    }
+    const check = this.checks[one];
+    if (check !== undefined) first(check, a, b, c, d);
+    const next = this.checks[other];
+    if (next !== undefined) second(next, a, b, c, d);
   };
 }
 

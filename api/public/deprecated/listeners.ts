@@ -171,6 +171,7 @@ type Listeners = { readonly [One in Exclude<Name, 'catchUps'>]: WatchOf<One> } &
 } & Pick<World, 'coverage' | 'trace' | 'checker' | 'evidence' | 'history'>;
 
 const RENAMED: Readonly<Partial<Record<keyof Heard, string>>> = {
+  changed: 'leaderAppended',
   dropped: 'readDropped',
   confirmedLate: 'readConfirmedLate',
 };
@@ -274,8 +275,6 @@ declare module '../../../sim/checks/facts/checker.ts' {
     lingering: Map<NodeId, number>;
     /** @deprecated A world tells its checks of each fault. */
     faulted(endpoint: Endpoint, code: string): void;
-    /** @deprecated Use `changed`. */
-    progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void;
     /** @deprecated Use `world.reportViolation`. */
     report(property: PropertyId, node: NodeId, words: Words): void;
   }
@@ -295,9 +294,6 @@ addMembers(SafetyChecker, {
   },
   faulted(endpoint, code) {
     this.faultNoted(endpoint, faultOf(code));
-  },
-  progressed(server, node, before, peer) {
-    this.changed(server, node, before, 0, peer);
   },
   report(property, node, words) {
     this.world.reportViolation({ property, node, ...words });

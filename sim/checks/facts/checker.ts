@@ -24,7 +24,7 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
-import { blockedCommit, waitsForDisk } from '../design.ts';
+import { blockedCommit, mayLinger, waitsForDisk } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
 import { noteAnnounced, noteCommit } from './commits.ts';
 import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
@@ -42,14 +42,15 @@ import { noteRestart, noteStored, noteVictory, noteVote } from './votes.ts';
 export class SafetyChecker extends Ledger implements Listener {
   /** @internal */
   readonly rules: RuleBook;
-  /** @internal */
-  readonly isOfLibrary: boolean;
+  private readonly isOfLibrary: boolean;
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
+  private readonly mayLinger: boolean;
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
     super(world);
     this.off = new Set(off);
+    this.mayLinger = mayLinger(world);
     this.isOfLibrary = 'library' in world.raft && world.raft.library !== undefined;
     // A program may pass less than a world. The rules that this class can raise alone read no more.
     this.rules = openRuleBook(world as World, this);
@@ -144,7 +145,14 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   applying(server: Server, node: NodeView, entry: Entry): void {
-    if (this.isChecked(server)) this.rules.applying(server, node, entry);
+    if (!this.isChecked(server)) return;
+    const { index } = entry;
+    this.rules.applying(server, node, entry);
+    const isUsual =
+      index === server.machine.lastApplied + 1 &&
+      index <= node.commitIndex &&
+      this.committed.chain[index] === this.seen.chainOf(server.chain[index - 1], entry);
+    if (!isUsual) this.rules.applyInDoubt(server, node, entry);
   }
 
   applied(server: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
@@ -174,8 +182,9 @@ export class SafetyChecker extends Ledger implements Listener {
    * @internal
    */
   delivered(packet: Packet): void {
+    if (!this.isOfLibrary) return;
     const { kind, to } = packet;
-    if (!this.isOfLibrary || (kind !== 'timeout-now' && kind !== 'append-request')) return;
+    if (kind !== 'timeout-now' && kind !== 'append-request') return;
     const { core, disk } = this.world.nodes[to];
     const { term } = packet;
     if (kind === 'timeout-now') {
@@ -206,7 +215,7 @@ export class SafetyChecker extends Ledger implements Listener {
       if (packet.term > sender.disk.term) this.rules.sendsUnwrittenTerm(sender, packet);
       if (kind === 'vote-request') this.rules.requestsVote(sender, packet);
       if (kind === 'snapshot-request') this.sentAsLeader(sender, packet.term, 0);
-      if (kind === 'snapshot-response') this.rules.acknowledges(sender, packet);
+      if (kind === 'snapshot-response') this.rules.acknowledgementInDoubt(sender, packet);
     }
   }
 
@@ -237,7 +246,12 @@ export class SafetyChecker extends Ledger implements Listener {
       promisedTerm[id] = term;
       promisedIndex[id] = matchIndex;
     }
-    this.rules.acknowledges(sender, response);
+    const { disk, chain } = sender;
+    const isUsual =
+      matchIndex <= disk.lastIndex &&
+      disk.pending.length === 0 &&
+      chain[matchIndex] === this.world.nodes[response.to].chain[matchIndex];
+    if (!isUsual) this.rules.acknowledgementInDoubt(sender, response);
   }
 
   private sentVote(sender: Server, { from, to, term }: VoteResponse): void {
@@ -281,8 +295,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (!this.isChecked(server)) return;
     const { rules } = this;
     const { currentTerm: term, votedFor, commitIndex, leaderId, configurationIndex } = node;
-    const { role } = node;
-    const { kind } = role;
+    const { kind } = node.role;
     const isSameTerm = term === before.term;
     if (!isSameTerm || votedFor !== before.votedFor)
       rules.termOrVoteChanged(server, before, { term, votedFor });
@@ -293,15 +306,37 @@ export class SafetyChecker extends Ledger implements Listener {
         rules.followerChanged(server, node, before);
     } else if (kind !== before.role || !isSameTerm) this.noteRole(server, node, before);
     if (commitIndex !== before.commitIndex) noteCommit(this, server, node, before);
-    if (role.kind === 'leader') {
-      rules.leaderChanged(server, node, before);
-      const { matchIndex: earlier } = before;
-      const match = earlier >= 0 && isSameTerm ? role.matchIndex[peer] : undefined;
-      if (match !== undefined)
-        rules.progressed(server, peer, { term, earlier, match, next: role.nextIndex[peer] ?? 1 });
+    if (kind === 'leader') {
+      if (commitIndex !== before.commitIndex || this.mayLinger) rules.leaderCommitted(server, node);
+      if (before.matchIndex >= 0 && isSameTerm) this.noteProgress(server, node, before, peer);
     }
     if (configurationIndex > 0 && configurationIndex > (server.configurations.at(-1)?.index ?? 0))
       adoptApplied(this, server, node);
+    if (kind === 'leader' && (changedFrom > 0 || before.role !== 'leader'))
+      rules.leaderAppended(server, node, before, changedFrom);
+  }
+
+  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
+  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
+    if (before.role !== 'leader' || !this.isChecked(server)) return;
+    if (this.mayLinger) this.rules.leaderCommitted(server, node);
+    if (before.matchIndex >= 0) this.noteProgress(server, node, before, peer);
+  }
+
+  private noteProgress(
+    server: Server,
+    { role, currentTerm: term }: NodeView,
+    before: Before,
+    peer: NodeId,
+  ): void {
+    if (role.kind !== 'leader') return;
+    const { matchIndex: earlier } = before;
+    const match = role.matchIndex[peer];
+    const next = role.nextIndex[peer] ?? 1;
+    // The leader no longer replicates to a node that was removed.
+    if (match === undefined || (match === earlier && match < next && match <= this.committedIndex))
+      return;
+    this.rules.progressed(server, peer, { term, earlier, match, next });
   }
 
   private noteRole(server: Server, node: NodeView, before: Before): void {

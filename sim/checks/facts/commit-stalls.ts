@@ -47,16 +47,21 @@ export class CommitStalls {
   private readonly world: World;
   private readonly rules: RuleBook;
   /** By leader. */
-  private stalls: (CommitStall | undefined)[] = [];
+  private stalls: (CommitStall | undefined)[];
 
   constructor(world: World, rules: RuleBook) {
     this.world = world;
     this.rules = rules;
+    this.stalls = world.nodes.map(() => undefined);
   }
 
   answered(server: Server, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
     const stall = this.stalls[server.id];
-    if (stall?.term !== term || stall.commitIndex !== core.commitIndex) return;
+    if (stall?.term === term && stall.commitIndex === core.commitIndex)
+      this.noteTrip(stall, from, response);
+  }
+
+  private noteTrip(stall: CommitStall, from: NodeId, response: PeerResponse): void {
     if (response.kind !== 'append-response' || !response.success) {
       // The leader is still looking for the last common entry, or sending a snapshot.
       stall.busyAt[from] = this.world.now;

@@ -122,13 +122,19 @@ export class Contacts {
     // A leader that learns of a later term may step down without entering it.
     if (term > this.term && server.id === this.leader) this.isOutdated = true;
     if (term !== this.term || server.id !== this.leader) return;
-    const contact = this.contacts[by];
+    if (this.hasRpcs) this.noteResponse(server, this.contacts[by], response);
+    else if (!isBlockedByWrite(this.world, server)) this.contacts[by].answeredAt = server.ownTicks;
+  }
+
+  private noteResponse(server: Server, contact: Contact, response?: PeerResponse): void {
     const { requests } = contact;
-    if (this.hasRpcs) contact.requests = requests.filter(({ id }) => id !== response?.id);
-    if (isBlockedByWrite(this.world, server)) return;
-    if (!this.hasRpcs) contact.answeredAt = server.ownTicks;
+    contact.requests = requests.filter(({ id }) => id !== response?.id);
     // A later request may have replaced this one, and a response may wait behind an earlier one.
-    else if (requests.length === 1 && contact.requests.length === 0)
+    if (
+      requests.length === 1 &&
+      contact.requests.length === 0 &&
+      !isBlockedByWrite(this.world, server)
+    )
       contact.answeredAt = requests[0].at;
   }
 

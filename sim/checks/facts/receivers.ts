@@ -130,11 +130,15 @@ export class Receivers {
   }
 
   heardLeader(server: Server, node: NodeView, term: Term): void {
-    const { world } = this;
+    const { before } = this.world;
+    if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
+    const isNews = this.acceptedAt[server.id] !== server.ownTicks || node.role.kind === 'candidate';
+    if (term === before.term && isNews && acknowledges(this.world, 0))
+      this.noteAccepted(server, node, term);
+  }
+
+  private noteAccepted(server: Server, node: NodeView, term: Term): void {
     const { id } = server;
-    if (term < world.before.term && this.isChecked(server))
-      this.rules.readOldRequest(server, node, term);
-    if (term !== world.before.term || !acknowledges(world, 0)) return;
     // What a node does during a write may be due to earlier messages.
     if (server.disk.pending.length === 0) this.acceptedAt[id] = server.ownTicks;
     if (node.role.kind === 'candidate' && this.isChecked(server))

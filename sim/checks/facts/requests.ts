@@ -27,7 +27,7 @@ export class Requests {
   /** By node and sender. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
   /** By node: false if it had none at the last look, and has got none since. */
-  private mayHaveOpen: boolean[] = [];
+  private mayHaveOpen: (boolean | undefined)[];
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
 
@@ -37,6 +37,7 @@ export class Requests {
   constructor(world: World, rules: RuleBook) {
     this.world = world;
     this.rules = rules;
+    this.mayHaveOpen = world.nodes.map(() => false);
     this.isPrompt = world.raft.about.can.has('prompt-answers');
   }
 
@@ -77,6 +78,8 @@ export class Requests {
   }
 
   answered(server: Server, _core: NodeView, by: Endpoint, _term: Term, { id }: PeerResponse): void {
+    // Only answers to messages that leave after a request has arrived count for it.
+    if (this.mayHaveOpen[server.id] !== true) return;
     const answered = (this.newestAnswered[server.id] ??= []);
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }

@@ -1,7 +1,7 @@
 import type { AppendResponse, LogIndex, SnapshotResponse } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const entriesNotDurable = rule({
   property: 'durable-promises',
@@ -9,11 +9,9 @@ export const entriesNotDurable = rule({
   says: 'The entries that a node acknowledges are on its disk. A late answer may name those that a later leader has removed.',
   source: 'paper Figure 2, thesis 10.2.1',
   on: {
-    acknowledges(check, server, response) {
+    acknowledgementInDoubt(check, server, response) {
       const { disk } = server;
-      const { matchIndex } = response;
-      if (matchIndex > disk.lastIndex && !isLate(check.ledger, server, response))
-        reportNotDurable(check, server, matchIndex, `at most ${disk.lastIndex}`);
+      if (response.matchIndex > disk.lastIndex) checkBeyondDisk(check, server, response);
       if (disk.pending.length > 0) checkReplacing(check, server, response);
     },
   },
@@ -25,22 +23,21 @@ export const acknowledgesOtherEntries = rule({
   says: 'Up to the index that a follower acknowledges, its log is that of its leader.',
   source: 'paper 5.3',
   on: {
-    acknowledges(check, server, response) {
-      const { to, matchIndex: index } = response;
-      const leader = check.world.nodes[to];
-      if (server.chain[index] === leader.chain[index] || !isCurrent(server, leader, response))
-        return;
-      check.fail(server.id, {
-        about: { nodes: [to], index },
-        message: `${server.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
-        expected: `the log of ${leader.name} up to ${index}`,
-        observed: 'a log that differs at or below it',
-      });
+    acknowledgementInDoubt(check, server, response) {
+      const index = response.matchIndex;
+      const leader = check.world.nodes[response.to];
+      if (server.chain[index] !== leader.chain[index] && isCurrent(server, leader, response))
+        check.fail(server.id, otherLog(server, leader, index));
     },
   },
 });
 
 type Response = AppendResponse | SnapshotResponse;
+
+function checkBeyondDisk(check: Check, server: Server, response: Response): void {
+  if (!isLate(check.ledger, server, response))
+    reportNotDurable(check, server, response.matchIndex, `at most ${server.disk.lastIndex}`);
+}
 
 /**
  * Whether an answer of an earlier term names entries that its sender had stored then, as if the network
@@ -95,4 +92,13 @@ function reportNotDurable(
     expected,
     observed: `${index}`,
   });
+}
+
+function otherLog(server: Server, leader: Server, index: LogIndex): Breach {
+  return {
+    about: { nodes: [leader.id], index },
+    message: `${server.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
+    expected: `the log of ${leader.name} up to ${index}`,
+    observed: 'a log that differs at or below it',
+  };
 }

@@ -12,15 +12,9 @@ export const uncommittedEntryApplied = rule({
   says: 'A node applies only what it knows to be committed.',
   source: 'paper 5.3',
   on: {
-    applying(check, server, node, { index, term }) {
-      if (isCommitted(check.ledger, node, index)) return;
-      check.fail(server.id, {
-        facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
-        about: { index },
-        message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
-        expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
-        observed: `entry ${positionName(index, term)} is applied`,
-      });
+    applyInDoubt(check, server, node, entry) {
+      if (!isCommitted(check.ledger, node, entry.index))
+        check.fail(server.id, uncommitted(server, node, entry));
     },
   },
 });
@@ -31,7 +25,7 @@ export const otherEntryApplied = rule({
   says: 'At each index, a node applies the entry that was committed there.',
   source: 'paper 5.4.3',
   on: {
-    applying(check, server, node, entry) {
+    applyInDoubt(check, server, node, entry) {
       const { committed, seen } = check.ledger;
       const { index } = entry;
       if (!isCommitted(check.ledger, node, index)) return;
@@ -55,5 +49,15 @@ function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry)
     message: `${name} applies a different entry at index ${index} than ${endpointName(by)} committed`,
     expected: `entry ${other === undefined ? positionName(index, term) : entryText(other)}`,
     observed: `entry ${entryText(entry)}`,
+  };
+}
+
+function uncommitted(server: Server, node: NodeView, { index, term }: Entry): Breach {
+  return {
+    facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
+    about: { index },
+    message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
+    expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
+    observed: `entry ${positionName(index, term)} is applied`,
   };
 }

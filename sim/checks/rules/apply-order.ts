@@ -8,7 +8,7 @@ export const entrySkipped = rule({
   says: 'A node skips no entry when it applies its log.',
   source: 'paper Figure 2',
   on: {
-    applying(check, server, _node, { index }) {
+    applyInDoubt(check, server, _node, { index }) {
       if (index > server.machine.lastApplied + 1) check.fail(server.id, outOfOrder(server, index));
     },
   },
@@ -20,7 +20,7 @@ export const entryAppliedAgain = rule({
   says: 'Until it restarts, a node applies each index once.',
   source: 'paper Figure 2',
   on: {
-    applying(check, server, _node, { index }) {
+    applyInDoubt(check, server, _node, { index }) {
       if (index <= server.machine.lastApplied) check.fail(server.id, outOfOrder(server, index));
     },
   },

@@ -1,4 +1,7 @@
-import { rule } from '../rule.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Before } from '../../server/before.ts';
+import type { Server } from '../../server/server.ts';
+import { type Breach, rule } from '../rule.ts';
 
 export const commitFalls = rule({
   property: 'commit-and-applied-monotone',
@@ -6,14 +9,17 @@ export const commitFalls = rule({
   says: 'Until a node restarts, its commitIndex never decreases.',
   source: 'paper Figure 2',
   on: {
-    commitIndexChanged(check, server, { commitIndex }, before) {
-      if (commitIndex >= before.commitIndex) return;
-      check.fail(server.id, {
-        about: { index: before.commitIndex },
-        message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,
-        expected: `a commitIndex of at least ${before.commitIndex}`,
-        observed: `commitIndex ${commitIndex}`,
-      });
+    commitIndexChanged(check, server, node, before) {
+      if (node.commitIndex < before.commitIndex) check.fail(server.id, fall(server, node, before));
     },
   },
 });
+
+function fall(server: Server, { commitIndex }: NodeView, before: Before): Breach {
+  return {
+    about: { index: before.commitIndex },
+    message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,
+    expected: `a commitIndex of at least ${before.commitIndex}`,
+    observed: `commitIndex ${commitIndex}`,
+  };
+}

@@ -1,4 +1,8 @@
-import { rule } from '../rule.ts';
+import type { Entry } from '../../../core/index.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Breach, rule } from '../rule.ts';
 
 export const noLeaderCommitted = rule({
   property: 'commit-durability',
@@ -6,14 +10,22 @@ export const noLeaderCommitted = rule({
   says: 'Only a leader commits what no node has committed before.',
   source: 'paper 5.3',
   on: {
-    committing(check, server, { role, commitIndex }, { index }, asLeader) {
-      if (asLeader) return;
-      check.fail(server.id, {
-        about: { index },
-        message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
-        expected: `a commitIndex of at most ${check.ledger.committedIndex}`,
-        observed: `commitIndex ${commitIndex}`,
-      });
+    committing(check, server, node, entry, asLeader) {
+      if (!asLeader) check.fail(server.id, withoutLeader(check.ledger, server, node, entry));
     },
   },
 });
+
+function withoutLeader(
+  ledger: Ledger,
+  server: Server,
+  { role, commitIndex }: NodeView,
+  { index }: Entry,
+): Breach {
+  return {
+    about: { index },
+    message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
+    expected: `a commitIndex of at most ${ledger.committedIndex}`,
+    observed: `commitIndex ${commitIndex}`,
+  };
+}

@@ -1,6 +1,9 @@
+import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { firstDifference, logText } from '../facts/logs.ts';
-import { rule } from '../rule.ts';
+import type { Server } from '../../server/server.ts';
+import type { Ledger } from '../facts/ledger.ts';
+import { type Breach, rule } from '../rule.ts';
 
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
@@ -9,18 +12,21 @@ export const otherEntryCommitted = rule({
   source: 'paper 5.4',
   on: {
     commitIndexChanged(check, server, { commitIndex }, before) {
-      const { ledger } = check;
-      const known = Math.min(commitIndex, ledger.committedIndex);
-      if (server.chain[known] === ledger.committed.chain[known] || commitIndex < before.commitIndex)
-        return;
-      const index = firstDifference(ledger, server, known);
-      const { by, tick } = ledger.committed.get(index);
-      check.fail(server.id, {
-        about: { nodes: [by], index },
-        message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
-        expected: `entry ${ledger.committedText(index)}`,
-        observed: logText(server, index),
-      });
+      const { chain } = check.ledger.committed;
+      const known = Math.min(commitIndex, chain.length - 1);
+      if (server.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
+        check.fail(server.id, otherEntry(check.ledger, server, known));
     },
   },
 });
+
+function otherEntry(ledger: Ledger, server: Server, upTo: LogIndex): Breach {
+  const index = firstDifference(ledger, server, upTo);
+  const { by, tick } = ledger.committed.get(index);
+  return {
+    about: { nodes: [by], index },
+    message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
+    expected: `entry ${ledger.committedText(index)}`,
+    observed: logText(server, index),
+  };
+}

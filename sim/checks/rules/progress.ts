@@ -1,5 +1,8 @@
+import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { rule } from '../rule.ts';
+import type { Server } from '../../server/server.ts';
+import type { Progress } from '../events.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const matchFalls = rule({
   property: 'replication-progress',
@@ -7,14 +10,8 @@ export const matchFalls = rule({
   says: 'Within a term, a leader’s matchIndex of a peer never decreases.',
   source: 'paper Figure 2',
   on: {
-    progressed(check, server, peer, { earlier, match }) {
-      if (match >= earlier) return;
-      check.fail(server.id, {
-        about: { nodes: [peer], index: earlier },
-        message: `${server.name}’s matchIndex of ${endpointName(peer)} falls from ${earlier} to ${match}`,
-        expected: `a matchIndex of at least ${earlier}`,
-        observed: `matchIndex ${match}`,
-      });
+    progressed(check, server, peer, progress) {
+      if (progress.match < progress.earlier) check.fail(server.id, fallen(server, peer, progress));
     },
   },
 });
@@ -25,14 +22,9 @@ export const nextNotAboveMatch = rule({
   says: 'A leader’s nextIndex of a peer is above its matchIndex.',
   source: 'thesis 3.5',
   on: {
-    progressed(check, server, peer, { earlier, match, next }) {
-      if (next > match || match < earlier) return;
-      check.fail(server.id, {
-        about: { nodes: [peer], index: next },
-        message: `${server.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
-        expected: `a nextIndex above its matchIndex of ${match}`,
-        observed: `nextIndex ${next}`,
-      });
+    progressed(check, server, peer, progress) {
+      if (progress.next <= progress.match && progress.match >= progress.earlier)
+        check.fail(server.id, sentAgain(server, peer, progress));
     },
   },
 });
@@ -43,17 +35,44 @@ export const matchNotAcknowledged = rule({
   says: 'Beyond what is committed, a leader’s matchIndex of a peer is no more than the peer has acknowledged.',
   source: 'paper Figure 2',
   on: {
-    progressed(check, server, peer, { term, earlier, match, next }) {
-      const { committedIndex, world } = check.ledger;
-      if (match <= committedIndex || match < earlier || next <= match) return;
-      const acknowledged = world.evidence?.acknowledgedIn(server.id, term, peer) ?? match;
-      if (match <= acknowledged) return;
-      check.fail(server.id, {
-        about: { nodes: [peer], index: match, term },
-        message: `${server.name}’s matchIndex of ${endpointName(peer)} is ${match}, which ${endpointName(peer)} has not acknowledged in term ${term}`,
-        expected: `a matchIndex of at most ${acknowledged}`,
-        observed: `matchIndex ${match}`,
-      });
+    progressed(check, server, peer, progress) {
+      if (progress.match > check.ledger.committedIndex)
+        checkAcknowledged(check, server, peer, progress);
     },
   },
 });
+
+function fallen(server: Server, peer: NodeId, { earlier, match }: Progress): Breach {
+  return {
+    about: { nodes: [peer], index: earlier },
+    message: `${server.name}’s matchIndex of ${endpointName(peer)} falls from ${earlier} to ${match}`,
+    expected: `a matchIndex of at least ${earlier}`,
+    observed: `matchIndex ${match}`,
+  };
+}
+
+function sentAgain(server: Server, peer: NodeId, { match, next }: Progress): Breach {
+  return {
+    about: { nodes: [peer], index: next },
+    message: `${server.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
+    expected: `a nextIndex above its matchIndex of ${match}`,
+    observed: `nextIndex ${next}`,
+  };
+}
+
+function checkAcknowledged(
+  check: Check,
+  server: Server,
+  peer: NodeId,
+  { term, earlier, match, next }: Progress,
+): void {
+  if (match < earlier || next <= match) return;
+  const acknowledged = check.ledger.world.evidence?.acknowledgedIn(server.id, term, peer) ?? match;
+  if (match <= acknowledged) return;
+  check.fail(server.id, {
+    about: { nodes: [peer], index: match, term },
+    message: `${server.name}’s matchIndex of ${endpointName(peer)} is ${match}, which ${endpointName(peer)} has not acknowledged in term ${term}`,
+    expected: `a matchIndex of at most ${acknowledged}`,
+    observed: `matchIndex ${match}`,
+  });
+}

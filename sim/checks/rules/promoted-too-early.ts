@@ -22,8 +22,7 @@ export const promotedTooEarly = rule({
   // By leader, oldest first. A learner needs the first to be promoted.
   state: () => ({ marks: [] as Mark[][] }),
   on: {
-    changed(check, server, node, before, changedFrom) {
-      if (node.role.kind !== 'leader') return;
+    leaderAppended(check, server, node, before, changedFrom) {
       const { id, ownTicks: tick } = server;
       if (before.role !== 'leader') check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
       if (changedFrom === 0 || before.configuration.learners.length === 0) return;
@@ -31,12 +30,7 @@ export const promotedTooEarly = rule({
       marks.push({ tick, lastIndex: node.log.lastIndex });
       while (marks[1].tick < tick - 2 * node.options.electionTimeoutTicksMin) marks.shift();
       const newest = server.configurations.at(-1);
-      if (
-        newest === undefined ||
-        newest.index < changedFrom ||
-        server.generation !== check.world.generation
-      )
-        return;
+      if (newest === undefined || newest.index < changedFrom) return;
       for (const learner of before.configuration.learners) {
         if (!mayVote(before.configuration, learner) && mayVote(newest.configuration, learner))
           checkLearner(check, server, node, {

@@ -4,7 +4,7 @@ import { designOf } from '../../common/design.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { blocksOnWrites, mayLinger } from '../design.ts';
+import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
 
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
@@ -26,17 +26,10 @@ export const removedLeaderLeads = rule({
     written({ state }, { id }) {
       state.since.delete(id);
     },
-    leaderChanged(check, server, node, before) {
-      const { id, configurations } = server;
-      const newest = configurations[configurations.length - 1] as ConfigurationAt | undefined;
-      if (
-        newest === undefined ||
-        mayVote(newest.configuration, id) ||
-        newest.index > node.commitIndex
-      )
-        return;
-      if (node.commitIndex !== before.commitIndex || mayLinger(check.world))
-        checkRemoved(check, server, node, newest);
+    leaderCommitted(check, server, node) {
+      const newest = server.configurations.at(-1);
+      if (newest === undefined || newest.index > node.commitIndex) return;
+      if (!mayVote(newest.configuration, server.id)) checkRemoved(check, server, node, newest);
     },
   },
 });

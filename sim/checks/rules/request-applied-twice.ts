@@ -1,6 +1,8 @@
+import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
 import { originOf } from '../facts/logs.ts';
-import { rule } from '../rule.ts';
+import type { Server } from '../../server/server.ts';
+import { type Breach, rule } from '../rule.ts';
 
 export const requestAppliedTwice = rule({
   property: 'exactly-once',
@@ -8,15 +10,18 @@ export const requestAppliedTwice = rule({
   says: 'A client’s request takes effect at one index.',
   source: 'thesis 6.3',
   on: {
-    tookEffect(check, server, { index, request }, first) {
-      if (index === first) return;
-      check.fail(server.id, {
-        facts: [originOf(server)],
-        about: { index },
-        message: `request ${requestName(request)} takes effect at index ${first} and at index ${index}`,
-        expected: 'one effect',
-        observed: `${server.name} applies it again`,
-      });
+    tookEffect(check, server, entry, first) {
+      if (entry.index !== first) check.fail(server.id, secondEffect(server, entry, first));
     },
   },
 });
+
+function secondEffect(server: Server, { index, request }: Entry, first: LogIndex): Breach {
+  return {
+    facts: [originOf(server)],
+    about: { index },
+    message: `request ${requestName(request)} takes effect at index ${first} and at index ${index}`,
+    expected: 'one effect',
+    observed: `${server.name} applies it again`,
+  };
+}

@@ -1,5 +1,7 @@
+import type { LogIndex } from '../../../core/index.ts';
 import { originOf } from '../facts/logs.ts';
-import { rule } from '../rule.ts';
+import type { Server } from '../../server/server.ts';
+import { type Breach, rule } from '../rule.ts';
 
 export const statesDiffer = rule({
   property: 'state-machine-safety',
@@ -8,14 +10,17 @@ export const statesDiffer = rule({
   source: 'paper 5.4.3',
   on: {
     stateReached(check, server, index, first) {
-      if (server.machine.digest === first) return;
-      check.fail(server.id, {
-        facts: [originOf(server)],
-        about: { index },
-        message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
-        expected: 'equal states after equal entries',
-        observed: `a different value, session or answer than when entry ${index} was first applied`,
-      });
+      if (server.machine.digest !== first) check.fail(server.id, otherState(server, index));
     },
   },
 });
+
+function otherState(server: Server, index: LogIndex): Breach {
+  return {
+    facts: [originOf(server)],
+    about: { index },
+    message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
+    expected: 'equal states after equal entries',
+    observed: `a different value, session or answer than when entry ${index} was first applied`,
+  };
+}
