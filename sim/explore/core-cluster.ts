@@ -201,6 +201,9 @@ export class CoreCluster implements Cluster {
         ask,
       });
     requests.set(effect, sent);
+    this.ownAnswers();
+    this.shared.world.checks.rules.sent(sent.packet);
+    this.hasFailed ||= this.shared.world.halted;
     this.queue.push(sent);
   }
 
@@ -254,6 +257,8 @@ export class CoreCluster implements Cluster {
       this.noteSent(sent[at].packet);
       if (!this.isCut(sent[at])) this.queue.push(sent[at]);
     }
+    if (local.core !== null && next.core !== null)
+      this.noteApplying(server, local.core, next.core, call);
     this.hasFailed = world.halted;
     if (call.writes) this.take(id, WRITTEN);
   }
@@ -311,7 +316,7 @@ export class CoreCluster implements Cluster {
   /** Reports a call to the checker, in the order of sim/server/output-handler.ts. */
   private check(server: Server, old: Node | null, core: Node, call: Call): void {
     const { checker } = this.shared.world;
-    const { before, changedFrom, install, committed, peer } = call;
+    const { before, changedFrom, install, peer } = call;
     this.unshare(server, core, call);
     // No state machine is at this index, so the checker compares none.
     server.machine.lastApplied = -1;
@@ -329,6 +334,10 @@ export class CoreCluster implements Cluster {
     }
     server.disk = call.next.disk;
     if (call.writes) checker.synced(server, core);
+  }
+
+  private noteApplying(server: Server, old: Node, core: Node, { install, committed }: Call): void {
+    const { checker } = this.shared.world;
     for (let at = 0; at < committed.length; at++) {
       server.machine.lastApplied = (install?.index ?? old.lastApplied) + at;
       checker.applying(server, core, committed[at]);
