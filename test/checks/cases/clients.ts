@@ -1,0 +1,124 @@
+// What clients are answered, and whether they are.
+
+import * as core from '../../../core/index.ts';
+import { clientEndpoint, StateMachine } from '../../../sim/index.ts';
+import {
+  after,
+  afterEachCall,
+  onTick,
+  ELECT,
+  ignores,
+  leaderIn,
+  LED,
+  misreads,
+  PLAIN,
+  WRITTEN,
+} from '../bugs.ts';
+import { type Bug, type Case, UNCHANGED } from '../case.ts';
+
+const READ = 'client 1 reads x from 0 without redirects';
+
+const readsAtOnce: Bug = {
+  readIndex(node, request, _manner, out) {
+    out.reads.push({ request, ok: true, readIndex: node.commitIndex });
+    return { ok: true };
+  },
+};
+
+const dropsReads: Bug = { readIndex: () => ({ ok: true }) };
+
+/** A leader that steps down keeps its reads, and confirms them with its next tick. */
+function keepsReads(): Bug {
+  const kept: core.RequestId[] = [];
+  return {
+    stepDown(node, out) {
+      kept.push(
+        ...leaderIn(node)!
+          .reads.splice(0)
+          .map(({ request }) => request),
+      );
+      return core.stepDown(node, out);
+    },
+    ...onTick(0, (_node, out) => {
+      for (const request of kept.splice(0)) out.reads.push({ request, ok: true, readIndex: 1 });
+    }),
+  };
+}
+
+export const CLIENTS = {
+  'read-without-quorum': { given: LED, lines: `${READ}; tick 3`, bug: readsAtOnce },
+  'read-before-commit-in-term': {
+    given: `cluster of 3 with noOp off, logs [1] [1] [1]; ${ELECT}`,
+    lines: `${READ}; tick 6`,
+    bug: after('append-response', (node, response, out) => {
+      for (const { request, round } of leaderIn(node)!.reads)
+        if (round <= response.round) out.reads.push({ request, ok: true, readIndex: 0 });
+    }),
+  },
+  'read-outlives-leader': {
+    given: `${WRITTEN}; hold append-response; ${READ}; tick 2`,
+    lines: 'step down 0; tick',
+    adapter: UNCHANGED,
+    bug: keepsReads(),
+  },
+  'stale-read': {
+    given: `${PLAIN}; ${ELECT}; isolate 0; campaign 1; settle; client 2 writes x = 5 to 1; settle`,
+    lines: `${READ}; tick 3`,
+    bug: readsAtOnce,
+    off: ['confirmed-reads'],
+  },
+  'unexplained-answer': {
+    given: LED,
+    lines: 'client 2 writes x = 5 to 0 without redirects; tick 9; client 1 reads x; tick 9',
+    bug: {
+      propose(node, command, request, out) {
+        const outcome = core.propose(node, command, request, out);
+        return request.client === 2 ? { ok: false, reason: 'not-leader', leader: 1 } : outcome;
+      },
+    },
+  },
+  'request-applied-twice': {
+    given: WRITTEN,
+    lines: 'client 1 retries; tick 9',
+    // State machines forget their sessions.
+    hostBug({ nodes }) {
+      for (const server of nodes)
+        server.machine = Object.assign(new StateMachine(), { lastApplied: 2 });
+    },
+  },
+  'unanswered-command': {
+    given: LED,
+    lines: 'client a; tick 30',
+    bug: { propose: () => ({ ok: true, index: 2, term: 1 }) },
+  },
+  'unanswered-read': { given: LED, lines: `${READ}; tick 30`, bug: dropsReads },
+  'unanswered-change': {
+    given: LED,
+    lines: 'remove 2; tick 30',
+    bug: afterEachCall((_node, out) => out.committed.clear()),
+  },
+  'unanswered-transfer': {
+    given: WRITTEN,
+    lines: 'transfer leadership to 0 through 1; tick 30',
+    // The host answers each transfer itself, in the same call. This one answers another client.
+    hostBug: (world) =>
+      world.listen({
+        requested: (_server, _node, request) =>
+          void Object.assign(request, { from: clientEndpoint(1) }),
+        copy: () => null,
+      }),
+  },
+  'no-leader': { given: 'cluster of 3', bug: { tick: () => undefined } },
+  'no-write': {
+    given: LED,
+    bug: { propose: () => ({ ok: false, reason: 'not-leader', leader: core.NOBODY }) },
+  },
+  'member-behind': { given: LED, bug: misreads('append-request', () => ({ leaderCommit: 0 })) },
+  'peer-behind': { given: `${LED}; attach 3 to 2`, bug: ignores('fetch-response') },
+  'leader-ignores-read': { given: LED, bug: dropsReads, off: ['responsiveness'] },
+  'member-ignores-read': { given: LED, bug: ignores('read-request') },
+  'leader-refuses-read': {
+    given: LED,
+    bug: { readIndex: () => ({ ok: false, reason: 'not-leader', leader: core.NOBODY }) },
+  },
+} satisfies Record<string, Case>;

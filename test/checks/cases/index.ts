@@ -1,0 +1,18 @@
+import type { RuleCode } from '../../../sim/index.ts';
+import type { Case } from '../case.ts';
+import { BOUNDS } from './bounds.ts';
+import { CLIENTS } from './clients.ts';
+import { ELECTIONS } from './elections.ts';
+import { LOGS } from './logs.ts';
+import { MEMBERS } from './members.ts';
+import { STORAGE } from './storage.ts';
+
+/** For each rule, a case in which it is the first to be reported. */
+export const CASES: Readonly<Record<RuleCode, Case>> = {
+  ...ELECTIONS,
+  ...LOGS,
+  ...STORAGE,
+  ...MEMBERS,
+  ...CLIENTS,
+  ...BOUNDS,
+};

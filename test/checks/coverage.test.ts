@@ -1,0 +1,124 @@
+// The commands say for each rule whether it was checked, waived or off.
+
+import { resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { CORE, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
+import { reachOf, rulesIn } from '../../apps/cli/fuzz/coverage.ts';
+import { NOTHING, sumOf } from '../../apps/cli/fuzz/totals.ts';
+import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
+import { Tally } from '../../apps/cli/run/tally.ts';
+import type { TestResult } from '../../dsl/index.ts';
+import { campaign } from '../cli/fuzz/local-workers.ts';
+import { merge, shards } from '../cli/shards/sharded.ts';
+import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
+import { LED } from './bugs.ts';
+import { runCase } from './case.ts';
+
+const scenario = (lines: string): string => `${LED}; ${lines}\n`.replaceAll('; ', '\n');
+const HURRIED = scenario('set 1.leaderTimeout to 3; isolate 1; tick 5');
+
+function summaryIn({ out }: { out: string }): { rules?: readonly RuleCoverage[] } {
+  const objects = out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { type: string; rules?: RuleCoverage[] });
+  return objects.findLast(({ type }) => type === 'summary')!;
+}
+
+function having(rules: readonly RuleCoverage[] = [], wanted: RuleCoverage['status']) {
+  return rules.filter(({ status }) => status === wanted);
+}
+
+/** The codes of rules in a text. */
+function codesIn({ out }: { out: string }): Set<string> {
+  const words = new Set(out.split(/[\s,]+/));
+  return new Set(RULES.map(({ code }) => code).filter((code) => words.has(code)));
+}
+
+it('the summary of `run` has every rule, and counts the runs that used a waiver', async () => {
+  const folder = folderWith({ 'a.raft': HURRIED, 'b.raft': HURRIED, 'c.raft': scenario('tick') });
+  const { rules } = summaryIn(await whitewater(folder, ['run', '.', '--json']));
+  expect(rules?.map(({ rule }) => rule)).toEqual(RULES.map(({ code }) => code));
+  expect(having(rules, 'waived')).toEqual([
+    {
+      rule: 'times-out-early',
+      property: 'no-disruption',
+      status: 'waived',
+      waivers: [{ waiver: 'hurried', reason: WAIVERS.hurried, runs: 2 }],
+    },
+  ]);
+  expect(
+    Object.fromEntries(having(rules, 'off').map(({ rule, reason }) => [rule, reason])),
+  ).toEqual(rulesOff(CORE.about));
+});
+
+it('a rule that some tests turn off is waived, and one that all do is off', async () => {
+  const folder = folderWith({ 'a.raft': scenario('no convergence'), 'b.raft': scenario('tick') });
+  const stall = async (path: string) =>
+    summaryIn(await whitewater(folder, ['run', path, '--json'])).rules?.find(
+      ({ rule }) => rule === 'no-leader',
+    );
+  expect(await stall('.')).toMatchObject({
+    status: 'waived',
+    waivers: [{ waiver: 'turned-off', runs: 1 }],
+  });
+  expect(await stall('a.raft')).toMatchObject({ status: 'off', reason: WAIVERS['turned-off'] });
+});
+
+it('a test that is skipped has checked and waived nothing', () => {
+  const result = runCase({ given: `${LED}; set 1.leaderTimeout to 3; isolate 1; tick 5` });
+  const rulesAfter = (...results: TestResult[]) => {
+    const tally = new Tally({ now: () => 0 });
+    for (const one of results) tally.countRun({ result: one } as TestOutcome);
+    return tally.rulesOn();
+  };
+  const skipped = { ...result, skipped: { reason: 'it cannot take snapshots', line: 1 } };
+  expect(having(rulesAfter(result), 'waived')).toHaveLength(1);
+  expect(rulesAfter(result, skipped)).toEqual(rulesAfter(result));
+  expect(having(rulesAfter(skipped), 'off')).toHaveLength(RULES.length);
+});
+
+it.each([
+  ['run', ['run', 'a.raft']],
+  ['suite', ['suite', 'transfer']],
+])('`%s --coverage` lists every rule', async (_name, words) => {
+  const folder = folderWith({ 'a.raft': HURRIED });
+  const [plain, listing] = [
+    await whitewater(folder, words),
+    await whitewater(folder, [...words, '--coverage']),
+  ];
+  expect([plain.status, listing.status]).toEqual([0, 0]);
+  expect([codesIn(plain).size, codesIn(listing).size]).toEqual([0, RULES.length]);
+});
+
+const FUZZ = { runs: 6, ticks: '60' };
+
+it('`fuzz --coverage` lists every rule', async () => {
+  const done = await campaign(hostIn(folderWith({})), { runs: 1, ticks: '10', coverage: true });
+  expect(codesIn(done).size).toBe(RULES.length);
+});
+
+it('shards add up to the rules of one session', async () => {
+  const folder = folderWith({});
+  const { rules } = summaryIn(await campaign(hostIn(folder), { ...FUZZ, json: true }));
+  expect(having(rules, 'waived')).not.toEqual([]);
+  const merged = await merge(folder, await shards(folder, 2, FUZZ), { json: true });
+  expect(summaryIn(merged).rules).toEqual(rules);
+});
+
+it('says nothing of rules if 0.6.0 made the runs, because it counted no waivers', async () => {
+  const merged = await merge(folderWith({}), [resolve('fixtures/released/0.6.0/shards/passing')], {
+    json: true,
+  });
+  expect(merged.status).toBe(0);
+  expect(summaryIn(merged)).not.toHaveProperty('rules');
+});
+
+it('nor if it made only some of them', () => {
+  const [old, counted] = [
+    { ...NOTHING, runs: 1 },
+    { ...NOTHING, runs: 1, waived: {} },
+  ];
+  expect(rulesIn(sumOf(NOTHING, counted), reachOf())).toHaveLength(RULES.length);
+  expect(rulesIn(sumOf(sumOf(old, counted), counted), reachOf())).toBeUndefined();
+});

@@ -1,0 +1,91 @@
+// What programs could reach of the checks before rules were declared objects still works.
+
+import { describe, expect, it } from 'vitest';
+import { NOBODY } from '../../api/public/core.ts';
+import { faults, SafetyChecker, World } from '../../api/public/sim.ts';
+
+function led(): World {
+  const world = new World({ nodes: 3, seed: '1' });
+  faults.startCampaign(world, 0);
+  world.settle();
+  for (let tick = 0; tick < 4; tick++) world.tick();
+  return world;
+}
+
+describe('world.listeners', () => {
+  it('has the checks of 0.6.0, each with its copy', () => {
+    const world = led();
+    const { coverage, trace, checker, evidence, history, ...watches } = world.listeners;
+    expect([coverage, trace]).toEqual([null, null]);
+    expect([
+      checker === world.checker,
+      evidence === world.evidence,
+      history === world.history,
+    ]).toEqual([true, true, true]);
+    expect(Object.keys(watches).sort().join(' ')).toBe(
+      'catchUps commits disruption leadership leases promotions reads receivers refusals requests snapshots staleReads',
+    );
+    for (const watch of Object.values(watches))
+      expect(typeof watch?.copy(world.copy()).copy).toBe('function');
+  });
+
+  it('shows and changes the facts of its own world', () => {
+    const world = new World({ nodes: 3, seed: '1', options: { leaseReads: true } });
+    faults.startCampaign(world, 0);
+    world.settle();
+    const copy = world.copy();
+    copy.listeners.leases.faulted(0, 'pause', 'is paused');
+    expect([world, copy].map(({ listeners }) => listeners.leases.doubtUntil > 0)).toEqual([
+      false,
+      true,
+    ]);
+    copy.listeners.leases.doubtUntil = 7;
+    expect(copy.checks.leases.doubtUntil).toBe(7);
+    copy.listeners.disruption.handedOver();
+    expect([world, copy].map(({ checks }) => checks.contacts.leader)).toEqual([0, NOBODY]);
+    expect(copy.listeners.staleReads.factsOf('c1.1')).toBeUndefined();
+  });
+
+  it('reaches the rules', () => {
+    const world = led();
+    const server = world.node(0);
+    world.listeners.refusals.leaveAppended(server, server.core!, 2);
+    expect(world.violation?.rule).toBe('nothing-to-leave');
+  });
+});
+
+it('a server knows when it was told to campaign, also in a copy', () => {
+  const world = led();
+  const copy = world.copy();
+  faults.startCampaign(copy, 1);
+  copy.makeRoom(3);
+  const termsIn = ({ nodes }: World): number[] => nodes.map(({ orderedInTerm }) => orderedInTerm);
+  expect([termsIn(world), termsIn(copy)]).toEqual([
+    [0, -1, -1],
+    [0, 1, -1, -1],
+  ]);
+  copy.node(2).forcedTerms.push(5);
+  expect([world, copy].map((one) => one.node(2).wasForced({ term: 5, force: false }))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+it('a SafetyChecker that a program makes follows a world, and reports to it', () => {
+  const world = new World({ nodes: 3, seed: '1' });
+  const checker = new SafetyChecker(world, []);
+  world.listen(checker);
+  faults.startCampaign(world, 0);
+  world.settle();
+  expect([[...checker.leaders], checker.committedIndex, world.violations]).toEqual([
+    [[1, 0]],
+    1,
+    [],
+  ]);
+
+  const copy = world.copy();
+  const server = copy.node(1);
+  copy.call(server, server.core!, () => (server.core!.currentTerm = 0));
+  expect(copy.violations.filter(({ rule }) => rule === 'term-falls')).toHaveLength(2);
+  expect(world.violations).toEqual([]);
+});

@@ -1,0 +1,15 @@
+// Every rule fires when a node misbehaves, and the same lines pass when none does.
+
+import { expect, it } from 'vitest';
+import { RULES } from '../../sim/index.ts';
+import { outcomeOf, runCase } from './case.ts';
+import { CASES } from './cases/index.ts';
+
+it('every rule has a case, and every case a rule', () => {
+  expect(RULES.map(({ code }) => code).sort()).toEqual(Object.keys(CASES).sort());
+});
+
+it.each(Object.entries(CASES))('%s', (code, one) => {
+  const sound = runCase({ ...one, bug: {}, hostBug: () => undefined, off: [], isStrict: true });
+  expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
+});
