@@ -12,10 +12,14 @@ import type { Server } from '../server/server.ts';
 import { stores } from './facts/disks.ts';
 
 /** Designs that some rules are about, and why such a rule is off on any other. */
-const DESIGNS = {
+export const DESIGNS = {
   adapter: {
     has: ({ can }: Implementation) => !can.has('core'),
     otherwise: 'only the answers of an adapter can show this',
+  },
+  'own-host': {
+    has: ({ can }: Implementation) => can.has('core'),
+    otherwise: 'Whitewater does this itself for a library, so the library cannot break it',
   },
   'members-on-apply': {
     has: ({ membersCountOn }: Implementation) => membersCountOn === 'apply',

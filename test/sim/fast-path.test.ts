@@ -5,6 +5,7 @@ import { type TestCase, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { World } from '../../sim/index.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 function endOf(test: TestCase, path: 'fast' | 'general') {
   const run = new TestRun(test, { random: createRandomPort() });
@@ -32,13 +33,13 @@ it('is taken only while nothing but the checks listens', () => {
 });
 
 it('agrees with the general path on every scenario', () => {
-  for (const test of scenarios.flatMap(({ tests }) => tests)) {
+  for (const test of sampleOf(scenarios, 20).flatMap(({ tests }) => tests)) {
     expect(endOf(test, 'fast'), test.name).toEqual(endOf(test, 'general'));
   }
 });
 
 it('agrees with the general path on random runs', () => {
-  for (let seed = 0; seed < 100; seed++) {
+  for (let seed = 0; seed < sweep(100, 3); seed++) {
     const { test } = new RandomRun({ seed: `twin.${seed}`, profile: 'everything', overrides: {} });
     expect(endOf(test, 'fast'), `seed ${seed}`).toEqual(endOf(test, 'general'));
   }

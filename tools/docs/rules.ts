@@ -1,6 +1,7 @@
 // The manual's tables of rules, of what they need, and of waivers.
 
-import { CORE, levelOf, needsOf, PROPERTIES, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
+import { levelOf, needsOf, PROPERTIES, RULES, WAIVERS } from '../../sim/index.ts';
+import { DESIGNS } from '../../sim/checks/design.ts';
 import { code, list, table } from './table.ts';
 
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
@@ -18,13 +19,10 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
         ]),
       ),
     ),
-  'rules off': () =>
+  designs: () =>
     table(
-      ['need', 'rule', 'why it is off on the built-in Raft'],
-      RULES.flatMap((rule) => {
-        const reason = rulesOff(CORE.about)[rule.code];
-        return reason === undefined ? [] : [[code(needsOf(rule)[0]), code(rule.code), reason]];
-      }),
+      ['need', 'why the rule is off without it'],
+      Object.entries(DESIGNS).map(([name, { otherwise }]) => [code(name), otherwise]),
     ),
   waivers: () =>
     table(

@@ -206,7 +206,10 @@ function watchOf(world: World, name: Name): unknown {
     ...Object.fromEntries(methods),
     copy: (other: World) => watchOf(other, name),
   };
-  return new Proxy(facts, { get: (target, key): unknown => own[key] ?? Reflect.get(target, key) });
+  return new Proxy(facts, {
+    get: (target, key): unknown => own[key] ?? Reflect.get(target, key),
+    has: (target, key) => key in own || key in target,
+  });
 }
 
 const FAULTS: readonly (readonly [RegExp, Exclude<Fault['kind'], 'campaign'>])[] = [

@@ -5,6 +5,7 @@ export const startsWithoutEntry = rule({
   code: 'starts-without-entry',
   says: 'A node does not start if an entry that it had made durable is damaged or missing, because others may have counted on it.',
   source: 'thesis 3.8',
+  needs: ['own-host'],
   on: {
     startsDamaged(check, { id, name }, index) {
       check.fail(id, {

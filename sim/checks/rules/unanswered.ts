@@ -12,7 +12,7 @@ import { type Rule, rule } from '../rule.ts';
 export const unansweredCommand = unanswered('command', 'a command', []);
 export const unansweredRead = unanswered('read', 'a read', []);
 export const unansweredChange = unanswered('change', 'a membership change', ['changes']);
-export const unansweredTransfer = unanswered('transfer', 'a leadership transfer', ['transfer']);
+export const unansweredTransfer = unanswered('transfer', 'a leadership transfer', ['own-host']);
 
 function unanswered<const Kind extends Ask['kind']>(
   kind: Kind,
