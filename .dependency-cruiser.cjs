@@ -30,7 +30,7 @@ function filesOf(layer) {
   return `^${inner.map((other) => `(?!${other}/)`).join('')}${folder}`;
 }
 
-const doorOf = (layer) => `^${FOLDERS[layer]}/index\.ts$`;
+const doorOf = (layer) => `^${FOLDERS[layer]}/index\\.ts$`;
 
 /** Pure layer -> the layers it may import besides itself. Those on top may import all of these. */
 const arrows = {

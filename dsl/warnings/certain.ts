@@ -33,7 +33,9 @@ export function whyCertain(
   known: (predicate: Predicate) => Constant | undefined,
 ): string | undefined {
   const predicates = predicatesOf(condition);
-  const constants = new Map(predicates.map((predicate) => [predicate, byForm(predicate, scope) ?? known(predicate)]));
+  const constants = new Map(
+    predicates.map((predicate) => [predicate, byForm(predicate, scope) ?? known(predicate)]),
+  );
   const atoms = new Map(
     predicates
       .filter((predicate) => constants.get(predicate) === undefined)
@@ -77,7 +79,8 @@ function atomOf(predicate: Predicate, scope: Scope): { key: string; isDenied: bo
     (isOneNode(predicate, scope) || isOfCluster(predicate))
   ) {
     const comparison = OPPOSITES[predicate.comparison];
-    if (comparison !== undefined) return { key: keyOf({ ...predicate, comparison }), isDenied: true };
+    if (comparison !== undefined)
+      return { key: keyOf({ ...predicate, comparison }), isDenied: true };
   }
   return { key: keyOf(predicate), isDenied: false };
 }
@@ -94,7 +97,8 @@ function isOneNode(predicate: Pick<Path, 'selector'>, scope: Scope): boolean {
 function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
   if (predicate.kind === 'match' && isOneNode(predicate, scope))
     return { value: true, reason: 'it compares a log with itself' };
-  if (predicate.kind === 'bounded' || predicate.kind === 'numbered') return bySize(predicate, scope);
+  if (predicate.kind === 'bounded' || predicate.kind === 'numbered')
+    return bySize(predicate, scope);
   if (predicate.kind !== 'compare') return undefined;
   const { comparison, right } = predicate;
   if (right.kind === 'path') {
@@ -107,7 +111,9 @@ function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
       : undefined;
   }
   const isSign =
-    kindOf(predicate) === 'number' && ['>=', '<'].includes(comparison) && numberOf(right, scope) === 0;
+    kindOf(predicate) === 'number' &&
+    ['>=', '<'].includes(comparison) &&
+    numberOf(right, scope) === 0;
   return isSign
     ? { value: comparison === '>=', reason: `\`${propertyText(predicate)}\` is never negative` }
     : undefined;
@@ -119,7 +125,9 @@ function bySize(
 ): Constant | undefined {
   const { length } = scope.world.nodes;
   const fits = (nodes: number): boolean =>
-    predicate.kind === 'bounded' ? isWithin(nodes, predicate, scope) : nodes === numberOf(predicate.amount, scope);
+    predicate.kind === 'bounded'
+      ? isWithin(nodes, predicate, scope)
+      : nodes === numberOf(predicate.amount, scope);
   const value = fits(0);
   const isConstant = scope.world.nodes.every((_, id) => fits(id + 1) === value);
   return isConstant
@@ -128,7 +136,11 @@ function bySize(
 }
 
 /** The value of a predicate about a command or value that is in none of the `sent` commands. */
-export function byCommands(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+export function byCommands(
+  predicate: Predicate,
+  scope: Scope,
+  sent: () => string,
+): Constant | undefined {
   const asked = valueAskedFor(predicate, scope);
   // `with logs` makes commands, and state machines can compose values.
   if (
@@ -140,7 +152,10 @@ export function byCommands(predicate: Predicate, scope: Scope, sent: () => strin
   return { value: asked.isDenied, reason: `no client sends \`${asked.text}\`` };
 }
 
-function valueAskedFor(predicate: Predicate, scope: Scope): { text: string; isDenied: boolean } | undefined {
+function valueAskedFor(
+  predicate: Predicate,
+  scope: Scope,
+): { text: string; isDenied: boolean } | undefined {
   if (predicate.kind === 'has' || predicate.kind === 'quorum')
     return { text: textOf(predicate.command, scope), isDenied: predicate.not !== null };
   if (

@@ -48,6 +48,7 @@ const TOUR: Case = {
 const SHOWING: readonly RuleCode[] = [
   'term-not-durable',
   'position-reused',
+  'entry-skipped',
   'entry-removed',
   'no-quorum',
   'leader-heeds-candidate',
@@ -168,6 +169,7 @@ describe('in a search', () => {
       ),
       ...withBug('term-not-durable', 'campaign 0'),
       ...withBug('position-reused', 'campaign 0'),
+      ...withBug('other-entry-applied', `campaign 0; ${COMMAND}`),
     ];
     for (const { line, core, worlds } of steps) {
       // It has no clients that could be answered.

@@ -66,7 +66,10 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     [{ 'scenarios/a.raft': 'clutser of 1\n' }, true],
   ])('with %j, runs `scenarios`: %s', async (files, isRun) => {
     const { out, err, status } = await whitewater(folderWith(files), ['check', 'scenarios']);
-    const answers = { check: `cat said >&2; return ${status}`, run: 'echo "ran $3"; return 2' };
+    const answers = {
+      check: `cat said >&2; return ${String(status)}`,
+      run: 'echo "ran $3"; return 2',
+    };
     const job = await ran(repository({ ...files, said: out + err }, answers));
     expect([job.log.includes('ran scenarios'), job.status]).toEqual([isRun, isRun ? 2 : 0]);
   });

@@ -65,7 +65,7 @@ function expander(user: Workspace, steps: readonly Step[], context: Texts) {
       terms.split('||').reduce((value, term) => value || valueOf(term.trim()), ''),
     );
   const valueOf = (term: string): string => {
-    const step = steps.find(({ id }) => term.startsWith(`steps.${id}.outputs.`));
+    const step = steps.find(({ id = '' }) => term.startsWith(`steps.${id}.outputs.`));
     if (step !== undefined && context[term] === undefined) run(step);
     const value = context[term];
     if (value === undefined)
@@ -88,7 +88,7 @@ function expander(user: Workspace, steps: readonly Step[], context: Texts) {
       env,
     });
     for (const [, name, value] of user.read('outputs.txt').matchAll(/^([\w-]+)=(.*)$/gm))
-      context[`steps.${step.id}.outputs.${name}`] = value;
+      context[`steps.${step.id ?? ''}.outputs.${name}`] = value;
   };
   return expand;
 }

@@ -182,10 +182,12 @@ type Methods = Readonly<Partial<Record<string, (...details: unknown[]) => void>>
 function watchOf(world: World, name: Name): unknown {
   const watch: {
     events: readonly (keyof Heard)[];
-    facts?: keyof World['checks'];
+    facts?: string;
     rules?: readonly string[];
   } = WATCHES[name];
-  const facts = (watch.facts === undefined ? {} : world.checks[watch.facts]) as Methods;
+  const facts = (
+    watch.facts === undefined ? {} : Reflect.get(world.checks, watch.facts)
+  ) as Methods;
   const checks = world.checks.rules.checks.flatMap((check) =>
     check && watch.rules?.includes(check.rule.code) ? check : [],
   );
