@@ -31,6 +31,7 @@ export default defineConfig(({ mode }) => {
       include: filesFor(mode),
       globalSetup: 'test/setup/whole-run.ts',
       setupFiles: 'test/setup/each-file.ts',
+      snapshotSerializers: ['test/setup/snapshots.ts'],
       env: { WHITEWATER_TESTS: shared, WHITEWATER_SWEEPS: mode === 'long' ? 'whole' : 'sample' },
       server: { deps: { external: [/\/compiled-sources\//, /\.mjs$/] } },
       pool: 'threads',

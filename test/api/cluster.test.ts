@@ -15,6 +15,7 @@ import {
 } from '../../index.ts';
 import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { sweep } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 /** A cluster that n0 leads. */
 function led(options: ClusterOptions = {}): Cluster {
@@ -92,8 +93,10 @@ describe('a cluster', () => {
     expect(world.setup).toMatchObject({ seed: '9', sessionsMax: 3, unsafeRejoin: true });
     expect(world.node(2).options).toMatchObject(raft);
     expect(world.node(0).core?.log.lastIndex).toBe(2);
-    expect(() => createCluster({ nodes: 0, raft: { heartbeatTicks: 99 } })).toThrow(
-      /nodes must be a whole number.*; heartbeatTicks must be smaller/,
+    expect(() =>
+      createCluster({ nodes: 0, raft: { heartbeatTicks: 99 } }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: a cluster cannot have these options: nodes must be a whole number from 1 to 1001 (got 0); heartbeatTicks must be smaller than electionTimeoutTicksMin (got 99 and 10)]`,
     );
   });
 
@@ -127,14 +130,20 @@ describe('a cluster', () => {
     expect(ticks).toBe(cluster.now);
     expect(cluster.tickUntil('one leader')).toBe(0);
     const failure = thrownBy(() => cluster.tickUntil((c) => c.nodes.length === 9, { within: 5 }));
-    expect(failure.message).toContain('was still false after 5 ticks');
+    expect(failure.message).toMatchSnapshot();
     expect(failure.expected).toBe('(c) => c.nodes.length === 9');
     expect(cluster.now).toBe(ticks + 5);
     cluster.crash(0, 1);
-    expect(() => cluster.tickUntil(() => false, { within: NaN })).toThrow(/whole number of ticks/);
+    expect(() =>
+      cluster.tickUntil(() => false, { within: NaN }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: within must be a whole number of ticks from 0 (got NaN)]`,
+    );
     const named = thrownBy(() => cluster.tickUntil(() => false, { within: 40, what: 'a miracle' }));
     expect(named.expected).toBe('a miracle');
-    expect(named.why.join()).toContain('only 1 of 3 voters is running');
+    expect(named.why.join()).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n0 has been down since tick 23 (crashed by the scenario); n1 has been down since tick 23 (crashed by the scenario),n2 is a pre-candidate in term 1 with 1 of 2 pre-votes"`,
+    );
   });
 
   it('has a method for every action', () => {
@@ -330,44 +339,31 @@ describe('a cluster', () => {
 });
 
 describe('an untyped argument is refused:', () => {
-  it.each<[string, () => unknown, RegExp]>([
-    [
-      'no options',
-      () => createCluster(null as never),
-      /options of a cluster must be an object .+null/,
-    ],
-    ['a number', () => createCluster(5 as never), /\{ nodes: 3 \} \(got 5\)/],
-    [
-      'a misspelt option',
-      () => createCluster({ node: 5 } as never),
-      /no option `node` .+; use nodes,/,
-    ],
-    ['a text for a number', () => createCluster({ nodes: '3' as never }), /nodes .+\(got '3'\)/],
-    ['no Raft options', () => createCluster({ raft: 5 as never }), /raft must be an object/],
-    ['no logs', () => createCluster({ logs: 5 as never }), /logs must be a list/],
-    ['no log', () => createCluster({ logs: ['1'] as never }), /logs must be a list/],
-    ['no seed', () => createCluster({ seed: {} as never }), /a seed .+ \(got an object\)/],
-    ['no machine', () => createCluster({ stateMachine: {} as never }), /defineStateMachine/],
-    ['no scenario', () => runScenario(5 as never), /a scenario must be a string .+\(got 5\)/],
-    ['no scenario options', () => runScenario('', null as never), /options of a scenario/],
-    [
-      'a misspelt one',
-      () => runScenario('', { seeds: 1 } as never),
-      /no option `seeds` .+; use name,/,
-    ],
-    ['no limits', () => runScenario('', { limits: 5 as never }), /limits must be an object/],
-    ['no files', () => runScenario('', { files: 5 as never }), /files must be an object/],
-    ['no statements', () => createCluster().do(5 as never), /statements must be a string/],
+  it.each<[string, () => unknown]>([
+    ['no options', () => createCluster(null as never)],
+    ['a number', () => createCluster(5 as never)],
+    ['a misspelt option', () => createCluster({ node: 5 } as never)],
+    ['a text for a number', () => createCluster({ nodes: '3' as never })],
+    ['no Raft options', () => createCluster({ raft: 5 as never })],
+    ['no logs', () => createCluster({ logs: 5 as never })],
+    ['no log', () => createCluster({ logs: ['1'] as never })],
+    ['no seed', () => createCluster({ seed: {} as never })],
+    ['no machine', () => createCluster({ stateMachine: {} as never })],
+    ['no scenario', () => runScenario(5 as never)],
+    ['no scenario options', () => runScenario('', null as never)],
+    ['a misspelt one', () => runScenario('', { seeds: 1 } as never)],
+    ['no limits', () => runScenario('', { limits: 5 as never })],
+    ['no files', () => runScenario('', { files: 5 as never })],
+    ['no statements', () => createCluster().do(5 as never)],
     [
       'no value',
       () =>
         createCluster()
           .client(1)
           .write('x', null as never),
-      /\(got null\)/,
     ],
-  ])('%s', (_what, call, message) => {
-    expect(call).toThrow(message);
+  ])('%s', (_what, call) => {
+    expect(call).toThrowErrorMatchingSnapshot();
   });
 
   it('reports an invalid number of nodes as the only problem', () => {
@@ -389,7 +385,7 @@ describe('an argument of a method', () => {
   ])('cannot add a second statement: %s', (_what, call) => {
     const cluster = createCluster();
     const { hash } = cluster;
-    expect(() => call(cluster)).toThrow(/is not one statement/);
+    expect(() => call(cluster)).toThrowErrorMatchingSnapshot();
     expect(cluster.hash).toBe(hash);
   });
 
@@ -401,7 +397,9 @@ describe('an argument of a method', () => {
       expect(cluster.client(1).read(`k${text}`).value()).toBe(text);
     }
     expect(cluster.node(1).isUp).toBe(true);
-    expect(() => cluster.reseed('a\0b')).toThrow(/cannot hold the character NUL/);
+    expect(() => cluster.reseed('a\0b')).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: a scenario cannot hold the character NUL (got "a\\u0000b")]`,
+    );
   });
 });
 
@@ -413,16 +411,14 @@ describe('a failure', () => {
       name: 'RaftFailure',
       verdict: 'failed',
       expected: 'leader.term is 2',
-      observed: 'n0.term is 1',
       tick: cluster.now,
       seed: 'forty',
       hash: cluster.hash,
     });
-    expect(failure.message).toMatch(/^this is false\n\nline 4 +check leader\.term is 2\n/);
-    expect(failure.message).toMatch(/why +n0 won the first election/);
+    expect(failure.observed).toMatchInlineSnapshot(`"n0.term is 1"`);
+    expect(failure.message).toMatchSnapshot();
     expect(failure.message).toMatch(/\nnode +state/);
-    expect(failure.message).toContain('n0 becomes leader in term 1');
-    expect(failure.message).toMatch(/seed forty, hash [0-9a-f]{16}$/);
+    expect(failure.message).toContain(cluster.hash);
   });
 
   it('does not stop a cluster, except for a violation', () => {
@@ -452,7 +448,7 @@ describe('a failure', () => {
     });
     expect(failure.verdict).toBe('violated');
     expect(failure.property).toBeDefined();
-    expect(failure.message).toContain(`violates  ${String(failure.property)}`);
+    expect(failure.message).toMatchSnapshot();
     expect(cluster.violations).toHaveLength(1);
   });
 
@@ -504,9 +500,13 @@ describe('definitions', () => {
     cluster.do('define strike $node\n  crash $node\nend\nstrike 2');
     cluster.do('strike 1');
     expect(cluster.nodes.map(({ isUp }) => isUp)).toEqual([true, false, false]);
-    expect(() => cluster.do('define Strike $node\n  restart $node\nend')).toThrow(
-      /^statements:1:1: error: this test already uses another definition of `Strike`/,
-    );
+    expect(() => cluster.do('define Strike $node\n  restart $node\nend'))
+      .toThrowErrorMatchingInlineSnapshot(`
+      [ScenarioError: statements:1:1: error: this test already uses another definition of \`Strike\`
+       1 | define Strike $node
+         | ^^^^^^^^^^^^^^^^^^^
+      hint: choose another name, or define it again after the next \`cluster of\`]
+    `);
     expect(() => cluster.do('strike 1\ntickk')).toThrow(/^statements:2:1: error: .*`tickk`/);
     expect(runScenario(cluster.scenario()).tests[0]?.hash).toBe(cluster.hash);
   });
@@ -567,7 +567,7 @@ describe('clients', () => {
     cluster.crash(0, 1);
     const lost = cluster.client(3).write('z', 1);
     const failure = thrownBy(() => lost.wait({ within: 60 }));
-    expect(failure.expected).toBe('an answer to c3.1');
+    expect(failure.expected).toMatchInlineSnapshot(`"an answer to c3.1"`);
     expect(failure.why[0]).toContain('c3.1');
   });
 });
@@ -599,19 +599,29 @@ describe('a custom invariant', () => {
   it('is refused with a reason if it is invalid', () => {
     const said = (answer: unknown): string =>
       thrownBy(() => led().invariant('mine', () => answer as never)).observed;
-    expect(said(5)).toMatch(/returned a number/);
-    expect(said(Promise.resolve())).toMatch(/returned a promise/);
-    expect(said('')).toBe('mine does not hold');
-    const cluster = led();
-    expect(thrownBy(() => cluster.invariant('busy', () => cluster.tick())).observed).toMatch(
-      /may look at a cluster, but not change it/,
+    expect(said(5)).toMatchInlineSnapshot(
+      `"the invariant returned a number; it must return a string that says what is wrong, or undefined"`,
     );
-    expect(() => led().invariant('none', 5 as never)).toThrow(/needs a function/);
+    expect(said(Promise.resolve())).toMatchInlineSnapshot(
+      `"the invariant returned a promise; it must return a string that says what is wrong, or undefined"`,
+    );
+    expect(said('')).toMatchInlineSnapshot(`"mine does not hold"`);
+    const cluster = led();
+    expect(
+      thrownBy(() => cluster.invariant('busy', () => cluster.tick())).observed,
+    ).toMatchInlineSnapshot(`"conditions and invariants may look at a cluster, but not change it"`);
+    expect(() => led().invariant('none', 5 as never)).toThrowErrorMatchingInlineSnapshot(
+      `[TypeError: the invariant none needs a function that checks a cluster]`,
+    );
     const steering = (): never => {
       throw new Error('red \u001b[31m');
     };
     expect(() => led().invariant('one', steering)).toThrow(/^red ␛\[31m\n/);
-    expect(() => led().tickUntil((() => Promise.resolve(false)) as never)).toThrow(/at once/);
+    expect(() =>
+      led().tickUntil((() => Promise.resolve(false)) as never),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[TypeError: a condition must return true or false at once, but this one returned a promise]`,
+    );
   });
 
   it('is an option of clusters and scenarios', () => {
@@ -683,9 +693,10 @@ describe('a custom state machine', () => {
       `${text}check stateMachine.data is "no number"\ncheck stateMachine.sum is 5\n`,
       { stateMachine: counter },
     );
-    expect(report).toContain(
-      'linearizability is not checked: the check knows only the built-in state machine',
-    );
+    expect(report).toMatchInlineSnapshot(`
+      "passed  scenario.raft:1  test at line 1  (70 ticks, seed 1, hash ad746a89cc32259b)
+        note: linearizability is not checked: the check knows only the built-in state machine"
+    `);
     expect(passed, report).toBe(true);
   });
 
@@ -698,7 +709,7 @@ describe('a custom state machine', () => {
     });
     const cluster = led({ stateMachine: throwing });
     const failure = thrownBy(() => cluster.client(1).send('go').wait());
-    expect(failure.message).toContain('the state machine could not apply "go": out of order');
+    expect(failure.message).toMatchSnapshot();
     const changing = defineStateMachine<string[]>({
       initial: [],
       apply: (state, command) => {
@@ -707,11 +718,11 @@ describe('a custom state machine', () => {
       },
     });
     const other = led({ stateMachine: changing });
-    expect(thrownBy(() => other.client(1).send('go').wait()).message).toContain(
-      'must return a new one',
-    );
-    expect(() => defineStateMachine({ initial: () => 1, apply: (state) => ({ state }) })).toThrow(
-      /plain data/,
+    expect(thrownBy(() => other.client(1).send('go').wait()).message).toMatchSnapshot();
+    expect(() =>
+      defineStateMachine({ initial: () => 1, apply: (state) => ({ state }) }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[OwnCodeFailure: the state of a state machine must be plain data, which JSON can hold: it is a function]`,
     );
     const machine = (applied: unknown): Cluster =>
       createCluster({
@@ -720,18 +731,18 @@ describe('a custom state machine', () => {
       });
     const cycle: { self?: unknown } = {};
     cycle.self = cycle;
-    for (const [applied, sentence] of [
-      [{ state: cycle }, /plain data.*circular/],
-      [{ state: new Map() }, /plain data.*it is a Map/],
-      [{ state: { at: [new Date(0)] } }, /at\[0\] is a Date/],
-      [{ state: { count: Number.NaN } }, /count is NaN/],
-      [{ state: {}, answer: 5 }, /answer with a text.*5/],
-      [undefined, /must return \{ state, answer \}.*undefined/],
-      [Promise.resolve({ state: {} }), /at once.*a Promise/],
-    ] as const) {
+    for (const applied of [
+      { state: cycle },
+      { state: new Map() },
+      { state: { at: [new Date(0)] } },
+      { state: { count: Number.NaN } },
+      { state: {}, answer: 5 },
+      undefined,
+      Promise.resolve({ state: {} }),
+    ]) {
       const failure = thrownBy(() => machine(applied).client(1).send('a').wait());
       expect(failure.verdict).toBe('broken');
-      expect(failure.message.split('\n')[0]).toMatch(sentence);
+      expect(failure.message.split('\n')[0]).toMatchSnapshot();
     }
   });
 });
@@ -740,17 +751,21 @@ describe('runScenario', () => {
   it('reports passed and failed tests, and files that are not scenarios', () => {
     const good = runScenario('cluster of 3\ntick until one leader\n', { name: 'a.raft', seed: 4 });
     expect(good.passed).toBe(true);
-    expect(good.report).toMatch(
-      /^passed {2}a\.raft:1 {2}test at line 1 {2}\(\d+ ticks, seed 4, hash/,
+    expect(good.report).toMatchInlineSnapshot(
+      `"passed  a.raft:1  test at line 1  (23 ticks, seed 4, hash 7b021fd41102c14d)"`,
     );
     const bad = runScenario('for $n in 1 3\ncluster of $n\ntick 30\ncheck leader.term is 7\n');
     expect(bad.passed).toBe(false);
     expect(bad.tests.map(({ verdict }) => verdict)).toEqual(['failed', 'failed']);
     expect(bad.report).toContain('scenario.raft:4:1');
-    expect(bad.report).toContain('the cause is line 4 itself');
+    expect(linesWith(bad.report, 'n0.term is 1')).toMatchInlineSnapshot(
+      `"  n0.term is 1: the cause is line 4 itself, which fails whichever other line you remove"`,
+    );
     expect(runScenario('crash 0\n')).toMatchObject({ passed: false, tests: [] });
-    expect(runScenario('# nothing\n').report).toContain('has no test');
-    expect(() => expectScenario('cluster of 3\ncheck one leader\n')).toThrow(/there is no leader/);
+    expect(runScenario('# nothing\n').report).toMatchInlineSnapshot(
+      `"scenario.raft has no test: begin one with \`cluster of 3\`"`,
+    );
+    expect(() => expectScenario('cluster of 3\ncheck one leader\n')).toThrowErrorMatchingSnapshot();
     expect(
       expectScenario('cluster of 1\ntick 30\n', { trace: true }).tests[0]?.trace,
     ).toBeDefined();
@@ -788,6 +803,10 @@ describe('whitewater/node', () => {
     const { passed, tests } = runFile(join(folder, 'main.raft'), { folder });
     expect([passed, tests[0]?.file]).toEqual([true, 'main.raft']);
     expect(() => expectFile(join(folder, 'bad.raft'), { folder })).toThrow(/outside\.raft/);
-    expect(() => runFile(join(folder, 'missing.raft'), { folder })).toThrow(/cannot read missing/);
+    expect(() =>
+      runFile(join(folder, 'missing.raft'), { folder }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[Error: cannot read missing.raft: there is no such file or folder]`,
+    );
   });
 });

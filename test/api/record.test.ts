@@ -28,6 +28,10 @@ test('the record of a scenario is that of its failure, and a pass gets its event
 });
 
 test('a run without events or tests has no record', () => {
-  expect(() => recordOf(createCluster({ trace: false }))).toThrow('without `trace: false`');
-  expect(() => recordOf(runScenario(''))).toThrow('has no test');
+  expect(() => recordOf(createCluster({ trace: false }))).toThrowErrorMatchingInlineSnapshot(
+    `[Error: a page needs events: create the cluster without \`trace: false\`]`,
+  );
+  expect(() => recordOf(runScenario(''))).toThrowErrorMatchingInlineSnapshot(
+    `[Error: scenario.raft has no test: begin one with \`cluster of 3\`]`,
+  );
 });

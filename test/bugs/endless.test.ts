@@ -30,8 +30,8 @@ it.each(['0.5', '0.6'])(
       edits,
     });
     const text = `edition ${edition}\ncluster of 3 with logs [1] [1] []\nset snapshot.every to 1\n`;
-    expect(runText(engine, text).failure?.message).toMatch(
-      /^a call of a node does not end: its list of messages has grown to [\d,]+$/,
+    expect(runText(engine, text).failure?.message).toMatchInlineSnapshot(
+      `"a call of a node does not end: its list of messages has grown to 4,096"`,
     );
   },
 );

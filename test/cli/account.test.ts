@@ -5,6 +5,7 @@ import { FUZZ_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
+import { linesWith } from '../excerpts.ts';
 
 const REFUSES = `
 import { createInterface } from 'node:readline';
@@ -19,11 +20,8 @@ test.each(REPORTERS)('run as %s has the level, and counts excuses', async (repor
   const folder = folderWith({ 'a.raft': lost, 'b.raft': lost, 'c.raft': FAILING });
   const { out } = await whitewater(folder, ['run', '--no-cause', '--reporter', reporter]);
   expect(out).toContain('expectation');
-  expect(out).toMatch(
-    reporter === 'json'
-      ? /"kind":"excused","code":"convergence[^}]*"runs":2/
-      : /excused in 2 runs: convergence/,
-  );
+  if (reporter === 'json') expect(out).toMatch(/"kind":"excused","code":"convergence[^}]*"runs":2/);
+  else expect(linesWith(out, 'convergence')).toMatchSnapshot();
 });
 
 test('--no-cause leaves out the search', async () => {
@@ -40,14 +38,13 @@ test.each(FUZZ_REPORTERS)(
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
     const setup = { ...localSetup(undefined, true), loadModules };
-    await expect(campaign(host, { adapter, runs: 5, reporter }, setup)).rejects.toThrow(
-      'nothing was tested',
+    await expect(
+      campaign(host, { adapter, runs: 5, reporter }, setup),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: every run was skipped or ended at its start, so nothing was tested]`,
     );
-    const expected = {
-      text: /skipped in 5 runs[^]*0 of 5 runs of refuses 1 held, 5 skipped/,
-      json: /"skipped":5,.*"status":2.*"kind":"skipped"/,
-      markdown: /✗ 0 random runs on refuses 1 passed, 5 skipped[^]*skipped in 5 runs/,
-    };
-    expect(host.out.text()).toMatch(expected[reporter]);
+    if (reporter === 'json')
+      expect(host.out.text()).toMatch(/"skipped":5,.*"status":2.*"kind":"skipped"/);
+    else expect(host.out.text()).toMatchSnapshot();
   },
 );

@@ -11,6 +11,7 @@ import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+import { lastLines, linesWith } from '../excerpts.ts';
 
 const LOG = 'a line of the log\n'.repeat(200_000);
 const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
@@ -52,7 +53,11 @@ function project(said = '', mode = '') {
 test('a report finds the panic between megabytes and a stack, and the file has everything', async () => {
   const { run, read } = project(LOG + PANIC);
   const { out } = await run('--bail', '--trace', '--stderr-out', 'all.log');
-  expect(out).toMatch(/level +harm[^]*observed +panic: no entry 7[^]*add --stderr-out/);
+  expect(linesWith(out, /harm|panic: no entry 7|--stderr-out/)).toMatchInlineSnapshot(`
+    "  level     harm
+      observed  panic: no entry 7
+                  (this is a part of its standard error; to keep all of it, add --stderr-out stderr.log)"
+  `);
   expect(out.length).toBeLessThan(5_000);
   expect(read('all.log') === LOG + PANIC).toBe(true);
 });
@@ -65,7 +70,11 @@ test('megabytes that nothing keeps get one warning', () => {
   });
   expect(() => adapter.call({ call: 'tick', nodes: [1], count: 1 })).toThrow('status 2');
   adapter.end();
-  expect(warnings).toEqual([expect.stringContaining('lower its log level')]);
+  expect(warnings).toMatchInlineSnapshot(`
+    [
+      "the adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log",
+    ]
+  `);
 });
 
 test('megabytes in one answer get a warning, and in a panic they are cut off', () => {
@@ -76,8 +85,14 @@ test('megabytes in one answer get a warning, and in a panic they are cut off', (
   });
   adapter.call({ call: 'stop', node: 1 });
   adapter.end();
-  expect(warnings).toEqual([expect.stringContaining('lower the log level')]);
-  expect(new AdapterFailure('panicked', LOG).message.slice(10_000)).toMatch(/^… \(cut off.*$/);
+  expect(warnings).toMatchInlineSnapshot(`
+    [
+      "an answer of the adapter has more than 1 MB; if it carries a log, lower the log level",
+    ]
+  `);
+  expect(new AdapterFailure('panicked', LOG).message.slice(10_000)).toMatchInlineSnapshot(
+    `"… (cut off; write long texts to standard error, and keep them with --stderr-out)"`,
+  );
 });
 
 test.each([
@@ -105,11 +120,9 @@ test.each(['--calls-out', '--stderr-out'])(
   '%s needs an adapter and a place, and spares scenarios',
   async (option) => {
     const { folder, run } = project();
-    expect((await whitewater(folder, ['run', option, 'x'])).err).toContain(
-      'name it with --adapter',
-    );
-    expect((await run(option, 'none/x')).err).toContain('cannot write none/x');
-    expect((await run(option, 'a.raft')).err).toContain('That is a scenario');
+    expect((await whitewater(folder, ['run', option, 'x'])).err).toMatchSnapshot();
+    expect((await run(option, 'none/x')).err).toMatchSnapshot();
+    expect((await run(option, 'a.raft')).err).toMatchSnapshot();
   },
 );
 
@@ -120,9 +133,14 @@ test('run gives up on an adapter that loops', async () => {
     '--trace',
   );
   expect(status).toBe(1);
-  expect(out).toContain('3 stalled, 2 not run');
+  expect(lastLines(out)).toMatchInlineSnapshot(
+    `"0 passed, 3 stalled, 2 not run  (1 file, default seed 1, <time>)"`,
+  );
   expect(out).toContain('--calls-out');
-  expect(err).toContain('did not answer in 3 runs in a row');
+  expect(err).toMatchInlineSnapshot(`
+    "stopped early, because the adapter did not answer in 3 runs in a row
+    "
+  `);
 });
 
 if (IS_LONG)
@@ -135,6 +153,11 @@ if (IS_LONG)
       setup,
     );
     expect(status).toBe(1);
-    expect(out).toContain('0 of 3 runs');
-    expect(err).toContain('did not answer in 3 runs in a row');
+    expect(lastLines(out)).toMatchInlineSnapshot(
+      `"0 of 3 runs of odd 1 held, 3 failed by 1 bug  (0 ticks, hash ed7fe227af650942, <time>)"`,
+    );
+    expect(err).toMatchInlineSnapshot(`
+      "stopped early, because the adapter did not answer in 3 runs in a row
+      "
+    `);
   });

@@ -9,6 +9,7 @@ import { CORE } from '../../sim/index.ts';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { executeTest } from '../../apps/system/execute.ts';
 import { engineWith, failureOf, folderWith, whitewater } from './surroundings.ts';
+import { linesWith } from '../excerpts.ts';
 
 const ADAPTER = `
 import { createInterface } from 'node:readline';
@@ -44,11 +45,7 @@ async function tested(words: readonly string[], adapter = `${COMMAND} 1.2`) {
 test('a report names the implementation, and groups what was skipped', async () => {
   const { out, status } = await tested(['run']);
   expect(status).toBe(0);
-  expect(out).toContain('tests still raft 1.2; not checked: replication progress,');
-  expect(out).toContain('unchecked in 1 run: replication progress');
-  expect(out).toContain('1 × it cannot start an election when told to: b.raft:2');
-  expect(out).toContain('1 × it cannot step down when told to: c.raft:2');
-  expect(out).toContain('1 passed, 2 skipped  (3 files');
+  expect(out).toMatchSnapshot();
 });
 
 test('reports for programs name the implementation and what was skipped', async () => {
@@ -58,45 +55,63 @@ test('reports for programs name the implementation and what was skipped', async 
   expect(skipped).toMatchObject({ verdict: 'skipped', skipped: { line: 2 } });
   const tap = await tested(['run', 'b.raft', 'a.raft', '--reporter', 'tap']);
   expect(tap.out).toContain('# implementation: still raft 1.2\n');
-  expect(tap.out).toMatch(/^ok \d - .* # SKIP line 2: it cannot start an election/m);
+  expect(tap.out).toMatchSnapshot();
   const junit = await tested(['run', 'a.raft', 'b.raft', '--reporter', 'junit']);
   expect(junit.out).toContain('<property name="implementation" value="still raft 1.2"/>');
-  expect(junit.out).toContain('<skipped message="line 2: it cannot start an election');
+  expect(linesWith(junit.out, '<skipped ')).toMatchInlineSnapshot(
+    `"      <skipped message="line 2: it cannot start an election when told to"/>"`,
+  );
 });
 
 test('a run in which everything was skipped does not pass', async () => {
   const { err, status } = await tested(['run', 'b.raft', 'c.raft']);
   expect(status).toBe(2);
-  expect(err).toContain('all 2 tests were skipped, so nothing was tested');
+  expect(err).toMatchInlineSnapshot(`
+    "whitewater: all 2 tests were skipped, so nothing was tested
+    hint: the report says why
+    "
+  `);
 });
 
 test('an implementation that ends is a finding with its last output', async () => {
   const { out, status } = await tested(['run', 'a.raft'], `${COMMAND} 1.2 4`);
   expect(status).toBe(1);
   expect(out).toContain('violated  quiet');
-  expect(out).toContain('a.raft:4: the adapter exited with status 3');
-  expect(out).toContain('observed  no entry 7');
+  expect(out).toMatchSnapshot();
 });
 
 test('an adapter that does not work is a mistake in the command', async () => {
   const folder = folderWith(FILES);
   const missing = await whitewater(folder, ['run', '--adapter', './none --fast']);
   expect(missing).toMatchObject({ status: 2, out: '' });
-  expect(missing.err).toContain('cannot test this adapter: there is no program ./none');
+  expect(missing.err).toMatchInlineSnapshot(`
+    "whitewater: cannot test this adapter: there is no program ./none
+    hint: start it by hand to see why; it must wait for calls on standard input
+    "
+  `);
   const piped = await whitewater(folder, ['run', '--adapter', 'a | b']);
-  expect(piped.err).toContain('does not pass through a shell, so it cannot contain |');
+  expect(piped.err).toMatchInlineSnapshot(`
+    "whitewater: the command of an adapter does not pass through a shell, so it cannot contain |
+    hint: put it in quotes, or put the command into a script
+    "
+  `);
 });
 
 test('a ticket records the implementation, and another one causes a warning', async () => {
   const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
-  expect(refused.err).toContain('cut off or mistyped');
+  expect(refused.err).toMatchInlineSnapshot(`
+    "whitewater: this ticket is cut off or mistyped: its last part "0000" does not match the rest
+    hint: copy the whole ticket from the report
+    "
+  `);
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } } as const;
   const made = ticketOf('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
-  expect((await tested(['replay', made])).err).toContain(
-    'this ticket was made with still-raft-1.1, and this is still-raft-1.2',
-  );
+  expect((await tested(['replay', made])).err).toMatchInlineSnapshot(`
+    "warning: this ticket was made with still-raft-1.1, and this is still-raft-1.2: the run and its hash may differ
+    "
+  `);
 });
 
 test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
@@ -125,9 +140,7 @@ test('programs can start adapters, too', () => {
   const clusters = ['1', '2'].map((seed) => createCluster({ adapter: started, seed }));
   for (const cluster of clusters) cluster.tick(3);
   const [cluster] = clusters;
-  expect(() => cluster?.do('campaign 0')).toThrow(
-    'still raft 1.2: it cannot start an election when told to',
-  );
+  expect(() => cluster?.do('campaign 0')).toThrowErrorMatchingSnapshot();
   started.end();
 });
 
@@ -139,5 +152,7 @@ test('a command is quoted as usual, and nothing in it is expanded', () => {
     '$HOME',
     '*.js',
   ]);
-  expect(() => wordsOf('  ')).toThrow('--adapter needs a command');
+  expect(() => wordsOf('  ')).toThrowErrorMatchingInlineSnapshot(
+    `[UsageError: --adapter needs a command]`,
+  );
 });

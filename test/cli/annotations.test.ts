@@ -23,15 +23,12 @@ async function annotations(line: string, workspace: string | null = '.', root = 
 }
 
 test.each([
-  [
-    'run a,b.raft',
-    /^::error file=raft\/a%2Cb\.raft,line=3,title=50%25%3A more::.*%0Awhitewater run /,
-  ],
-  ['run uses.raft --json', /^::error file=raft\/lib\.raft,line=3,/],
-  ['run slip.raft --reporter junit', /^::error file=raft\/slip\.raft,line=2,col=3,.*%0Ahint: /],
-  ['check good.raft slip.raft', /^::error file=raft\/slip\.raft,line=2,col=3,/],
-])('%s has one annotation', async (line, pattern) => {
-  expect(await annotations(line)).toEqual([expect.stringMatching(pattern)]);
+  'run a,b.raft',
+  'run uses.raft --json',
+  'run slip.raft --reporter junit',
+  'check good.raft slip.raft',
+])('%s has one annotation', async (line) => {
+  expect(await annotations(line)).toMatchSnapshot();
 });
 
 test('a file outside the repository is named in the text', async () => {

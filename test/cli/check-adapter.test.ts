@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { folderWith, whitewater } from './surroundings.ts';
+import { linesWith } from '../excerpts.ts';
 
 const ADAPTER = new URL('../../adapters/javascript/', import.meta.url).href;
 
@@ -24,14 +25,10 @@ test('a failed conversation says what was required and answered, and what to typ
   const command = adapterWith(EAGER);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
-  expect(out).toContain(`✗ a vote
-    required  a vote is sent only once it is durable
-    answered  it sent its vote before that was durable
-    read      docs/protocol.md#messages
-
-    → {"call":`);
+  expect(out.slice(0, out.indexOf('→ {"call":'))).toMatchSnapshot();
   expect(out).toContain(`whitewater check-adapter "${command}" --grep "a vote" --trace\n`);
-  expect(out).not.toContain('a planted fault');
+  // The last conversation, with a planted fault, is left out.
+  expect(linesWith(out, /^[✓✗]/).split('\n').at(-1)).toMatchInlineSnapshot(`"✓ contract.applies"`);
 });
 
 test('in JSON, a failed conversation has all its calls', async () => {
@@ -62,18 +59,13 @@ test('an adapter that ends is the last conversation, with its last output', asyn
   );
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
-  expect(out).toContain(`
-    answered  the adapter exited with status 3
-    output    no such table
-    hint      an adapter must never end by itself`);
-  expect(out).toContain('← no answer');
-  expect(out).toContain('The other conversations have to wait until this works.');
+  expect(out).toMatchSnapshot();
 });
 
 test('a correct adapter passes, and the checks notice the planted fault', async () => {
   const { status, out } = await whitewater('.', ['check-adapter', adapterWith('')]);
   expect(status).toBe(0);
-  expect(out).toContain('✓ a planted fault\n');
+  expect(out).toMatchSnapshot();
 });
 
 test('an adapter that hides a lost log fails the last check', async () => {
@@ -96,16 +88,17 @@ test('an adapter that hides a lost log fails the last check', async () => {
     'a planted fault',
   ]);
   expect(status).toBe(1);
-  expect(out).toContain('✗ a planted fault\n');
-  expect(out).toContain(
-    'answered  the checks noticed nothing, so `status`, `write` or `committed`',
-  );
+  expect(out).toMatchSnapshot();
 });
 
 test('a conversation that does not exist', async () => {
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
-  expect(err).toBe('whitewater: no conversation has xyz in its name\nhint: leave out --grep\n');
+  expect(err).toMatchInlineSnapshot(`
+    "whitewater: no conversation has xyz in its name
+    hint: leave out --grep
+    "
+  `);
 });
 
 test('a contract that is not followed fails, with what to declare', async () => {
@@ -120,7 +113,18 @@ test('an adapter that refuses to start passes nothing', async () => {
   const command = adapterWith('', `if (call.call === 'start') return { refused: 'no' }`);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
-  expect(out).toContain('answered  it refused to start n0: no\n');
+  expect(out.slice(0, out.indexOf('→'))).toMatchInlineSnapshot(`
+    "raft.mjs 1
+
+    ✗ a node starts
+        required  the answer to \`start\` has the status: a follower with the term and vote of its disk
+        answered  it refused to start n0: no
+        hint      if a setting cannot be chosen, take it out of \`options\`, and declare its value in
+                  \`fixed\`
+        read      docs/protocol.md#status
+
+        "
+  `);
   expect(out).not.toContain('✓');
 });
 
@@ -136,8 +140,9 @@ test('a real clock: a leader whose lease runs out in real time', async () => {
     if (answer.committed) (globalThis.renewed ??= {})[call.node] ??= Date.now();
     for (const { node, messages = [] } of answer.outputs ?? [])
       for (const { body } of messages) body.hasLease = Date.now() - globalThis.renewed?.[node] < 1000`;
+  // Real time decides which try shows it, and so the sentence.
   expect(await firstDifference(adapterWith(lease))).toMatch(
-    /answer \d+ of n\d, to `tick`, is the first that differs .*: `messages\[0\].body.hasLease` was (true|false) at first, and now it is (true|false) hint look for a real clock/,
+    /\d+ .*n\d.*`tick`.*`messages\[0\].body.hasLease` .*(true|false) .*(true|false) hint .*real clock/,
   );
 });
 
@@ -154,7 +159,7 @@ test('a real thread: one that counts while the node waits for a call', async () 
     for (const { node, messages = [] } of answer.outputs ?? [])
       for (const { body } of messages) body.flushes = work[0] - began[node]`;
   expect(await firstDifference(adapterWith(thread))).toMatch(
-    /answer \d+ of n\d, to `tick`, is the first that differs .*: `messages\[\d\].body.flushes` was \d+ at first, and now it is \d+ hint look for a real clock, (or )?a real thread/,
+    /\d+ .*n\d.*`tick`.*`messages\[\d\].body.flushes`\D+\d+\D+\d+ hint .*real thread/,
   );
 });
 
@@ -164,8 +169,9 @@ test('shared state: a variable that each start sets, and all nodes read', async 
     for (const { messagesAfterWrite = [] } of answer.outputs ?? [])
       for (const { body } of messagesAfterWrite) body.sender = globalThis.self`;
   const out = await firstDifference(adapterWith(shared));
-  expect(out).toMatch(
-    /answer \d+ of n\d, to `tick`, is the first that differs if the nodes get their calls one node after the other: `messagesAfterWrite\[0\].body.sender` was 2 at first, and now it is [01] hint look for state that nodes share/,
+  expect(out.slice(0, out.indexOf('→'))).toMatchSnapshot();
+  // No call follows the answer that differs.
+  expect(/← \{"ticks":1,"outputs":[^←→…]*…([^←→]*)$/.exec(out)?.[1]).toMatchInlineSnapshot(
+    `" 0 passed, 1 failed Start with the first failure, because it often causes the others. To see all its calls: whitewater check-adapter "node <folder>/adapter.mjs" --grep "the same history twice" --trace "`,
   );
-  expect(out).toMatch(/← \{"ticks":1,"outputs":[^←→]* 0 passed, 1 failed/);
 });

@@ -8,6 +8,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { runProcess, start } from './built-command.ts';
 import { type Ended, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
+import { lastLines, linesWith } from '../excerpts.ts';
 
 const GOOD =
   'test "one leader"\ncluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -26,72 +27,48 @@ test('a package that is not built reports it', () => {
 
 describe('exit statuses', () => {
   test.each([
-    ['everything holds', ['run', 'good.raft'], 0, 'out', '1 passed'],
-    ['a check fails', ['run', 'bad.raft'], 1, 'out', '1 failed'],
-    ['nothing is typed', [], 2, 'err', 'Usage: whitewater'],
-    ['an unknown command', ['rnu'], 2, 'err', 'did you mean run?'],
-    ['a file as a command', ['good.raft'], 2, 'err', 'to run it: whitewater run good.raft'],
-    ['an unknown option', ['run', '--sed', '3'], 2, 'err', 'did you mean --seed?'],
-    ['help of an unknown command', ['help', 'rnu'], 2, 'err', 'the commands are: run'],
-    ['an unknown file', ['run', 'none.raft'], 2, 'err', 'there is no file or folder none.raft'],
-    ['a forgotten ending', ['run', 'good'], 2, 'err', 'did you mean good.raft?'],
-    ['an unknown folder', ['run', 'x/y.raft'], 2, 'err', 'the folder x does not exist'],
-    ['an empty folder', ['run', 'empty'], 2, 'err', 'no .raft files in empty'],
-    ['a glob without a match', ['run', 'q*.raft'], 2, 'err', 'no file matches q*.raft'],
-    ['a file without tests', ['run', 'none/none.raft'], 2, 'err', 'there are no tests in'],
-    ['no seed', ['run', '--seed', ''], 2, 'err', '"" cannot be a seed'],
-    ['an option as a seed', ['run', '--seed', '--trace'], 2, 'err', '"--trace" cannot be a seed'],
-    ['a mistyped seed', ['run', '--seed', 'randon'], 2, 'err', 'type --seed random'],
-    ['a swapped seed', ['run', '--seed', 'ranodm'], 2, 'err', 'type --seed random'],
-    ['a word as a seed', ['run', 'good.raft', '--seed', 'river'], 0, 'out', 'seed river'],
-    ['a line of a test', ['run', 'good.raft:3'], 0, 'out', '1 passed'],
-    ['a line after the end', ['run', 'late.raft:99'], 2, 'err', 'late.raft has no test at line 99'],
-    ['a line above all tests', ['run', 'late.raft:1'], 2, 'err', 'late.raft has no test at line 1'],
-    ['a line besides one of a test', ['run', 'good.raft:3', 'good.raft:99'], 2, 'err', 'line 99'],
-    ['a missing path to watch', ['run', '--watch', 'x'], 2, 'err', 'there is no file or folder x'],
-    [
-      'a line of no file',
-      ['run', 'none.raft:3'],
-      2,
-      'err',
-      'there is no file or folder none.raft:3',
-    ],
-    ['a line to check', ['check', 'good.raft:3'], 2, 'err', 'there is no file or folder'],
-    ['check without a path', ['check'], 0, 'out', '5 files, 3 tests, no errors'],
-    ['check of no tests', ['check', 'none/none.raft'], 2, 'err', 'there are no tests in'],
-    ['check of definitions', ['check', 'lib.raft'], 0, 'out', '1 file, 0 tests, no errors'],
-    ['fmt without a path', ['fmt'], 2, 'err', 'whitewater fmt --help'],
-    ['help of completion', ['complete', '--help'], 0, 'out', 'Usage: whitewater complete'],
-    ['input that is rewritten', ['run', '-', '--update'], 2, 'err', 'not standard input'],
-    ['a seed below 0', ['run', 'good.raft', '--seed=-1'], 0, 'out', 'seed -1'],
-    ['a text as a seed', ['run', 'good.raft', '--seed', '1 2'], 0, 'out', 'seed 1 2'],
-    [
-      'a long seed',
-      ['run', 'good.raft', '-s', '12345678901234567890'],
-      0,
-      'out',
-      '678901234567890',
-    ],
-    ['help of seeds', ['run', '--help'], 0, 'out', 'a number, a word, or `random`'],
-    [
-      'an unknown reporter',
-      ['run', '--reporter', 'xml'],
-      2,
-      'err',
-      'text, json, junit, tap, markdown',
-    ],
-    [
-      'two kinds of report',
-      ['run', '--json', '--reporter', 'tap'],
-      2,
-      'err',
-      'cannot be used with',
-    ],
-    ['an unknown shell', ['complete', 'tcsh'], 2, 'err', 'bash, zsh, fish, powershell'],
-    ['a file that cannot be written', ['run', '-o', 'no/x', 'good.raft'], 2, 'err', 'cannot write'],
-    ['the version', ['--version'], 0, 'out', '0.7.0'],
-    ['help', ['help', 'run'], 0, 'out', '--check-determinism'],
-  ] as const)('%s', async (_what, words, status, where, text) => {
+    ['everything holds', ['run', 'good.raft'], 0, 'out'],
+    ['a check fails', ['run', 'bad.raft'], 1, 'out'],
+    ['nothing is typed', [], 2, 'err'],
+    ['an unknown command', ['rnu'], 2, 'err'],
+    ['a file as a command', ['good.raft'], 2, 'err'],
+    ['an unknown option', ['run', '--sed', '3'], 2, 'err'],
+    ['help of an unknown command', ['help', 'rnu'], 2, 'err'],
+    ['an unknown file', ['run', 'none.raft'], 2, 'err'],
+    ['a forgotten ending', ['run', 'good'], 2, 'err'],
+    ['an unknown folder', ['run', 'x/y.raft'], 2, 'err'],
+    ['an empty folder', ['run', 'empty'], 2, 'err'],
+    ['a glob without a match', ['run', 'q*.raft'], 2, 'err'],
+    ['a file without tests', ['run', 'none/none.raft'], 2, 'err'],
+    ['no seed', ['run', '--seed', ''], 2, 'err'],
+    ['an option as a seed', ['run', '--seed', '--trace'], 2, 'err'],
+    ['a mistyped seed', ['run', '--seed', 'randon'], 2, 'err'],
+    ['a swapped seed', ['run', '--seed', 'ranodm'], 2, 'err'],
+    ['a word as a seed', ['run', 'good.raft', '--seed', 'river'], 0, 'out'],
+    ['a line of a test', ['run', 'good.raft:3'], 0, 'out'],
+    ['a line after the end', ['run', 'late.raft:99'], 2, 'err'],
+    ['a line above all tests', ['run', 'late.raft:1'], 2, 'err'],
+    ['a line besides one of a test', ['run', 'good.raft:3', 'good.raft:99'], 2, 'err'],
+    ['a missing path to watch', ['run', '--watch', 'x'], 2, 'err'],
+    ['a line of no file', ['run', 'none.raft:3'], 2, 'err'],
+    ['a line to check', ['check', 'good.raft:3'], 2, 'err'],
+    ['check without a path', ['check'], 0, 'out'],
+    ['check of no tests', ['check', 'none/none.raft'], 2, 'err'],
+    ['check of definitions', ['check', 'lib.raft'], 0, 'out'],
+    ['fmt without a path', ['fmt'], 2, 'err'],
+    ['help of completion', ['complete', '--help'], 0, 'out'],
+    ['input that is rewritten', ['run', '-', '--update'], 2, 'err'],
+    ['a seed below 0', ['run', 'good.raft', '--seed=-1'], 0, 'out'],
+    ['a text as a seed', ['run', 'good.raft', '--seed', '1 2'], 0, 'out'],
+    ['a long seed', ['run', 'good.raft', '-s', '12345678901234567890'], 0, 'out'],
+    ['help of seeds', ['run', '--help'], 0, 'out'],
+    ['an unknown reporter', ['run', '--reporter', 'xml'], 2, 'err'],
+    ['two kinds of report', ['run', '--json', '--reporter', 'tap'], 2, 'err'],
+    ['an unknown shell', ['complete', 'tcsh'], 2, 'err'],
+    ['a file that cannot be written', ['run', '-o', 'no/x', 'good.raft'], 2, 'err'],
+    ['the version', ['--version'], 0, 'out'],
+    ['help', ['help', 'run'], 0, 'out'],
+  ] as const)('%s', async (_what, words, status, where) => {
     const folder = folderWith({
       'good.raft': GOOD,
       'bad.raft': BAD,
@@ -102,7 +79,7 @@ describe('exit statuses', () => {
       'odd:3': GOOD,
     });
     const ended = await whitewater(folder, words);
-    expect(ended[where]).toContain(text);
+    expect(ended[where]).toMatchSnapshot();
     expect(ended.status).toBe(status);
   });
 });
@@ -126,7 +103,7 @@ describe('help', () => {
 
   test.each(['', ...commands, 'complete'])('of `%s` fits into 80 columns', async (name) => {
     const { out } = await whitewater(folderWith({}), ['help', name].filter(Boolean));
-    expect(out).toContain('Exit status: ');
+    expect(lastLines(out, 4)).toMatchSnapshot();
     expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
   });
 });
@@ -141,7 +118,13 @@ describe('repeating a run', () => {
     expect(line(first)).toBe(line(second));
     const words = ['run', 'good.raft', 'uses.raft', '--seed', '7', '--check-determinism'];
     const checked = await runProcess(folder, words);
-    expect(checked.out).toContain('2 passed');
+    expect(checked.out).toMatchInlineSnapshot(`
+      "✓     11 ticks  seed 7   6e81146c25a68bda  good.raft  one leader
+      ✓     19 ticks  seed 7   7fc9f91f48bb206c  uses.raft  test at line 2
+
+      2 passed, each run twice with the same hash  (2 files, default seed 7, <time>)
+      "
+    `);
     expect(checked.status).toBe(0);
     expect(line(checked)).toBe(line(first));
   });
@@ -153,7 +136,9 @@ describe('repeating a run', () => {
     expect(typed).toBe('run bad.raft:1 --seed 1 --trace');
     const again = await whitewater(folder, typed.split(' '));
     expect(again.status).toBe(1);
-    expect(again.out).toContain('0 passed, 1 failed');
+    expect(lastLines(again.out)).toMatchInlineSnapshot(
+      `"0 passed, 1 failed  (1 file, default seed 1, <time>)"`,
+    );
     expect(again.out).toMatch(/node +state/);
     expect(again.out).toMatch(/#0 +tick +\d+/);
   });
@@ -166,7 +151,7 @@ describe('repeating a run', () => {
     const lines = 'undo\nshow log 0\ncheck 0.state is leader\nsave mine.raft\nquit\ntikc\n';
     const prompt = await runProcess(folder, typed.split(' '), {}, lines);
     expect(prompt.status).toBe(1);
-    expect(prompt.out).toMatch(/undone: check 0\.state is follower\nn0 1@1 no-op {2}\S+\nsaved/);
+    expect(prompt.out).toMatchSnapshot();
     const hash = /saved.*hash ([0-9a-f]{16})/s.exec(prompt.out)?.[1];
     const saved = await whitewater(folder, ['run', 'mine.raft']);
     expect(saved.out).toContain(hash);
@@ -202,7 +187,9 @@ describe('repeating a run', () => {
 
   test('--trace prints the events of a passed test', async () => {
     const { out } = await whitewater(folderWith({ 'a.raft': GOOD }), ['run', '--trace']);
-    expect(out).toMatch(/tick +\d+ +n0 +becomes leader in term 1/);
+    expect(linesWith(out, '#30 ')).toMatchInlineSnapshot(
+      `"       #30  tick    5  n0  becomes leader in term 1"`,
+    );
   });
 
   test('--seed random prints the chosen seed', async () => {
@@ -240,8 +227,14 @@ describe('signals and pipes', () => {
     child.kill('SIGINT');
     const { status, out } = await ended;
     expect(status).toBe(130);
-    expect(out).toContain('interrupted: long');
-    expect(out).toContain('1 passed, 1 file not reached, interrupted');
+    // How far the second test got depends on the machine.
+    expect(out.replace(/^-.*(?=b\.raft)/m, '- ')).toMatchInlineSnapshot(`
+      "✓     11 ticks  seed 1   6e81146c25a68bda  a.raft  one leader
+      - b.raft  interrupted: long
+
+      1 passed, 1 file not reached, interrupted  (3 files, default seed 1, <time>)
+      "
+    `);
   });
 
   test.each(['json', 'junit', 'tap'])('Ctrl-C leaves a complete %s document', async (name) => {
@@ -270,7 +263,7 @@ describe('check and fmt', () => {
     expect(status).toBe(2);
     expect(out).toContain('a.raft:1:1: error:');
     expect(out).toContain('a.raft:3:1: error:');
-    expect(out).toContain('errors in 1 file');
+    expect(out).toMatchSnapshot();
     expect((await whitewater(folder, ['check', 'b.raft'])).status).toBe(0);
   });
 
@@ -325,13 +318,11 @@ describe('watching and completing', () => {
       'lib/x.raft': 'define go\n  tick 1\nend\n',
     });
     const { child, ended, says } = start(folder, ['run', 'a.raft', '--watch']);
-    await says(/waiting for changes/);
+    await says(/Ctrl-C/);
     writeFileSync(join(folder, 'lib/x.raft'), 'define go\n  check 0.state is candidate\nend\n');
-    await says(
-      /1 failed[\s\S]*── \d\d:\d\d:\d\d {2}lib\/x\.raft changed ─+\n[\s\S]*waiting for changes/,
-    );
+    await says(/✗[\s\S]*── \d\d:\d\d:\d\d {2}lib\/x\.raft .*─+\n[\s\S]*Ctrl-C/);
     writeFileSync(join(folder, 'a.raft'), GOOD);
-    await says(/1 failed[\s\S]*1 passed/);
+    await says(/✗[\s\S]*✓[\s\S]*Ctrl-C/);
     child.kill('SIGINT');
     expect((await ended).status).toBe(130);
   });

@@ -6,6 +6,7 @@ import { ticketOf } from '../../fuzz/index.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
+import { linesWith } from '../excerpts.ts';
 
 const ELECTION =
   'test "an election"\ncluster of 2\nset 0.leaderTimeout to 0\ntick until one leader\n';
@@ -36,18 +37,28 @@ describe('whitewater diagram', () => {
     const { status, out, err } = await draw({ 'a.raft': ELECTION }, ['a.raft']);
     expect({ status, err }).toEqual({ status: 0, err: '' });
     expect(out.split('\n')[0]).toBe('an election');
-    expect(out).toMatch(/n0 becomes leader in term 1/);
+    expect(linesWith(out, '◆')).toMatchInlineSnapshot(`
+      "   1     ┆        ◆        │     n0 its election timer runs out
+               ┆        ◆        │     n0 votes for itself in term 1
+               ┆        ◆        │     n0 becomes leader in term 1"
+    `);
   });
 
   test('suggests a window only if that helps, because nodes always have a column', async () => {
     const asking = Array.from({ length: 8 }, (_, client) => `client ${client} sends a\n`).join('');
     const words = ['a.raft', '--format', 'mermaid'];
     const crowded = await draw({ 'a.raft': `cluster of 38\n${asking}tick 5\n` }, words);
-    expect(crowded.err).toContain('hint: the 38 nodes fit: a window');
+    expect(crowded.err).toMatchInlineSnapshot(`
+      "whitewater: the diagram has 47 columns; mermaid can show 40
+      hint: the 38 nodes fit: a window, such as --around failure, leaves out clients that do nothing in it; text shows any number: --format text
+      "
+    `);
     const large = await draw({ 'a.raft': `cluster of 50\n${asking}tick 5\n` }, words);
-    expect(large.err).toContain(
-      'mermaid can show 40\nhint: text shows any number: --format text\n',
-    );
+    expect(large.err).toMatchInlineSnapshot(`
+      "whitewater: the diagram has 59 columns; mermaid can show 40
+      hint: text shows any number: --format text
+      "
+    `);
   });
 
   test.each([
@@ -88,17 +99,23 @@ describe('whitewater diagram', () => {
     const files = { 'two.raft': `${ELECTION}${FAILS}` };
     const several = await draw(files, ['two.raft']);
     expect(several.status).toBe(2);
-    expect(several.err).toBe(
-      'whitewater: two.raft has 2 tests, and a diagram is of one\n' +
-        'hint: name it by its line, or by --grep:\n' +
-        '  two.raft:1  an election\n  two.raft:5  in vain\n' +
-        'or the first that fails: --around failure\n',
-    );
+    expect(several.err).toMatchInlineSnapshot(`
+      "whitewater: two.raft has 2 tests, and a diagram is of one
+      hint: name it by its line, or by --grep:
+        two.raft:1  an election
+        two.raft:5  in vain
+      or the first that fails: --around failure
+      "
+    `);
     expect((await draw(files, ['two.raft:5'])).out).toMatch(/^in vain\n/);
     expect((await draw(files, ['two.raft', '--grep', 'VAIN'])).out).toMatch(/^in vain\n/);
-    expect((await draw(files, ['two.raft', '--grep', 'x'])).err).toMatch(
-      /no test's name contains "x"/,
-    );
+    expect((await draw(files, ['two.raft', '--grep', 'x'])).err).toMatchInlineSnapshot(`
+      "whitewater: no test's name contains "x"
+      hint: the tests are:
+        two.raft:1  an election
+        two.raft:5  in vain
+      "
+    `);
   });
 
   test('--around failure draws the end of the first failed test', async () => {
@@ -112,36 +129,40 @@ describe('whitewater diagram', () => {
     ]);
     expect(status).toBe(0);
     expect(out).toMatch(/^in vain\n/);
-    expect(out).toMatch(/Left out: \d+ rows before tick 38\.\n$/);
-    expect(err).toMatch(/^in vain fails at two\.raft:8: /);
+    expect(out).toMatchSnapshot();
+    expect(err).toMatchInlineSnapshot(`
+      "in vain fails at two.raft:8: this is false
+      "
+    `);
     const holds = await draw({ 'a.raft': ELECTION }, ['a.raft', '--around', 'failure']);
     expect(holds.status).toBe(2);
-    expect(holds.err).toMatch(/an election passes, so there is no failure to draw/);
+    expect(holds.err).toMatchInlineSnapshot(`
+      "whitewater: an election passes, so there is no failure to draw
+      hint: try another --seed, or leave out --around to draw the whole test
+      "
+    `);
   });
 
   test.each([
-    [['a.raft', '--from', '9', '--to', '4'], /--from 9 is after --to 4\nhint: --from 4 --to 9/],
-    [['a.raft', '--from', 'x'], /argument 'x' is invalid. Use a whole number/],
-    [['a.raft', '--from', '9000'], /--from 9000 is after the end: the run has \d+ ticks/],
-    [['a.raft', '--around', 'lunch'], /argument 'lunch' is invalid/],
-    [
-      ['a.raft', '--around', '4', '--to', '9'],
-      /'--around <place>' cannot be used with option '--to <tick>'/,
-    ],
-    [['a.raft', '--margin', '4'], /--margin needs --around/],
-    [['a.raft', '--out', 'a.png'], /the ending of a\.png does not say which format/],
-    [['a.raft', '--out', 'nowhere/a.svg'], /cannot write nowhere\/a\.svg/],
-    [['a.raft', '--format', 'png'], /Allowed choices are text, svg, mermaid, plantuml, shiviz/],
-    [['a.raft', '--width', '3'], /Use a whole number from 10/],
-    [['a.raft:0'], /a\.raft has no test at line 0/],
-    [['b.raft'], /there is no file or folder b\.raft/],
-    [['bad.raft'], /there is no command `tock`[^]*bad\.raft has errors, so its tests cannot run/],
-    [['empty.raft'], /there are no tests in empty\.raft/],
-  ])('%j is refused with an explanation', async (words, says) => {
+    [['a.raft', '--from', '9', '--to', '4']],
+    [['a.raft', '--from', 'x']],
+    [['a.raft', '--from', '9000']],
+    [['a.raft', '--around', 'lunch']],
+    [['a.raft', '--around', '4', '--to', '9']],
+    [['a.raft', '--margin', '4']],
+    [['a.raft', '--out', 'a.png']],
+    [['a.raft', '--out', 'nowhere/a.svg']],
+    [['a.raft', '--format', 'png']],
+    [['a.raft', '--width', '3']],
+    [['a.raft:0']],
+    [['b.raft']],
+    [['bad.raft']],
+    [['empty.raft']],
+  ])('%j is refused with an explanation', async (words) => {
     const files = { 'a.raft': ELECTION, 'bad.raft': 'cluster of 3\ntock 4\n', 'empty.raft': '\n' };
     const { status, out, err, folder } = await draw(files, words);
     expect({ status, out }).toEqual({ status: 2, out: '' });
-    expect(err).toMatch(says);
+    expect(err).toMatchSnapshot();
     expect(readdirSync(folder)).toHaveLength(3);
   });
 
@@ -162,9 +183,22 @@ describe('whitewater diagram', () => {
     const ticket = ticketOf(packageVersion(), spec);
     const { status, out } = await draw({}, [ticket, '--to', '40']);
     expect(status).toBe(0);
-    expect(out).toMatch(/becomes leader/);
+    expect(linesWith(out, '◆')).toMatchInlineSnapshot(`
+      "       ┆     ┆     │     ◆     │    n1 its election timer runs out
+             ┆     ┆     │     ┃     ◆    n2 its election timer runs out
+             ┆     ┆     │     ◆     ┃    n1 votes for itself in term 1
+             ┆     ┆     ◆     ┃     ┃    n0 its election timer runs out
+             ┆     ┆     ◆     ┃     ┃    n0 votes for n1 in term 1
+             ┆     ┆     │     ┃     ◆    n2 votes for n1 in term 1
+             ┆     ┆     │     ◆     │    n1 becomes leader in term 1"
+    `);
     expect((await draw({}, [`${ticket}0`])).err).toMatch(/ticket/);
-    expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatch(/is from version 0\.0\.9/);
+    expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatchInlineSnapshot(`
+      "whitewater: this ticket is from version 0.0.9, whose random runs <version> cannot repeat
+      hint: run it with version 0.0.9
+      its saved plan still works: whitewater run FILE.plan.raft
+      "
+    `);
   });
 
   test('a terminal of 20 columns gets lines of at most 20 characters', async () => {
@@ -172,7 +206,7 @@ describe('whitewater diagram', () => {
     const { out } = await draw({ 'a.raft': ELECTION }, words, {
       out: { terminal: true, columns: 20 },
     });
-    expect(out.replaceAll('\n', ' ')).toMatch(/^a title of more than 20 .* Left out: /);
+    expect(out.replaceAll('\n', ' ')).toMatchSnapshot();
     for (const line of out.split('\n')) expect([...line].length, line).toBeLessThanOrEqual(20);
     expect(out.replace(/\s+/g, ' ')).toMatch(/vote-request/);
   });

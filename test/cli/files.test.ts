@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { asNobody } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
+import { lastLines } from '../excerpts.ts';
 
 const GOOD =
   'test "one leader"\ncluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -22,10 +23,7 @@ describe('unreadable or misleading files', () => {
     truncateSync(join(folder, 'large.raft'), 50_000_000);
     const { status, out } = await whitewater(folder, ['run']);
     expect(status).toBe(2);
-    expect(out).toContain('garbage.raft is not a text file');
-    expect(out).toContain('latin.raft is not a text file: its bytes are not UTF-8');
-    expect(out).toContain('large.raft has 50 MB; a file has at most 10 MB');
-    expect(out).toContain('1 passed, 3 files with errors');
+    expect(out).toMatchSnapshot();
   });
 
   test('a file without read permission is refused', async () => {
@@ -34,7 +32,12 @@ describe('unreadable or misleading files', () => {
     chmodSync(join(folder, 'secret.raft'), 0);
     const { status, out } = await asNobody(folder, ['run', 'secret.raft']);
     expect(status).toBe(2);
-    expect(out).toContain('cannot read secret.raft: this user may not read it');
+    expect(out).toMatchInlineSnapshot(`
+      "error: cannot read secret.raft: this user may not read it
+
+      0 passed, 1 file with errors  (1 file, default seed 1, <time>)
+      "
+    `);
   });
 
   test.runIf(CAN_LINK)(
@@ -51,7 +54,7 @@ describe('unreadable or misleading files', () => {
       expect(up.out).toContain('up.raft:1');
       const link = await whitewater(folder, ['run', 'link.raft']);
       expect(link.status).toBe(2);
-      expect(link.out).toContain('inner.raft is outside the folder of the run');
+      expect(link.out).toMatchSnapshot();
     },
   );
 
@@ -61,23 +64,22 @@ describe('unreadable or misleading files', () => {
       const folder = folderWith({ 'a.raft': `use "${path}"\ncluster of 1\n`, 'lib/b.raft': '' });
       const { status, out } = await whitewater(folder, ['run', 'a.raft']);
       expect(status).toBe(2);
-      expect(out).toContain(`error: "${path}" is a folder`);
+      expect(out).toMatchSnapshot();
       expect(out).not.toContain('note:');
     },
   );
 
   test.each([
-    ['as an argument', ['closed'], 0],
-    ['in a search', ['.'], 1],
-    ['in a glob', ['**/*.raft'], 1],
-  ])('a folder without read permission is named: %s', async (_how, paths, tests) => {
+    ['as an argument', ['closed']],
+    ['in a search', ['.']],
+    ['in a glob', ['**/*.raft']],
+  ])('a folder without read permission is named: %s', async (_how, paths) => {
     const folder = folderWith({ 'a.raft': GOOD, 'closed/b.raft': GOOD });
     chmodSync(folder, 0o755);
     chmodSync(join(folder, 'closed'), 0);
     const { status, out, err } = await asNobody(folder, ['run', ...paths]);
     expect(err).toBe('');
-    expect(out).toContain('cannot read closed: this user may not read it');
-    expect(out).toContain(`${tests} passed, 1 file with errors`);
+    expect(out).toMatchSnapshot();
     expect(status).toBe(2);
     chmodSync(join(folder, 'closed'), 0o755);
   });
@@ -88,7 +90,12 @@ describe('unreadable or misleading files', () => {
       'lib.raft': 'define go\n  tick 1\nend\n',
     });
     const { status, out } = await whitewater(resolve('.'), ['run', join(folder, 'main.raft')]);
-    expect(out).toContain('1 passed');
+    expect(out).toMatchInlineSnapshot(`
+      "✓     20 ticks  seed 1   da6884526fe0b696  <folder>/main.raft  test at line 2
+
+      1 passed  (1 file, default seed 1, <time>)
+      "
+    `);
     expect(status).toBe(0);
   });
 });
@@ -104,13 +111,23 @@ describe('which tests run', () => {
       '.whitewaterignore': '# there to fail\n\nbugs/\n',
       'sub/.whitewaterignore': 'draft-*.raft\r\n',
     });
-    expect((await whitewater(folder, ['run'])).out).toContain('2 passed  (2 files');
-    expect((await whitewater(folder, ['run', 'bugs'])).out).toContain('2 failed  (2 files');
+    expect(lastLines((await whitewater(folder, ['run'])).out)).toMatchInlineSnapshot(
+      `"2 passed  (2 files, default seed 1, <time>)"`,
+    );
+    expect(lastLines((await whitewater(folder, ['run', 'bugs'])).out)).toMatchInlineSnapshot(
+      `"0 passed, 2 failed  (2 files, default seed 1, <time>)"`,
+    );
     expect((await whitewater(folder, ['run', 'bugs/b.raft'])).status).toBe(1);
-    expect((await whitewater(folder, ['run', 'sub/*.raft'])).out).toContain('1 passed, 1 failed');
+    expect(lastLines((await whitewater(folder, ['run', 'sub/*.raft'])).out)).toMatchInlineSnapshot(
+      `"1 passed, 1 failed  (2 files, default seed 1, <time>)"`,
+    );
     writeFileSync(join(folder, '.whitewaterignore'), '**/*.raft\n');
     const none = await whitewater(folder, ['run']);
-    expect(none.err).toContain('that .whitewaterignore does not leave out');
+    expect(none.err).toMatchInlineSnapshot(`
+      "whitewater: no .raft files in . or below it that .whitewaterignore does not leave out
+      hint: name a folder that has some, or a file
+      "
+    `);
     expect(none.status).toBe(2);
   });
 
@@ -132,7 +149,7 @@ describe('which tests run', () => {
     const folder = folderWith({});
     const ran = await whitewater(folder, ['run', '-'], BAD);
     expect(ran.status).toBe(1);
-    expect(ran.out).toContain('<stdin>:3: n0.state is leader: line 4 no longer holds');
+    expect(ran.out).toMatchSnapshot();
     expect(ran.out).toContain('whitewater run - --seed 1 --trace');
     expect((await whitewater(folder, ['check', '-'], 'clutser of 3\n')).status).toBe(2);
   });
@@ -141,11 +158,7 @@ describe('which tests run', () => {
     const text = 'seed 1\ncluster of 1\ntick 30\nshow state\n> n0@1 leader  log 1@1  commit 9\n';
     const folder = folderWith({ 'gold.raft': text });
     const { out } = await whitewater(folder, ['run', 'gold.raft']);
-    expect(out).toContain('gold.raft:5: `show` now prints something else');
-    expect(out).toContain(
-      '    - n0@1 leader  log 1@1  commit 9\n    + n0@1 leader  log 1@1  commit 1\n',
-    );
-    expect(out).not.toContain('becomes leader');
+    expect(out).toMatchSnapshot();
     const typed = /^ +\w+ +whitewater (run .* --update)$/m.exec(out)?.[1] ?? '';
     await whitewater(folder, typed.split(' '));
     expect((await whitewater(folder, ['run', 'gold.raft'])).status).toBe(0);

@@ -10,6 +10,7 @@ import { collectFiles } from '../../apps/system/files/collect.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 const engine = await loadEngine();
 const KEY = 'a-key-of-many-letters-that-no-narrow-line-has-room-for';
@@ -77,8 +78,12 @@ describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (co
 test('in a pipe, first lines, tables and names are not broken', async () => {
   const out = await run({ terminal: false, columns: 20 }, { request: 'c1.1' });
   const failing = 'some/long/folder/fails.raft';
-  expect(out).toContain(`${failing}:1  a cluster that is cut off commits nothing\n`);
-  expect(out).toMatch(/^✗ some.*:7: .* whichever other line you remove$/m);
+  expect(linesWith(out, `${failing}:1 `)).toMatchInlineSnapshot(
+    `"  some/long/folder/fails.raft:1  a cluster that is cut off commits nothing"`,
+  );
+  expect(linesWith(out, /^✗ some.*:7: /)).toMatchInlineSnapshot(
+    `"✗ some/long/folder/fails.raft:7: \`check 0.commitIndex >= 30 and 1.commitIndex >= 30 and 2.commitIndex >= 30\` fails: the cause is line 7 itself, which fails whichever other line you remove"`,
+  );
   expect(out).toMatch(/^ +node {2}state +term {2}log {2}commit/m);
   expect(out).toContain(`asks n0: ${KEY} = 5`);
 });

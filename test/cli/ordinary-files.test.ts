@@ -42,14 +42,13 @@ test('a campaign goes on from a progress file in UTF-16', async () => {
 });
 
 test.each([
-  [Buffer.from(GOOD, 'utf16le'), 'seems to be UTF-16 without a byte order mark; save it as UTF-8'],
-  [little(GOOD).subarray(0, 9), 'begins like UTF-16, but is cut off'],
-  [Buffer.from('# a\n# größer\n', 'latin1'), 'not UTF-8, first in line 2; save it as UTF-8'],
-])('other bytes are refused with their cause: %#', (bytes, cause) => {
-  expect(decoded(bytes, 'a')).toEqual({
-    ok: false,
-    problem: expect.stringContaining(cause) as unknown,
-  });
+  Buffer.from(GOOD, 'utf16le'),
+  little(GOOD).subarray(0, 9),
+  Buffer.from('# a\n# größer\n', 'latin1'),
+])('other bytes are refused with their cause: %#', (bytes) => {
+  const read = decoded(bytes, 'a');
+  expect(read.ok).toBe(false);
+  expect(read).toMatchSnapshot();
 });
 
 test('a foreign byte does not change the characters around it', () => {
@@ -59,7 +58,14 @@ test('a foreign byte does not change the characters around it', () => {
 
 test('a search finds endings in capitals', async () => {
   const folder = folderWith({ 'a.raft': GOOD, 'sub/U.RAFT': GOOD, 'V.Raft': GOOD });
-  expect((await whitewater(folder, ['run'])).out).toContain('3 passed');
+  expect((await whitewater(folder, ['run'])).out).toMatchInlineSnapshot(`
+    "✓     20 ticks  seed 1   92336f06bab734c8  V.Raft  größer 🌊
+    ✓     20 ticks  seed 1   92336f06bab734c8  a.raft  größer 🌊
+    ✓     20 ticks  seed 1   92336f06bab734c8  sub/U.RAFT  größer 🌊
+
+    3 passed  (3 files, default seed 1, <time>)
+    "
+  `);
 });
 
 test.each([

@@ -19,7 +19,10 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
       const words = ['run', '--reporter', name, '-o', '/dev/full'];
       for (const more of [[], ['--trace']]) {
         const { status, err } = await whitewater(folder, [...words, ...more]);
-        expect(err).toBe('whitewater: cannot write /dev/full: the disk is full\n');
+        expect(err).toMatchInlineSnapshot(`
+          "whitewater: cannot write /dev/full: the disk is full
+          "
+        `);
         expect(status).toBe(2);
       }
     },
@@ -31,7 +34,10 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
       const folder = folderWith({ 'a.raft': GOOD });
       const { ended } = startWriting(folder, words, openSync('/dev/full', 'w'));
       const { status, err } = await ended;
-      expect(err).toContain('whitewater: cannot write the output: the disk is full\n');
+      expect(err).toMatchInlineSnapshot(`
+        "whitewater: cannot write the output: the disk is full
+        "
+      `);
       expect(status).toBe(2);
     },
   );

@@ -69,19 +69,19 @@ test('the page of a planted bug carries the events', async () => {
 });
 
 test.each([
-  ['view other.json', 'cannot view other.json: This is not a trace of Whitewater'],
-  ['view other.json --seed 2', 'no option can change its run'],
-  ['view my.raft --out my.raft', '--out run.html'],
-  ['view my.raft:99', 'no test at line 99'],
-  ['run --html my.raft', '--html pages'],
-  ['run my.raft --html other.json', 'a file is in the way'],
-  ['play trace.jsonl', 'whitewater view trace.jsonl'],
-])('`%s` is refused', async (line, message) => {
+  'view other.json',
+  'view other.json --seed 2',
+  'view my.raft --out my.raft',
+  'view my.raft:99',
+  'run --html my.raft',
+  'run my.raft --html other.json',
+  'play trace.jsonl',
+])('`%s` is refused', async (line) => {
   const { status, err } = await whitewater(
     folderWith({ ...FILES, 'other.json': '{}' }),
     line.split(' '),
   );
-  expect(err).toContain(message);
+  expect(err).toMatchSnapshot();
   expect(status).toBe(2);
 });
 

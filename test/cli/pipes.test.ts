@@ -42,18 +42,20 @@ describe.each(['with', 'without'])('%s mkfifo', (way) => {
     expect(() => process.kill(Number(readFileSync(file, 'utf8')), 0)).toThrow('ESRCH');
   });
 
-  test.each([
-    ['process.exit(3)', 'the adapter exited with status 3'],
-    ['for (;;) require("fs").writeSync(1, "x".repeat(4096))', 'more than 16 MB'],
-  ])('`%s` is reported', (onLine, problem) => {
-    const adapter = started(onLine);
-    expect(() => adapter.call(TICK)).toThrow(problem);
-    adapter.end();
-  });
+  test.each(['process.exit(3)', 'for (;;) require("fs").writeSync(1, "x".repeat(4096))'])(
+    '`%s` is reported',
+    (onLine) => {
+      const adapter = started(onLine);
+      expect(() => adapter.call(TICK)).toThrowErrorMatchingSnapshot();
+      adapter.end();
+    },
+  );
 
   test('a missing program is named', () => {
     const adapter = new AdapterProcess(['./none'], NEVER);
-    expect(() => adapter.call(TICK)).toThrow('there is no program ./none');
+    expect(() => adapter.call(TICK)).toThrowErrorMatchingInlineSnapshot(
+      `[Error: there is no program ./none]`,
+    );
     adapter.end();
   });
 });

@@ -60,21 +60,20 @@ describe('a run', () => {
   test('prints a line for each test with its ticks, seed, hash, file and name, and ends with 0', async () => {
     const { status, out } = await run({ 'a.raft': TWO }, passes);
     expect(status).toBe(0);
-    expect(out).toContain('✓    100 ticks  seed 1   0123456789abcdef  a.raft  first\n');
-    expect(out).toMatch(/2 passed {2}\(1 file, default seed 1/);
+    expect(out).toMatchInlineSnapshot(`
+      "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
+      ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
+
+      2 passed  (1 file, default seed 1, <time>)
+      "
+    `);
   });
 
   test('shows the line, the facts and the next command for a failed test, and ends with 1', async () => {
     const { status, out } = await run({ 'a.raft': TWO }, secondFails, { seed: '7' });
     expect(status).toBe(1);
-    expect(out).toContain('failed    second "one" (seed 7, 100 ticks, hash 0123456789abcdef)');
-    expect(out).toContain('✗ a.raft:5: n0 is not leader');
-    expect(out).toContain('did not pass:\n  a.raft:4  second "one"\n');
-    expect(out).toContain('expected  n0.state is leader');
-    expect(out).toContain('observed  n0.state is follower');
-    expect(out).toContain('why       n0 has 1 of 2 votes\n            n1 and n2 are cut off');
+    expect(out).toMatchSnapshot();
     expect(out).toContain('whitewater run a.raft:4 --seed 7 --trace\n');
-    expect(out).toContain('1 passed, 1 failed');
   });
 
   test('--bail skips the tests after the first failure', async () => {
@@ -82,15 +81,20 @@ describe('a run', () => {
     const story: Story = (item) => ({ verdict: 'stalled', failure: failureOf(item) });
     const { status, out } = await run(files, story, { bail: true });
     expect(status).toBe(1);
-    expect(out).toContain('0 passed, 1 stalled, 1 not run, 1 file not reached');
+    expect(out).toMatchSnapshot();
   });
 
   test('--grep ignores case, and lists the tests if none matches', async () => {
     const picked = await run({ 'a.raft': TWO }, passes, { grep: 'FIRST' });
-    expect(picked.out).toContain('1 passed');
+    expect(picked.out).toMatchInlineSnapshot(`
+      "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
+
+      1 passed  (1 file, default seed 1, <time>)
+      "
+    `);
     const none = await run({ 'a.raft': TWO }, passes, { grep: 'nope' });
     expect(none).toMatchObject({ status: 2, out: '' });
-    expect(none.host.err.text()).toContain(`no test's name contains "nope"`);
+    expect(none.host.err.text()).toMatchInlineSnapshot(`"no test's name contains "nope""`);
   });
 
   test('a long note continues on the next line, within the width', async () => {
@@ -106,7 +110,7 @@ describe('a run', () => {
   test('a file without tests is reported', async () => {
     const { status, host } = await run({ 'a.raft': '# nothing\n' }, passes);
     expect(status).toBe(2);
-    expect(host.err.text()).toContain('there are no tests in a.raft');
+    expect(host.err.text()).toMatchInlineSnapshot(`"there are no tests in a.raft"`);
   });
 
   test('files with errors are reported, the others run, and the status is 2', async () => {
@@ -118,8 +122,7 @@ describe('a run', () => {
     const { status, out } = await run(files, passes);
     expect(status).toBe(2);
     expect(out).toContain('a.raft:1:1: error:');
-    expect(out).toContain('c.raft is not a text file');
-    expect(out).toContain('2 passed, 2 files with errors');
+    expect(out).toMatchSnapshot();
   });
 
   test('an exception in the simulator breaks only one test, is reported in a sentence, and gives status 3', async () => {
@@ -129,10 +132,9 @@ describe('a run', () => {
     };
     const { status, out } = await run({ 'a.raft': TWO }, story);
     expect(status).toBe(3);
-    expect(out).toContain('internal error: commit index beyond the log');
+    expect(out).toMatchSnapshot();
     expect(out).toContain('WHITEWATER_DEBUG=1');
     expect(out).not.toContain('run.test.ts');
-    expect(out).toContain('1 passed, 1 broken');
   });
 
   test('an interruption ends the running test with status 130, and prints the results so far', async () => {
@@ -188,9 +190,7 @@ describe('a comparison of two runs', () => {
     const typed = { checkDeterminism: true } as const;
     const { status, out } = await run({ 'a.raft': 'cluster of 3\n' }, story, typed, { secondRun });
     expect(status).toBe(3);
-    expect(out).toContain('two runs with one seed differ, first at tick 9, n2, event #1');
-    expect(out).toContain('first run   tick 9, n2: role: becomes leader in term 1');
-    expect(out).toContain('second run  tick 9, n2: role: becomes follower in term 1');
+    expect(out).toMatchSnapshot();
   });
 
   test('says if both are the same', async () => {
@@ -198,7 +198,13 @@ describe('a comparison of two runs', () => {
     const typed = { checkDeterminism: true } as const;
     const { status, out } = await run({ 'a.raft': TWO }, passes, typed, { secondRun });
     expect(status).toBe(0);
-    expect(out).toContain('2 passed, each run twice with the same hash');
+    expect(out).toMatchInlineSnapshot(`
+      "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
+      ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
+
+      2 passed, each run twice with the same hash  (1 file, default seed 1, <time>)
+      "
+    `);
   });
 });
 
@@ -281,8 +287,20 @@ describe('reports for programs', () => {
     const lines = out.trimEnd().split('\n');
     expect(lines.length).toBeLessThanOrEqual(15);
     expect(lines[0]).toBe('### ✗ 7 tests failed, 1 passed');
-    expect(lines).toContain('**second "one"** n0 is not leader (`a.raft:5`)');
-    expect(lines.at(-1)).toBe('- also failed: `a.raft:8`, `a.raft:12`, `a.raft:16`, 3 more');
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "### ✗ 7 tests failed, 1 passed",
+        "",
+        "**second "one"** n0 is not leader (\`a.raft:5\`)",
+        "- observed: n0.state is follower",
+        "- why: n0 has 1 of 2 votes",
+        "- see it again: \`whitewater run a.raft:4 --seed 1 --trace\`",
+        "- also failed: \`a.raft:8\`, \`a.raft:12\`, \`a.raft:16\`, 3 more",
+      ]
+    `);
+    expect(lines.at(-1)).toMatchInlineSnapshot(
+      `"- also failed: \`a.raft:8\`, \`a.raft:12\`, \`a.raft:16\`, 3 more"`,
+    );
     const { out: good } = await run({ 'a.raft': TWO }, passes, { reporter: 'markdown' });
     expect(good).toBe('### ✓ 2 tests passed\n');
   });
@@ -292,7 +310,13 @@ describe('reports for programs', () => {
     const output = join(host.folder, 'report.xml');
     const { out } = await run({}, passes, { reporter: 'junit', output }, { host });
     expect(readXml(readFileSync(output, 'utf8')).count('testcase')).toBe(2);
-    expect(out).toContain('2 passed');
+    expect(out).toMatchInlineSnapshot(`
+      "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
+      ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
+
+      2 passed  (1 file, default seed 1, <time>)
+      "
+    `);
   });
 });
 
@@ -310,7 +334,13 @@ describe('--update', () => {
         : {};
     const { status, out } = await run({}, story, { update: true }, { host });
     expect(status).toBe(0);
-    expect(out).toContain('rewrote the golden lines of a.raft');
+    expect(out).toMatchInlineSnapshot(`
+      "✓    100 ticks  seed 1   0123456789abcdef  a.raft  test at line 2
+
+      rewrote the golden lines of a.raft
+      1 passed  (1 file, default seed 1, <time>)
+      "
+    `);
     expect(readFileSync(join(host.folder, 'a.raft'), 'utf8')).toBe(
       'seed 1\ncluster of 1\nshow state # now\n> new\ntick 1\n',
     );
@@ -319,7 +349,7 @@ describe('--update', () => {
   test('names the golden lines that it did not reach', async () => {
     const story: Story = (item) => ({ verdict: 'failed', failure: failureOf(item), unshown: [9] });
     const { out } = await run({ 'a.raft': 'cluster of 1\n' }, story, { update: true });
-    expect(out).toContain('note: golden lines below line 9 not rewritten: the test failed before');
+    expect(out).toMatchSnapshot();
   });
 
   test('refuses two different texts for the same golden lines', async () => {
@@ -329,7 +359,9 @@ describe('--update', () => {
     const text = 'seed 1\nfor $x in 1 2\ncluster of 1\nshow state\n';
     const { status, host } = await run({ 'a.raft': text }, story, { update: true });
     expect(status).toBe(2);
-    expect(host.err.text()).toContain('two runs print different lines');
+    expect(host.err.text()).toMatchInlineSnapshot(
+      `"a.raft:4: two runs print different lines here, so no golden lines fit both"`,
+    );
     expect(readFileSync(join(host.folder, 'a.raft'), 'utf8')).toBe(text);
   });
 });

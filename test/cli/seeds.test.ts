@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 /** Some seeds have no leader to crash. The last line fails if the crash is skipped. */
 const HASTY =
@@ -12,14 +13,14 @@ describe('run --seeds', () => {
     const folder = folderWith({ 'a.raft': 'cluster of 3\nshow state\n\nseed 5\ncluster of 1\n' });
     const { status, out } = await whitewater(folder, ['run', '--seeds', '3..22']);
     expect(status).toBe(0);
-    expect(out.trimEnd().split('\n')).toEqual([
-      expect.stringContaining('20 seeds'),
-      expect.stringContaining('seed 5'),
-      '',
-      expect.stringContaining(
-        '2 passed, 1 test with a `seed` line ran once  (1 file, seeds 3..22, 21 runs',
-      ),
-    ]);
+    expect(out.trimEnd().split('\n')).toMatchInlineSnapshot(`
+      [
+        "✓     20 seeds  a.raft  test at line 1",
+        "✓     17 ticks  seed 5   fc54f8995b45f947  a.raft  test at line 5",
+        "",
+        "2 passed, 1 test with a \`seed\` line ran once  (1 file, seeds 3..22, 21 runs, <time>)",
+      ]
+    `);
   });
 
   if (IS_LONG)
@@ -33,8 +34,13 @@ describe('run --seeds', () => {
         (await whitewater(folder, ['run', '--seeds', `1..${seeds?.passed ?? 0}`])).status,
       ).toBe(0);
       expect((await whitewater(folder, ['run', '--seed', `${seeds?.last ?? 0}`])).status).toBe(1);
-      expect((await whitewater(folder, ['run', shrunk?.file ?? ''])).out).toContain(
-        'there is no leader',
+      expect(
+        linesWith((await whitewater(folder, ['run', shrunk?.file ?? ''])).out, '✗').replace(
+          shrunk?.file ?? '',
+          '<file>',
+        ),
+      ).toMatchInlineSnapshot(
+        `"✗ <file>:5: this needs a node, but there is no leader: the cause is line 5 itself, which fails whichever other line you remove"`,
       );
     });
 
@@ -45,21 +51,16 @@ describe('run --seeds', () => {
     });
     const { status, out } = await whitewater(folder, ['run', '--seeds', '1..999']);
     expect(status).toBe(1);
-    expect(out).toMatch(/crash leader\n\n +not saved: /);
+    expect(out).toMatchSnapshot();
   });
 
-  it.each([
-    ['100', '--seeds 1..100'],
-    ['5-9', '--seeds 5..9'],
-    ['9..5', '--seeds 5..9'],
-    ['1..5 --seed 2', 'cannot be used with'],
-  ])('refuses %s', async (words, hint) => {
+  it.each(['100', '5-9', '9..5', '1..5 --seed 2'])('refuses %s', async (words) => {
     const { status, err } = await whitewater(folderWith({}), [
       'run',
       '--seeds',
       ...words.split(' '),
     ]);
     expect(status).toBe(2);
-    expect(err).toContain(hint);
+    expect(err).toMatchSnapshot();
   });
 });

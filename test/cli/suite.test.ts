@@ -8,6 +8,7 @@ import { suiteLines } from '../../apps/cli/report/suite.ts';
 import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
+import { lastLines, linesWith } from '../excerpts.ts';
 
 const [{ text: DESIGNS }] = buildSync({
   entryPoints: ['tools/designs/adapter.ts'],
@@ -56,9 +57,7 @@ test('it leaves out the tests of the core', async () => {
 
 test('it names what would unlock skipped tests, and a state that was not reached', async () => {
   const { status, out } = await library('required-calls').suite('commit', 'requirements');
-  expect(out).toMatch(/would unlock the most skipped tests:\n {2}timeouts: 2 tests \(it cannot/);
-  expect(out).toContain('unchecked in 1 run: Figure 8 (c) was not reached');
-  expect(out).not.toContain('for core');
+  expect(out).toMatchSnapshot();
   expect(status).toBe(0);
 });
 
@@ -66,9 +65,12 @@ describe('a defect', () => {
   test('has its topic, its section and its level', async () => {
     const { status, out } = await withBug().suite(...FIGURE_8);
     expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
-    expect(out).toMatch(
-      /did not pass:\n {2}commit: Figure 8: [^]*Figure 8;\s+(rule|expectation)\)/,
-    );
+    expect(lastLines(out, 4)).toMatchInlineSnapshot(`
+      "did not pass:
+        commit: Figure 8: an entry of an older term may still be replaced (paper 5.4.2, Figure 8; rule)
+
+      0 passed, 1 violated  (12 files, default seed 1, <time>)"
+    `);
     expect(status).toBe(1);
   });
 
@@ -95,15 +97,15 @@ describe('a defect', () => {
   });
 });
 
-test.each([
-  [['elektions'], /the suite has no topic elektions[^]*the topics are: clients, commit/],
-  [['read-only'], /only for the implementation that ships/],
-  [['commit', '--grep', 'logs of the paper'], /no test's name contains/],
-])('%s is a mistake', async (words, pattern) => {
-  const { status, err } = await whitewater(folderWith({}), ['suite', ...words]);
-  expect(err).toMatch(pattern);
-  expect(status).toBe(2);
-});
+test.each([[['elektions']], [['read-only']], [['commit', '--grep', 'logs of the paper']]])(
+  '%s is a mistake',
+  async (words) => {
+    const { status, err } = await whitewater(folderWith({}), ['suite', ...words]);
+    // The list of tests is left out.
+    expect(err.replace(/^.*\.raft:\d+ .*\n/gm, '')).toMatchSnapshot();
+    expect(status).toBe(2);
+  },
+);
 
 test('the summary fits a screen even if everything fails', () => {
   const names = Array.from({ length: 16 }, (_, at) => `topic-${at}`);
@@ -124,8 +126,8 @@ test('the summary fits a screen even if everything fails', () => {
     PLAIN,
     80,
   );
-  expect(lines).toContain(
-    '  topic-3: 20 tests (paper 5.0; paper 5.1; paper 5.2; paper 5.3; paper 5.4)',
+  expect(linesWith(lines.join('\n'), 'topic-3:')).toMatchInlineSnapshot(
+    `"  topic-3: 20 tests (paper 5.0; paper 5.1; paper 5.2; paper 5.3; paper 5.4)"`,
   );
   expect(lines.length).toBeLessThanOrEqual(44);
 });

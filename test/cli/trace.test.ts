@@ -44,7 +44,7 @@ describe('a trace', () => {
     const { status, out } = await run(hostIn(folderWith({ 'a.raft': LONG })), { trace: true });
     expect(status).toBe(0);
     const lines = out.split('\n');
-    expect(lines[0]).toBe('trace of a.raft  long');
+    expect(lines[0]).toMatchInlineSnapshot(`"trace of a.raft  long"`);
     const end = lines.findIndex((line) => line.startsWith('✓'));
     expect(end).toBeGreaterThan(10_000);
     lines.slice(1, end).forEach((line, i) => {
@@ -252,7 +252,7 @@ describe('a traced run', () => {
     const { status, out } = await ended;
     expect(status).toBe(130);
     expect(out.trimEnd().split('\n').at(-1)).toMatchInlineSnapshot(
-      `"0 passed, interrupted  (1 file, default seed 1, 0.00 s)"`,
+      `"0 passed, interrupted  (1 file, default seed 1, <time>)"`,
     );
   });
 });
@@ -260,7 +260,7 @@ describe('a traced run', () => {
 test('a traced run ends at once with 130 on Ctrl-C', async () => {
   const folder = folderWith({ 'a.raft': LONG.replace('2000', '400000') });
   const { child, ended, says } = start(folder, ['run', '--trace']);
-  await says(/becomes leader/);
+  await says(/term 1/);
   child.kill('SIGINT');
   const { status, out } = await ended;
   expect(status).toBe(130);

@@ -60,20 +60,20 @@ describe('messages as text', () => {
   });
 
   it.each([
-    ['', 'not a JSON object'],
-    ['nonsense', 'not a JSON object'],
-    ['[]', 'not a JSON object'],
-    ['null', 'not a JSON object'],
-    ['{}', 'its kind is missing'],
-    ['{"kind":"timeout-now","from":4000000000,"to":1,"id":0,"term":1}', 'from of timeout-now'],
-    ['{"kind":"timeout-now","from":1,"to":1,"id":0,"term":1}', 'addressed to its sender'],
-    ['{"kind":"a\\n\\u009b"}', 'no kind of message "a??"'],
-    ['{"kind":"constructor","from":0,"to":1,"id":0}', 'no kind of message'],
-    ['{"kind":"timeout-now","from":-1,"to":1,"id":0,"term":1}', 'from of timeout-now is -1'],
-    ['{"kind":"timeout-now","from":0,"to":1,"id":0,"term":"1"}', 'term of timeout-now is "1"'],
-  ])('%s is refused: %s', (text, problem) => {
+    '',
+    'nonsense',
+    '[]',
+    'null',
+    '{}',
+    '{"kind":"timeout-now","from":4000000000,"to":1,"id":0,"term":1}',
+    '{"kind":"timeout-now","from":1,"to":1,"id":0,"term":1}',
+    '{"kind":"a\\n\\u009b"}',
+    '{"kind":"constructor","from":0,"to":1,"id":0}',
+    '{"kind":"timeout-now","from":-1,"to":1,"id":0,"term":1}',
+    '{"kind":"timeout-now","from":0,"to":1,"id":0,"term":"1"}',
+  ])('%s is refused', (text) => {
     const read = readMessage(text);
-    expect(read.ok ? '' : read.problem).toContain(problem);
+    expect(read.ok ? '' : read.problem).toMatchSnapshot();
   });
 
   it('refuses deep nesting in any field, and drops it from unknown ones at any level', () => {

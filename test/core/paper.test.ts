@@ -466,10 +466,12 @@ describe('requests and options', () => {
       batchEntriesMax: 0,
       electionTimeoutTicksMax: 5,
     });
-    expect(problems).toEqual([
-      'batchEntriesMax must be a whole number of at least 1 (got 0)',
-      'electionTimeoutTicksMax must be at least electionTimeoutTicksMin (got 5 and 10)',
-      'heartbeatTicks must be smaller than electionTimeoutTicksMin (got 10 and 10)',
-    ]);
+    expect(problems).toMatchInlineSnapshot(`
+      [
+        "batchEntriesMax must be a whole number of at least 1 (got 0)",
+        "electionTimeoutTicksMax must be at least electionTimeoutTicksMin (got 5 and 10)",
+        "heartbeatTicks must be smaller than electionTimeoutTicksMin (got 10 and 10)",
+      ]
+    `);
   });
 });

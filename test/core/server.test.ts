@@ -37,21 +37,13 @@ describe('a bag', () => {
 });
 
 describe('an acknowledged write', () => {
-  it.each([
-    [
-      { term: 9, lastIndex: 4, lastTerm: 2 },
-      'term 9, lastIndex 4 of term 2; the node is in term 0',
-    ],
-    [{ index: 4 }, 'term undefined, lastIndex undefined of term undefined; the node is in term 0'],
-  ])(
+  it.each([{ term: 9, lastIndex: 4, lastTerm: 2 }, { index: 4 }])(
     '%o that was never requested is refused with its position and that of the node',
-    (position, claim) => {
+    (position) => {
       const { node, out } = driven(0, 3);
       const acknowledge = (): void => acknowledgeWrite(node, position as WritePosition, out);
       expect(acknowledge).toThrow(AssertionFailure);
-      expect(acknowledge).toThrow(
-        `only writes that this node made become durable (got ${claim}, at 0@0)`,
-      );
+      expect(acknowledge).toThrowErrorMatchingSnapshot();
     },
   );
 });
@@ -62,7 +54,11 @@ describe('a failed assertion', () => {
     const applyTooEarly = (): void => acknowledgeApply(node, 1);
     const failures: string[] = [];
     continueAfterFailures((sentence) => failures.push(sentence), applyTooEarly);
-    expect(failures).toEqual(['only entries handed out are applied']);
+    expect(failures).toMatchInlineSnapshot(`
+      [
+        "only entries handed out are applied",
+      ]
+    `);
     expect(applyTooEarly).toThrow(AssertionFailure);
   });
 

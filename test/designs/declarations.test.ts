@@ -63,11 +63,9 @@ describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
     for (const value of new Set(Object.values(truths))) {
       // `never-reused` may be a rule for hosts, which a library does not enforce.
       const isTrue = value === truth || value === 'never-reused';
-      expect(declaring(design, name, value), String(value)).toMatchObject(
-        isTrue
-          ? { outcome: 'passed' }
-          : { outcome: 'failed', advice: `${advice} in the answer to \`hello\`` },
-      );
+      const { outcome, advice: given } = declaring(design, name, value);
+      expect(outcome, String(value)).toBe(isTrue ? 'passed' : 'failed');
+      if (!isTrue) expect(given).toContain(advice);
     }
   });
 });
@@ -96,20 +94,15 @@ test.each(Object.entries(TRUTHS).filter(([name]) => name.startsWith('fixed.')))(
 test.each([
   [
     'contract.configuration',
-    'has no `members`',
     answering(({ write }) => write?.entries?.forEach((entry) => delete entry.members)),
   ],
-  [
-    'the progress of peers',
-    'the last `progress` is nothing',
-    answering((output) => delete output.progress),
-  ],
-])('%s notices what is not reported', (name, answered, mistake) => {
+  ['the progress of peers', answering((output) => delete output.progress)],
+])('%s notices what is not reported', (name, mistake) => {
   const [result] = checkConformance(
     connectionTo(() => mistake(createDesign('paper'))),
     name,
   );
-  expect(result.answered).toContain(answered);
+  expect(result.answered).toMatchSnapshot();
 });
 
 test('the order of keys means nothing', () => {

@@ -52,5 +52,5 @@ test.each([
 });
 
 test('an unknown design is an error that lists the known ones', () => {
-  expect(() => createDesign('rpc+chunk')).toThrow('there is no design "chunk"; choose from paper,');
+  expect(() => createDesign('rpc+chunk')).toThrowErrorMatchingSnapshot();
 });

@@ -7,12 +7,14 @@ import { runText } from './run-text.ts';
 const NO_OP = 'tick until all.commitIndex is 1';
 
 test.each([
-  ['no-no-op', NO_OP, 'begin each term with an empty entry'],
-  ['first-entry', NO_OP, 'start with an empty or a made-up log'],
-  ['mapped-terms', 'check 0.term is 1', 'count its terms one by one'],
-  ['mapped-terms', 'eventually all.log is [1]', 'count its terms one by one'],
-])('%s skips `%s`', (design, line, lack) => {
-  expect(resultOf(design, line).skipped).toMatchObject({ reason: `it cannot ${lack}`, line: 3 });
+  ['no-no-op', NO_OP],
+  ['first-entry', NO_OP],
+  ['mapped-terms', 'check 0.term is 1'],
+  ['mapped-terms', 'eventually all.log is [1]'],
+])('%s skips `%s`', (design, line) => {
+  const { skipped } = resultOf(design, line);
+  expect(skipped?.line).toBe(3);
+  expect(skipped?.reason).toMatchSnapshot();
   expect(resultOf('paper', line).verdict).toBe('passed');
 });
 

@@ -62,7 +62,9 @@ test('one new file and one line in the list add a statement', async () => {
   appendFileSync(join(copy, 'dsl/statements/index.ts'), line);
 
   const text = blockFor('dsl/statements/flicker.raft');
-  expect(parseFile('a.raft', text).diagnostics[0]?.message).toBe('there is no command `flicker`');
+  expect(parseFile('a.raft', text).diagnostics[0]?.message).toMatchInlineSnapshot(
+    `"there is no command \`flicker\`"`,
+  );
   const dsl = await bundled('flicker');
   const { diagnostics, tests } = dsl.parseFile('a.raft', text);
   expect(diagnostics).toEqual([]);

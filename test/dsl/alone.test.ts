@@ -45,15 +45,20 @@ describe('an isolated quorum that does not recover', () => {
     expect([verdict, ticks]).toEqual(['stalled', 20]);
     expect(failure).toMatchObject({
       statement: 'check {0 1} recover alone',
-      message: 'n0 and n1 cannot recover alone within 400 ticks while n2 is frozen',
-      expected: 'one leader, and a new write that n0 and n1 apply',
-      observed: 'there is no leader',
       property: { name: 'convergence' },
     });
-    expect(failure?.why.join('\n')).toContain('its election timer is at');
-    expect(failure?.why.join('\n')).toContain(
-      'frozen, because another majority must recover alone',
-    );
+    expect([failure?.message, failure?.expected, failure?.observed]).toMatchInlineSnapshot(`
+      [
+        "n0 and n1 cannot recover alone within 400 ticks while n2 is frozen",
+        "one leader, and a new write that n0 and n1 apply",
+        "there is no leader",
+      ]
+    `);
+    expect(failure?.why.join('\n')).toMatchInlineSnapshot(`
+      "n0 is a follower in term 0; its election timer is at 420 of 5000
+      n1 is a follower in term 0; its election timer is at 420 of 5000
+      n2 has been down since tick 20 (frozen, because another majority must recover alone)"
+    `);
     expect(failure?.state.map(({ state }) => state).at(2)).toBe('down');
   });
 
@@ -62,7 +67,9 @@ describe('an isolated quorum that does not recover', () => {
       'expect violation of convergence\ncluster of 3\ntick 20\ncheck {0 1} recover alone\n';
     const { verdict, notes } = runWithBrokenTimers(text);
     expect(verdict).toBe('passed');
-    expect(notes[0]).toMatch(/^expected violation of convergence: n0 and n1 cannot recover alone/i);
+    expect(notes[0]).toMatchInlineSnapshot(
+      `"expected violation of convergence: n0 and n1 cannot recover alone within 400 ticks while n2 is frozen"`,
+    );
     expect(runWithBrokenTimers(text.replace(/^check.*\n/m, 'no convergence\n')).verdict).toBe(
       'failed',
     );
@@ -81,18 +88,18 @@ describe('nodes that cannot be checked', () => {
       'cluster of 3\ntick until one leader\nrepeat 3 times\n  check {0} recover alone\nend\n',
     );
     expect(verdict).toBe('passed');
-    expect(notes).toEqual([
-      'line 4: `check {0} recover alone` cannot fail: it is skipped, because n0 is no majority of the members {0 1 2}, the newest that were committed; correct or delete it',
-    ]);
+    expect(notes).toMatchInlineSnapshot(`
+      [
+        "line 4: \`check {0} recover alone\` cannot fail: it is skipped, because n0 is no majority of the members {0 1 2}, the newest that were committed; correct or delete it",
+      ]
+    `);
   });
 
   it('are an error if they do not exist, or skipped in a plan', () => {
     const text = 'cluster of 3\ncheck leader recover alone\nno convergence\n';
     const { verdict, failure } = run(text);
-    expect([verdict, failure?.message]).toEqual([
-      'failed',
-      'this needs a node, but there is no leader',
-    ]);
+    expect(verdict).toBe('failed');
+    expect(failure?.message).toMatchInlineSnapshot(`"this needs a node, but there is no leader"`);
     expect(run(`plan\n${text}`).verdict).toBe('passed');
   });
 });

@@ -42,18 +42,20 @@ describe.each([
     const shorter = `${lost} with shorter log\ncheck 2.state is follower and 2 has not a`;
     const result = run(shorter, { raft: raft() });
     expect(outcomeOf(result)).toBe('passed');
-    expect(result.notes.join()).toContain('n2 starts with a shorter log');
+    expect(result.notes.join()).toMatchInlineSnapshot(
+      `"n2 starts with a shorter log: Raft assumes that durable entries stay"`,
+    );
   });
 });
 
 test.each([
-  ['drop pending vote-request', 'nothing that fits is held or in flight'],
-  ['disk 1 completes 1 write', '`disk 1 full` holds writes back'],
-  ['crash 1\nrestart 1 with shorter log', 'write `disk 1 loses 1 entry` first'],
-  ['reconfigure to {0 1} with learners {1}', 'a voter is no learner'],
-])('`%s` says why it cannot be done', (lines, why) => {
+  'drop pending vote-request',
+  'disk 1 completes 1 write',
+  'crash 1\nrestart 1 with shorter log',
+  'reconfigure to {0 1} with learners {1}',
+])('`%s` says why it cannot be done', (lines) => {
   const { failure } = run(LED + lines);
-  expect([failure?.message, ...(failure?.why ?? [])].join()).toContain(why);
+  expect([failure?.message, ...(failure?.why ?? [])].join()).toMatchSnapshot();
 });
 
 test('a request through a node that is added only later gets no answer', () => {
@@ -83,11 +85,8 @@ describe('a library that cannot change options while it runs', () => {
     expect(starts.some(({ id, options }) => id === 1 && options.heartbeatTicks === 2)).toBe(true);
   });
 
-  test.each([
-    ['set 0.heartbeat to 2', 'it cannot change options while it runs'],
-    ['set 1.maxLeaderTicks to 50', 'its `maxLeaderTicks` cannot change'],
-  ])('skips `%s`', (line, reason) => {
-    expect(runOnIt(`cluster of 3\ncrash 1\n${line}`)).toBe(`skipped ${reason}`);
+  test.each(['set 0.heartbeat to 2', 'set 1.maxLeaderTicks to 50'])('skips `%s`', (line) => {
+    expect(runOnIt(`cluster of 3\ncrash 1\n${line}`)).toMatchSnapshot();
   });
 
   test('starts with an empty disk if the test asks for it', () => {
@@ -123,7 +122,7 @@ describe('the help of a host', () => {
       });
     const helped = runWith(`${lines}\ncheck ${effect}`);
     expect(outcomeOf(helped)).toBe('passed');
-    expect(helped.notes.join()).toContain(`the host of n0 ${help}`);
+    expect(helped.notes.join()).toMatchSnapshot();
     expect(helped.trace?.some(({ text }) => text.includes(`the host of n0 ${help}`))).toBe(true);
     const alone = runWith(`no host help\n${lines}\ncheck not ${effect}`);
     expect([outcomeOf(alone), alone.notes.join()]).toEqual([

@@ -54,25 +54,27 @@ describe.each(readdirSync(CAUSES))('%s', (file) => {
 
 test('the steps lead from the line to the failure, and repeated events are counted', () => {
   const { sentence, steps, divergence } = causeOf(`${ELECTED}crash 0 1\neventually one leader`);
-  expect(sentence).toBe(
-    'there is no leader (only 1 of 3 voters is running, but 2 are needed): n0 and n1 were crashed at line 4, and the test passes without that line',
+  expect(sentence).toMatchInlineSnapshot(
+    `"there is no leader (only 1 of 3 voters is running, but 2 are needed): n0 and n1 were crashed at line 4, and the test passes without that line"`,
   );
   expect(steps[0].text).toBe('n0 crashes (also n1; line 4)');
-  expect(steps[1].text).toMatch(/^n2 asks for pre-votes for term 2 \(\d+ times until tick \d+\)$/);
+  expect(steps[1].text).toMatchInlineSnapshot(
+    `"n2 asks for pre-votes for term 2 (66 times until tick 994)"`,
+  );
   expect(divergence?.passing).toMatch(/n0/);
 });
 
 test('a leader of an old term is named as such', () => {
   const text = `cluster of 3 with checkQuorum off, preVote off\ncampaign 0\nsettle\nisolate 0
     tick until 1.state is leader or 2.state is leader\ncrash leader\nheal\nclient foo\ntick 2\ncheck 0 has committed foo`;
-  expect(causeOf(text).sentence).toContain(
-    'n1 and n2 are in term 2, but the leader n0 is in term 1',
+  expect(causeOf(text).sentence).toMatchInlineSnapshot(
+    `"n0 has not committed foo (n1 and n2 are in term 2, but the leader n0 is in term 1): line 10 asks 30 ticks too early"`,
   );
 });
 
 test('a refusal names its own line, and the operation that was in the way', () => {
-  expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatch(
-    /refused `add n4` .* `add 3` at line 4/,
+  expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatchInlineSnapshot(
+    `"n0 refused \`add n4\` with change-in-progress: another change of the members, at entry 2, is not finished; the cause is \`add 3\` at line 4, and the test passes without it"`,
   );
   expect(causeOf(`${ELECTED}transfer leadership to 0`).lines).toEqual([]);
 });
@@ -80,8 +82,17 @@ test('a refusal names its own line, and the operation that was in the way', () =
 test('a search that runs out of budget says what it has not tried, and blames no line', () => {
   const text = `${ELECTED}duplicate 5%\nclient a\nclient b\neventually leader.term is 9`;
   const cause = causeOf(text, { budget: 4_000 });
-  expect(cause.sentence).toContain('ran out of budget');
-  expect(cause.untried).toContain('without each pair of lines');
+  expect(cause.sentence).toMatchInlineSnapshot(
+    `"n0.term is 1: the search for the cause ran out of budget"`,
+  );
+  expect(cause.untried).toMatchInlineSnapshot(`
+    [
+      "without any faults",
+      "without line 4 or one of 3 others",
+      "without each pair of lines",
+      "with other seeds",
+    ]
+  `);
   expect(causeOf(text, { budget: 4_000, trace: true })).toEqual(cause);
 });
 
@@ -108,12 +119,16 @@ describe('with a planted bug', () => {
 
   test('the first wrong decision is named', async () => {
     const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
-    expect(divergence?.failing).toContain('votes for n2');
-    expect(divergence?.passing).toContain('refuses n2 its vote');
+    expect(divergence?.failing).toMatchInlineSnapshot(`"n0 votes for n2 in term 2"`);
+    expect(divergence?.passing).toMatchInlineSnapshot(
+      `"n0 sends n2 its vote-response (term 2, refused), then refuses n2 its vote for term 2: its log is newer, 1@1 over 0@0"`,
+    );
   });
 
   test('the steps to a wrong answer end with that answer', async () => {
     const cause = await plantedCause('uncommitted-visible');
-    expect(cause?.steps.at(-1)?.text).toContain('answers c2.1: the value is 1');
+    expect(cause?.steps.at(-1)?.text).toMatchInlineSnapshot(
+      `"n0 answers c2.1: the value is 1 as of entry 1"`,
+    );
   });
 });

@@ -13,9 +13,11 @@ test.each([
   'check one leader and not (0.term is 1 or 7 has foo)',
 ])('%s', (line) => {
   const { diagnostics } = parseFile('a.raft', `cluster of 3\n${line}\n`);
-  expect(diagnostics.map(({ message }) => message)).toEqual([
-    'there is no node n7; this cluster has n0 to n2',
-  ]);
+  expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
+    [
+      "there is no node n7; this cluster has n0 to n2",
+    ]
+  `);
 });
 
 test.each(['0 has commited', 'quorum of all has commited'])('%s is probably misspelt', (line) => {

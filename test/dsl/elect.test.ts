@@ -46,16 +46,16 @@ test.each([
 });
 
 test.each([
-  ['3; crash 0; elect 0', 'n0 is down'],
-  ['3 with 1 learners; elect 3', 'it is not a voter'],
-  ['3; crash 1; pause 2; elect 0', 'no majority can vote for it; n1 is down; n2 is paused'],
-  ['3; isolate 0; elect 0', 'a link between n0 and n1 is cut'],
-  ['3 with logs [1] [1 1] [1 1]; elect 0', 'the log of n1 ends at 2@1, ahead of 1@1 on n0'],
-  ['2 with checkQuorum off; elect 1; elect 0', 'n1 still leads'],
-  ['3; elect 0 within 2', 'not elected within 2 ticks'],
-])('it says why the node does not win: cluster of %s', (lines, reason) => {
+  '3; crash 0; elect 0',
+  '3 with 1 learners; elect 3',
+  '3; crash 1; pause 2; elect 0',
+  '3; isolate 0; elect 0',
+  '3 with logs [1] [1 1] [1 1]; elect 0',
+  '2 with checkQuorum off; elect 1; elect 0',
+  '3; elect 0 within 2',
+])('it says why the node does not win: cluster of %s', (lines) => {
   const { failure } = run(`cluster of ${lines}`);
-  expect([failure?.message, ...(failure?.why ?? [])].join('; ')).toContain(reason);
+  expect([failure?.message, ...(failure?.why ?? [])].join('; ')).toMatchSnapshot();
 });
 
 test("it leaves the scenario's rules, and none of its own", () => {
@@ -76,7 +76,7 @@ test('a run that is copied in the middle of it comes to the same hash', () => {
 test('a cluster goes on after a lost election, and its scenario repeats that', () => {
   const cluster = createCluster();
   cluster.isolate(0);
-  expect(() => cluster.elect(0, { within: 50 })).toThrow('n0 cannot win');
+  expect(() => cluster.elect(0, { within: 50 })).toThrowErrorMatchingSnapshot();
   cluster.elect(1);
   cluster.check('1.state is leader');
   expect(runScenario(cluster.scenario()).tests[0].hash).toBe(cluster.hash);

@@ -24,12 +24,18 @@ describe('huge input', () => {
     parseFile('huge.raft', text, NO_FILES).diagnostics.map(({ message }) => message);
 
   it('of fifty megabytes is refused because of its size', () => {
-    expect(within('tick\n'.repeat(10_000_000))[0]).toContain('50,000,000 characters');
+    expect(within('tick\n'.repeat(10_000_000))[0]).toMatchInlineSnapshot(
+      `"the file has 50,000,000 characters; at most 10,000,000 are read"`,
+    );
   });
 
   it('on one line is read or refused without deep recursion', () => {
-    expect(within(`cluster of 3\nclient ${'x-'.repeat(1_000_000)}`)[0]).toContain('2,000,007 char');
-    expect(within(`cluster of 3\ncheck ${'('.repeat(99_000)}`)[0]).toContain('nested deeper');
+    expect(within(`cluster of 3\nclient ${'x-'.repeat(1_000_000)}`)[0]).toMatchInlineSnapshot(
+      `"line 2 has 2,000,007 characters; at most 100,000 are read"`,
+    );
+    expect(within(`cluster of 3\ncheck ${'('.repeat(99_000)}`)[0]).toMatchInlineSnapshot(
+      `"parentheses are nested deeper than 256 levels"`,
+    );
     expect(within(`cluster of 3\ncheck ${'not '.repeat(24_000)}one leader`)).toEqual([]);
     expect(within(`cluster of 3\nclient ${'x-'.repeat(49_000)}x`)).toEqual([]);
     expect(within(`cluster of 3\nclient "${'\\\\'.repeat(49_000)}"`)).toEqual([]);
@@ -40,7 +46,9 @@ describe('huge input', () => {
   it('with many errors is not read to the end', () => {
     const messages = within('what is this {\n'.repeat(sweep(600_000, 6_000)));
     expect(messages).toHaveLength(201);
-    expect(messages.at(-1)).toContain('only the first 200 problems');
+    expect(messages.at(-1)).toMatchInlineSnapshot(
+      `"only the first 200 problems are shown; the rest of the file was not read"`,
+    );
   });
 
   it('with many blocks, definitions and tests is read in time', () => {
@@ -49,6 +57,8 @@ describe('huge input', () => {
     expect(within('define a\nend\ncluster of 1\n'.repeat(many))).toEqual([]);
     const chain = Array.from({ length: many / 2 }, (_, at) => `define d${at}\n  d${at + 1}\nend\n`);
     const calls = `${chain.join('')}define d${many / 2}\n  tick\nend\ncluster of 1\nd0\n`;
-    expect(within(calls)[0]).toContain('deeper than 256 levels');
+    expect(within(calls)[0]).toMatchInlineSnapshot(
+      `"definitions call definitions deeper than 256 levels"`,
+    );
   });
 });

@@ -64,28 +64,28 @@ describe.each([
 });
 
 test.each([
-  ['apply next 1 entry on 1', 'write `pause apply on 1` first'],
-  ['pause apply on 1\napply next 1 entry on 1', 'has committed up to 2, and applied up to 2'],
-  ['crash 1 keeping term', '`disk 1 full` holds writes back'],
-  ['disk 0 full\nclient b\ntick 2\ncrash 0 keeping 2 entries', 'write of n0 has 1 entry'],
-])('`%s` says why it cannot be done', (lines, why) => {
+  'apply next 1 entry on 1',
+  'pause apply on 1\napply next 1 entry on 1',
+  'crash 1 keeping term',
+  'disk 0 full\nclient b\ntick 2\ncrash 0 keeping 2 entries',
+])('`%s` says why it cannot be done', (lines) => {
   const { failure } = run(LED + lines);
-  expect([failure?.message, ...(failure?.why ?? [])].join()).toContain(why);
+  expect([failure?.message, ...(failure?.why ?? [])].join()).toMatchSnapshot();
 });
 
 test.each([
-  ['cluster of 3 with durable state machine', 1, 'a state machine that is ahead of its snapshot'],
-  ['cluster of 3 with setting asyncWrites on', 1, 'it has no setting `asyncWrites`'],
-  ['cluster of 3\nsetting trailing is 3 on 1', 2, 'it has no setting `trailing`'],
-  ['cluster of 3\ndisk 1 fails next read', 2, 'a read of its storage failed'],
-  ['cluster of 3\nreport 1 unreachable to 0', 2, 'a peer is unreachable'],
-  ['cluster of 3\nleave joint', 2, 'stay in a joint configuration'],
-  [`${LED}disk 1 full\ncampaign 1\ntick 20\nelect 2\ncrash 1 keeping term`, 9, '`atomic`'],
-])('`%s` is skipped where it is not offered', (text, line, reason) => {
+  ['cluster of 3 with durable state machine', 1],
+  ['cluster of 3 with setting asyncWrites on', 1],
+  ['cluster of 3\nsetting trailing is 3 on 1', 2],
+  ['cluster of 3\ndisk 1 fails next read', 2],
+  ['cluster of 3\nreport 1 unreachable to 0', 2],
+  ['cluster of 3\nleave joint', 2],
+  [`${LED}disk 1 full\ncampaign 1\ntick 20\nelect 2\ncrash 1 keeping term`, 9],
+])('`%s` is skipped where it is not offered', (text, line) => {
   const raft = new Adapter(() => connectionTo(() => createDesign('never-pre-vote')));
   const { skipped } = run(text, { raft });
   expect(skipped?.line).toBe(line);
-  expect(skipped?.reason).toContain(reason);
+  expect(skipped?.reason).toMatchSnapshot();
 });
 
 describe('a crash in a write of a term, a vote, a commit index and two entries', () => {
@@ -165,22 +165,21 @@ describe('settings', () => {
   });
 
   test.each([
-    ['cluster of 3 with setting trailing 1', 'its `trailing` goes from 2 to 20, so it cannot be 1'],
-    [
-      'cluster of 3 with setting tail 3',
-      'it has no setting `tail`, only `asyncWrites`, `trailing`',
-    ],
-    ['cluster of 3\nsetting trailing is 3 on 1', 'only `cluster of` can set it'],
-  ])('skip `%s`', (text, reason) => {
-    expect(run(text, twisted({ settings })).skipped?.reason).toContain(reason);
+    'cluster of 3 with setting trailing 1',
+    'cluster of 3 with setting tail 3',
+    'cluster of 3\nsetting trailing is 3 on 1',
+  ])('skip `%s`', (text) => {
+    expect(run(text, twisted({ settings })).skipped?.reason).toMatchSnapshot();
   });
 
   test.each([
-    [{ name: 'a b', min: 0, max: 1, usual: 0 }, 'use only letters and digits'],
-    [{ name: 'a', min: 1, max: 2, usual: 0 }, 'choose min ≤ usual ≤ max'],
-    [{ name: 'TRAILING', min: 0, max: 1, usual: 0 }, 'twice'],
-  ])('cannot be declared as %j', (setting, advice) => {
-    expect(() => twisted({ settings: [...settings, setting] }).raft.about).toThrow(advice);
+    { name: 'a b', min: 0, max: 1, usual: 0 },
+    { name: 'a', min: 1, max: 2, usual: 0 },
+    { name: 'TRAILING', min: 0, max: 1, usual: 0 },
+  ])('cannot be declared as %j', (setting) => {
+    expect(
+      () => twisted({ settings: [...settings, setting] }).raft.about,
+    ).toThrowErrorMatchingSnapshot();
   });
 
   test('vary in random runs of edition 0.6 only, and are in their recordings', () => {
@@ -303,47 +302,42 @@ test('a finding names the kind of host that its run had, and a test that passes 
   const text = `${LED.replace('3', '3 with durable state machine')}apply on 2 lags 1\ncrash 1\nrestart 1\ntick 9`;
   const { failure, notes } = run(text, { raft });
   expect(failure?.finding?.rule).toBe('entry-applied-again');
-  expect(notes.join()).toContain(
-    'kind of host: a state machine lags behind its commit index; state machines are durable',
+  expect(notes.join()).toMatchInlineSnapshot(
+    `"this happens with a particular kind of host: a state machine lags behind its commit index; state machines are durable"`,
   );
   expect(run(text).notes).toEqual([]);
 });
 
 test('`cancel change` says why there is no such statement', () => {
   const [{ hint }] = parseFile('test.raft', 'cluster of 3\ncancel change', NO_FILES).diagnostics;
-  expect(hint).toContain('cannot be taken back');
+  expect(hint).toMatchInlineSnapshot(
+    `"a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the members back"`,
+  );
 });
 
-test.each<[string, string, Twist]>([
+test.each<[string, Twist]>([
   [
     'a state machine that lags',
-    'has applied only',
     (call, answer) => (call.call === 'apply' && call.limit < 0 ? {} : answer(call)),
   ],
   [
     'a durable state machine',
-    'and went on with 1',
     (call, answer) => answer({ ...call, applied: undefined } as unknown as Call),
   ],
-  [
-    'staying joint',
-    'after `stay`',
-    (call, answer) => answer({ ...call, joint: undefined } as unknown as Call),
-  ],
+  ['staying joint', (call, answer) => answer({ ...call, joint: undefined } as unknown as Call)],
   [
     'the ends of all settings',
-    'refused to start',
     (call, answer) =>
       call.call === 'start' && call.settings?.[0].value === 9 ? { refused: 'no' } : answer(call),
   ],
-])('`check-adapter` holds the conversation "%s"', (name, answered, twist) => {
+])('`check-adapter` holds the conversation "%s"', (name, twist) => {
   const hello = { settings: [{ name: 'trailing', min: 0, max: 9, usual: 2 }] };
   expect([...checkConformance(twisted(hello).connect(), name)]).toMatchObject([
     { outcome: 'passed' },
   ]);
-  expect([...checkConformance(twisted(hello, twist).connect(), name)][0].answered).toContain(
-    answered,
-  );
+  expect(
+    [...checkConformance(twisted(hello, twist).connect(), name)][0].answered,
+  ).toMatchSnapshot();
 });
 
 test('a vote that waits behind many others for a full disk was still asked for', () => {

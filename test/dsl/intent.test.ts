@@ -55,12 +55,12 @@ describe('follow', () => {
   });
 
   test.each([
-    ['check all follow 1', 'n1 is not a leader'],
-    ['crash 2; check all follow 0', 'n2 is down'],
-    ['client a; tick until 0 has a; check 1 follows 0', 'the logs of n1 and n0 end differently'],
-    ['client a; tick until 1 has a; check 1 follows 0', 'n1 has not committed entry 2'],
-  ])('says why not: %s', (lines, observed) => {
-    expect(run(`${LED}; ${lines}`).failure).toMatchObject({ observed });
+    'check all follow 1',
+    'crash 2; check all follow 0',
+    'client a; tick until 0 has a; check 1 follows 0',
+    'client a; tick until 1 has a; check 1 follows 0',
+  ])('says why not: %s', (lines) => {
+    expect(run(`${LED}; ${lines}`).failure?.observed).toMatchSnapshot();
   });
 
   test('does not mind compaction, unlike `match`', () => {
@@ -96,9 +96,11 @@ describe('mark', () => {
   });
 
   test('must come before `marked`', () => {
-    expect(problems('cluster of 1\ncheck 0.term is marked.term\nmark 0\n')).toEqual([
-      '`marked` needs a `mark` line above it',
-    ]);
+    expect(problems('cluster of 1\ncheck 0.term is marked.term\nmark 0\n')).toMatchInlineSnapshot(`
+      [
+        "\`marked\` needs a \`mark\` line above it",
+      ]
+    `);
   });
 });
 
@@ -113,7 +115,9 @@ describe('time out and nominate', () => {
   });
 
   test('refuse a leader', () => {
-    expect(run(`${LED}; time out 0`).failure?.message).toContain('does not lead');
+    expect(run(`${LED}; time out 0`).failure?.message).toMatchInlineSnapshot(
+      `"this needs a node that runs and does not lead, but n0 is a leader"`,
+    );
   });
 });
 

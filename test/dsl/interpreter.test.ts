@@ -44,7 +44,7 @@ describe('waiting', () => {
       expected: '1.state is leader',
       span: { line: 3, column: 1 },
     });
-    expect(failure?.observed).toMatch(/^n1\.state is (follower|pre-candidate|candidate)$/);
+    expect(failure?.observed).toMatchInlineSnapshot(`"n1.state is pre-candidate"`);
     expect(failure?.why.join(' ')).toContain('n0');
   });
 
@@ -54,8 +54,8 @@ describe('waiting', () => {
 
   it('names every value in its condition', () => {
     const text = `${ELECTED}crash 2\neventually all.commitIndex is 9 and 1.votedFor is 0 within 30\n`;
-    expect(run(text).failure?.observed).toBe(
-      'commitIndex is 1 at n0 and n1, unknown (it is down) at n2; n1.votedFor is n0',
+    expect(run(text).failure?.observed).toMatchInlineSnapshot(
+      `"commitIndex is 1 at n0 and n1, unknown (it is down) at n2; n1.votedFor is n0"`,
     );
   });
 
@@ -66,15 +66,15 @@ describe('waiting', () => {
 
   it('for an error fails when the request succeeds', () => {
     const { failure } = run(`${ELECTED}tick 3\nexpect error not-leader: client 1 sends foo to 0\n`);
-    expect(failure).toMatchObject({
-      expected: 'not-leader',
-      observed: 'c1.1 (foo) succeeded: n0, the leader, answered it',
-    });
+    expect(failure?.expected).toBe('not-leader');
+    expect(failure?.observed).toMatchInlineSnapshot(
+      `"c1.1 (foo) succeeded: n0, the leader, answered it"`,
+    );
   });
 
   it('for an event ignores earlier events', () => {
     const text = `${ELECTED}tick 5\nstep down 0\ntick\ncheck event stepped-down on 0\ntick until event stepped-down on 0 within 5\n`;
-    expect(run(text).failure?.observed).toBe('no stepped-down at 0');
+    expect(run(text).failure?.observed).toMatchInlineSnapshot(`"no stepped-down at 0"`);
   });
 });
 
@@ -167,31 +167,25 @@ describe('acting between events', () => {
 
   it('is reported if the event never happens', () => {
     const { failure } = run('cluster of 1\nat event 500 of tick 3: crash 0\ntick 5\n');
-    expect(failure?.message).toBe('event 500 of tick 3 never happened');
-    expect(run('cluster of 1\nat event 1 of tick 9: crash 0\ntick 5\n').failure?.message).toBe(
-      'event 1 of tick 9 never happened',
-    );
+    expect(failure?.message).toMatchInlineSnapshot(`"event 500 of tick 3 never happened"`);
+    expect(
+      run('cluster of 1\nat event 1 of tick 9: crash 0\ntick 5\n').failure?.message,
+    ).toMatchInlineSnapshot(`"event 1 of tick 9 never happened"`);
   });
 });
 
 describe('impossible actions', () => {
   it.each([
-    ['crash leader', 'this needs a node, but there is no leader'],
-    ['restart 0', 'this needs a node that is down, but n0 is a follower that knows no leader'],
-    ['resume 1', 'this needs a node that is paused, but n1 is a follower that knows no leader'],
-    [
-      'deliver vote-request',
-      'cannot deliver the next vote-request: nothing that fits is held or in flight',
-    ],
-    ['client 1 retries', 'c1 has nothing to retry: no request of it has ended'],
-    [
-      'set 0.heartbeat to 15',
-      'n0 cannot have this setting: heartbeatTicks must be smaller than electionTimeoutTicksMin (got 15 and 10)',
-    ],
-  ])('%s', (line, message) => {
+    'crash leader',
+    'restart 0',
+    'resume 1',
+    'deliver vote-request',
+    'client 1 retries',
+    'set 0.heartbeat to 15',
+  ])('%s', (line) => {
     const { verdict, failure } = run(`cluster of 3\n${line}\n`);
     expect(verdict).toBe('failed');
-    expect(failure?.message).toBe(message);
+    expect(failure?.message).toMatchSnapshot();
     expect(failure?.span.line).toBe(2);
   });
 
@@ -203,10 +197,13 @@ describe('impossible actions', () => {
     const text = 'cluster of 3\ntick 5\ntick to 2\ncrash leader\n';
     const [plan, other] = runAll(`plan\n${text}${text}`, { trace: true });
     expect([plan.verdict, other.verdict]).toEqual(['passed', 'failed']);
-    expect(plan.trace?.map((event) => event.text).filter((line) => /^skipped/.test(line))).toEqual([
-      'skipped: tick 2 has already passed: it is tick 5',
-      'skipped: this needs a node, but there is no leader',
-    ]);
+    expect(plan.trace?.map((event) => event.text).filter((line) => /^skipped/.test(line)))
+      .toMatchInlineSnapshot(`
+      [
+        "skipped: tick 2 has already passed: it is tick 5",
+        "skipped: this needs a node, but there is no leader",
+      ]
+    `);
   });
 
   it('leave no trace in the hash when they are skipped', () => {
@@ -248,14 +245,14 @@ describe('limits', () => {
     const loop = 'cluster of 1\nrepeat 1000 times\nrepeat 1000 times\nend\nend\n';
     const { verdict, failure } = run(loop, {}, { statements: 5_000 });
     expect(verdict).toBe('broken');
-    expect(failure?.message).toBe('the test needs more than 5,000 statements');
+    expect(failure?.message).toMatchInlineSnapshot(`"the test needs more than 5,000 statements"`);
   });
 
   it('end a test that takes too long, its convergence included', () => {
     expect(run('cluster of 1\ntick 500\n', {}, { ticks: 600 }).verdict).toBe('passed');
     const { verdict, failure } = run('cluster of 1\ntick 500\ntick 500\n', {}, { ticks: 600 });
     expect(verdict).toBe('broken');
-    expect(failure?.message).toBe('the test needs more than 600 ticks');
+    expect(failure?.message).toMatchInlineSnapshot(`"the test needs more than 600 ticks"`);
   });
 });
 
@@ -263,7 +260,7 @@ describe('expected violations', () => {
   it('fail if nothing is violated', () => {
     const { verdict, failure } = run('expect violation of election safety\ncluster of 1\ntick\n');
     expect(verdict).toBe('failed');
-    expect(failure?.message).toContain('was not violated');
+    expect(failure?.message).toMatchInlineSnapshot(`"election safety was not violated"`);
   });
 
   it('are not required in the clean engine during a hunt for planted bugs', () => {
@@ -308,8 +305,8 @@ describe('golden lines', () => {
     const plain = run(text);
     const traced = run(text, { trace: true });
     expect(plain.output[0].text).toHaveLength(4);
-    expect(plain.output[1].text).toContainEqual(expect.stringMatching(/n0 {2}proposes it as 2@1$/));
-    expect(plain.output[1].text.at(-1)).toMatch(/^2@1 is applied by n0/);
+    expect(plain.output[1].text).toMatchSnapshot();
+    expect(plain.output[1].text.at(-1)).toMatchInlineSnapshot(`"2@1 is applied by n0, n1 and n2"`);
     expect(traced.output).toEqual(plain.output);
     expect(traced.hash).toBe(plain.hash);
   });

@@ -26,7 +26,9 @@ describe('every form of the language', () => {
 
   it('numbers learners after the voters', () => {
     expect(problems('cluster of 3 with 2 learners\ncrash 4')).toEqual([]);
-    expect(problems('cluster of 3 with 2 learners\ncrash 5')[0]).toContain('no node n5');
+    expect(problems('cluster of 3 with 2 learners\ncrash 5')[0]).toMatchInlineSnapshot(
+      `"there is no node n5; this cluster has n0 to n4"`,
+    );
   });
 
   it('accepts keywords in any case, and keeps the case of values', () => {
@@ -172,12 +174,14 @@ describe('the tests of a file', () => {
   });
 
   it('are checked with every value of a variable', () => {
-    expect(problems('for $n in 3 5\ncluster of $n\ncrash 4\n')[0]).toContain('no node n4');
+    expect(problems('for $n in 3 5\ncluster of $n\ncrash 4\n')[0]).toMatchInlineSnapshot(
+      `"there is no node n4; this cluster has n0 to n2"`,
+    );
   });
 
   it('refuse settings that contradict each other', () => {
-    expect(problems('cluster of 3 with heartbeat 20\ntick')[0]).toContain(
-      'heartbeatTicks must be smaller',
+    expect(problems('cluster of 3 with heartbeat 20\ntick')[0]).toMatchInlineSnapshot(
+      `"heartbeatTicks must be smaller than electionTimeoutTicksMin (got 20 and 10)"`,
     );
   });
 });

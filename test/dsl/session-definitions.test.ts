@@ -31,17 +31,21 @@ test('a fork and an undo have their own definitions', () => {
   type(session, 'define nap\ntick 5\nend', 'nap');
   type(fork, 'define nap\nfirst\nfirst\nend', 'nap');
   expect([session.status.tick, fork.status.tick]).toEqual([5, 2]);
-  expect(type(session, 'napp')).toBe('did you mean `nap`?');
+  expect(type(session, 'napp')).toMatchInlineSnapshot(`"did you mean \`nap\`?"`);
   session.undo(2);
   while (!session.advance(Infinity));
-  expect(type(session, 'nap')).toContain('for all commands');
+  expect(type(session, 'nap')).toMatchInlineSnapshot(
+    `"see \`docs/reference.md\` for all commands"`,
+  );
 });
 
 test('a variable of `let` lasts for its test', () => {
   const session = new Session({ name: 'prompt' });
   type(session, 'cluster of 3', 'elect 1', 'let old = leader', 'tick', 'tick', 'crash old');
   expect(session.status.leader).toBeNull();
-  expect(type(session, 'cluster of 3', 'crash $old')).toContain('variables come from');
+  expect(type(session, 'cluster of 3', 'crash $old')).toMatchInlineSnapshot(
+    `"variables come from \`for $old in …\` or a parameter of \`define\`"`,
+  );
 });
 
 test('`marked` can be used any number of lines after its `mark`', () => {

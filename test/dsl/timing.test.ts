@@ -78,10 +78,14 @@ describe('a timed statement has the effect of its long form', () => {
 
 describe('a statement that acts later', () => {
   it('fails if its tick has passed or never comes', () => {
-    expect(traced('tick 9; at tick 5: crash 0').failure?.message).toContain('already passed');
-    expect(traced('at tick 50: crash 0; tick 9').failure?.why).toEqual([
-      'end the test with `tick to 50`',
-    ]);
+    expect(traced('tick 9; at tick 5: crash 0').failure?.message).toMatchInlineSnapshot(
+      `"tick 5 has already passed: it is tick 9"`,
+    );
+    expect(traced('at tick 50: crash 0; tick 9').failure?.why).toMatchInlineSnapshot(`
+      [
+        "end the test with \`tick to 50\`",
+      ]
+    `);
   });
 
   it('is traced with its own line', () => {
@@ -177,8 +181,14 @@ describe('a condition', () => {
 it('`show links` names the links that a random run cut', () => {
   const text = textOf('show links; run random 300 ticks with partitions; calm; show links');
   const [before, after] = run(text, { random: createRandomPort() }).output;
-  expect(before.text).toEqual(['no link has been cut']);
-  expect(after.text[0]).toMatch(/^n\d <-> n\d was cut in ticks \d+\.\.\d+/);
+  expect(before.text).toMatchInlineSnapshot(`
+    [
+      "no link has been cut",
+    ]
+  `);
+  expect(after.text[0]).toMatchInlineSnapshot(
+    `"n0 <-> n1 was cut in ticks 0..0, 0..13, 58..58, 58..58, 58..58, 58..58, 60..60, 85..85, 85..85, 102..102, 102..102"`,
+  );
 });
 
 it.each(Object.keys(CONDITION_HELP))('the example `%s` in help is a condition', (example) => {

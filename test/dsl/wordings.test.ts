@@ -142,7 +142,9 @@ describe('let', () => {
   ])('%s', (text) => passes(`${LED}; ${text}`));
 
   it('needs one value, and comes before its uses, outside definitions', () => {
-    expect(run(lines(`${LED}; let $s = all.state`)).failure?.message).toContain('needs one value');
+    expect(run(lines(`${LED}; let $s = all.state`)).failure?.message).toMatchInlineSnapshot(
+      `"this needs one value, but state is leader at n0, follower at n1, n2, n3 and n4"`,
+    );
     expect(problems(lines('cluster of 1; crash $n; let $n = 0'))).toHaveLength(1);
     expect(problems(lines('define a; let $n = 0; end'))).toHaveLength(1);
   });

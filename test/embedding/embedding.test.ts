@@ -117,8 +117,8 @@ describe('its disk', () => {
     const at = bytes.indexOf('command 1');
     bytes[at] = 'C'.charCodeAt(0);
     writeFileSync(file, bytes);
-    await expect(openStorage(folder)).rejects.toThrow(
-      /is damaged at byte \d+, but valid data follows/,
+    await expect(openStorage(folder)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: <folder>/damaged/state.log is damaged at byte 283, but valid data follows]`,
     );
   });
 

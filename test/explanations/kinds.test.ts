@@ -25,9 +25,12 @@ describe.each([
   ['through an adapter', coreAdapter],
 ])('%s', (_, raft) => {
   test('votes that have arrived are counted', () => {
-    expect(
-      why(`cluster of 5; ${LED}; crash 0 1 2; tick 60; settle; check one leader`, raft()),
-    ).toContain('with 2 of 3 pre-votes');
+    expect(why(`cluster of 5; ${LED}; crash 0 1 2; tick 60; settle; check one leader`, raft()))
+      .toMatchInlineSnapshot(`
+      "only 2 of 5 voters are running, but 3 are needed; n0 has been down since tick 3 (crashed by the scenario); n1 has been down since tick 3 (crashed by the scenario); n2 has been down since tick 3 (crashed by the scenario)
+      n3 is a pre-candidate in term 1 with 2 of 3 pre-votes
+      n4 is a pre-candidate in term 1 with 2 of 3 pre-votes"
+    `);
   });
 
   test('a rule about entries is not blamed for an election, but a voter that does not know of its vote is', () => {
@@ -35,12 +38,12 @@ describe.each([
       `cluster of 2 with 1 learners, joint off; ${LED}; drop all append-request with entries to 2; allow error timed-out: promote 2; tick 40; crash 0; tick 1; check one leader`,
       raft(),
     );
-    expect(text).toContain('n2 takes itself for a learner, so it does not campaign');
+    expect(text).toMatchSnapshot();
     const later = why(
       `cluster of 5; ${LED}; drop all append-request to 4; tick 3; crash 0 1 2; tick until 3.state is pre-candidate; check one leader`,
       raft(),
     );
-    expect(later).toContain('n4 has not answered n3 yet');
+    expect(later).toMatchSnapshot();
     expect(later).not.toContain('rule');
   });
 
@@ -49,8 +52,10 @@ describe.each([
       'cluster of 3 with preVote off, checkQuorum off; never 2 leaders; campaign 0; settle; isolate 0; campaign 1; settle',
       raft(),
     );
-    expect(text).toContain('n1 won term 2, but n0 is still in term 1');
-    expect(text).not.toContain('no other node has campaigned');
+    expect(text).toMatchInlineSnapshot(`
+      "n0 won the election of term 1 in tick 0; n1 won term 2, but n0 is still in term 1
+      n1 won the election of term 2 in tick 0; n0 campaigned for term 1 in tick 0"
+    `);
   });
 
   test('a write that one node lacks is still a write', () => {
@@ -58,7 +63,7 @@ describe.each([
       `cluster of 5; ${LED}; partition 0 1 | 2 3 4; elect 2; client 1 writes x = 1; tick 100; check 0.stateMachine.x is 1`,
       raft(),
     );
-    expect(text).toContain('x = 1 is entry 3@2, which n0 does not have');
+    expect(text).toMatchSnapshot();
   });
 
   test('what is in a snapshot has still happened', () => {
@@ -66,9 +71,11 @@ describe.each([
       `cluster of 1; ${LED}; client 1 writes x = 1; tick 9; compact 0 to 2; check 0.stateMachine.x is 2 or 0.lastIndex is 9 or 0 has "x = 1"`,
       raft(),
     );
-    expect(text).toMatch(
-      /no write of x after its snapshot.*\n.*empty after a snapshot.*\nc1.1 \(x = 1\) succeeded/,
-    );
+    expect(text).toMatchInlineSnapshot(`
+      "n0 has applied no write of x after its snapshot up to entry 2
+      n0’s log is empty after a snapshot up to entry 2
+      c1.1 (x = 1) succeeded in tick 5"
+    `);
   });
 });
 
@@ -76,8 +83,8 @@ test('a follower that lost what it had acknowledged does not just lag', () => {
   const text = why(
     `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
   );
-  expect(text).toContain(
-    'n2 has lost entries, after it acknowledged those up to 4 to n0; the leader does not send them again',
+  expect(text).toMatchInlineSnapshot(
+    `"n2 has entries up to 0 and commitIndex 0, and the leader n0 has 5 and 5; n2 has lost entries, after it acknowledged those up to 4 to n0; the leader does not send them again, and goes on from entry 5"`,
   );
 });
 
@@ -87,7 +94,9 @@ test('a vote that waits for its write is not refused', () => {
     'cluster of 3 with preVote off\nset disk.latency to 3..3\ncampaign 0\ntick until 1.term is 1\ncheck one leader',
     blocking,
   );
-  expect(failure.why[0]).toContain('n1 waits for its disk');
+  expect(failure.why[0]).toMatchInlineSnapshot(
+    `"n0 is a candidate in term 1 with 1 of 2 votes; n1 waits for its disk: 1 write is not durable yet, the first until tick 10; n2 waits for its disk: 1 write is not durable yet, the first until tick 10"`,
+  );
   expect(failure.events.filter(({ kind }) => kind === 'refuse')).toEqual([]);
 });
 

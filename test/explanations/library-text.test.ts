@@ -25,7 +25,7 @@ function failureWith(words: object) {
 test('a report has log lines beside its steps, and the last view of each running node', () => {
   const failure = failureWith({ log: ['got it'], view: 'all well' });
   const report = failureSections(failure, { columns: 100 }).flat().join('\n');
-  expect(report).toMatch(/n0 becomes leader in term 1\n +n0 logs: got it/);
+  expect(report).toMatchSnapshot();
   expect(report.match(/n\d(?=, tick \d+: all well)/g)).toEqual(['n0', 'n1']);
   expect(failure.events.filter(({ said }) => said === 'view')).toHaveLength(3);
   const [talking, silent] = [failure, failureWith({})].map((each) =>
@@ -54,5 +54,7 @@ test('a flood is cut, and the trace says what to do', () => {
   const said = events.filter((event) => event.said !== undefined);
   expect(Math.max(...said.map(({ text }) => text.length))).toBe(601);
   expect(said.length).toBeLessThan(300 + 2 * (events.length - said.length));
-  expect(said.at(-1)?.text).toContain('lower the library’s log level');
+  expect(said.at(-1)?.text).toMatchInlineSnapshot(
+    `"(lines are left out here: lower the library’s log level, or log to standard error)"`,
+  );
 });

@@ -57,8 +57,8 @@ describe('a search', () => {
       explored(`cluster of 3; tick 20; client foo; ${line}; tick 9`).result;
     const { hash, notes } = around('explore 1 campaign, 1 crash');
     expect(hash).toBe(around('# nothing').hash);
-    expect(notes.join()).toMatch(
-      /Nothing breaks within this scope: .* not every order of messages/,
+    expect(notes.join()).toMatchInlineSnapshot(
+      `"Nothing breaks within this scope: 236 states, up to 12 lines. That covers sequences of lines, not every order of messages."`,
     );
   });
 
@@ -83,15 +83,15 @@ describe('a search', () => {
   });
 
   it.each([
-    ['cluster of 3; explore 1 term', /never ends/],
-    [`${PLAIN}; explore 9 terms, 9 commands, partitions`, /fit into 4,000 MB/],
-    [`${PLAIN}, maxLeaderTicks 30; explore 1 term`, /take turns/],
-    ['cluster of 9; explore 1 crash', /more than 7 nodes/],
-    [`${PLAIN}; when one leader: crash 0; explore 1 term`, /still waiting/],
-  ])('refuses %s', (text, message) => {
+    'cluster of 3; explore 1 term',
+    `${PLAIN}; explore 9 terms, 9 commands, partitions`,
+    `${PLAIN}, maxLeaderTicks 30; explore 1 term`,
+    'cluster of 9; explore 1 crash',
+    `${PLAIN}; when one leader: crash 0; explore 1 term`,
+  ])('refuses %s', (text) => {
     const { search, result } = explored(text);
     expect(search).toBeUndefined();
-    expect(result.failure?.message).toMatch(message);
+    expect(result.failure?.message).toMatchSnapshot();
   });
 
   it.each([
@@ -127,8 +127,10 @@ describe('a search', () => {
   });
 
   it('says which limits it could not use', () => {
-    expect(explored(`${PLAIN}; explore 1 crash, 2 commands`).search.caveats.join()).toMatch(
-      /^No commands could happen/,
+    expect(
+      explored(`${PLAIN}; explore 1 crash, 2 commands`).search.caveats.join(),
+    ).toMatchInlineSnapshot(
+      `"No commands could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`."`,
     );
   });
 
@@ -185,6 +187,12 @@ describe('the command', () => {
     await until(() => host.out.text().includes('Searching'));
     host.interrupt();
     expect(await ending).toBe(130);
-    expect(host.out.text()).toMatch(/The search stopped after .* states. Nothing breaks in up to/);
+    expect(host.out.text()).toMatchInlineSnapshot(`
+      "explore 3 terms, 2 commands, partitions, 1 interruption
+      Searching over the core, with a memory limit of 4,000 MB.
+      The search stopped after 854 states. Nothing breaks in up to 4 lines; longer scenarios are not
+        covered. (<time>)
+      "
+    `);
   });
 });

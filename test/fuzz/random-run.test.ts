@@ -141,10 +141,8 @@ describe('run random in a scenario', () => {
   it('reports that it has no generator', () => {
     const { tests } = parseFile('alone.raft', 'cluster of 1\nrun random 5 ticks', NO_FILES);
     const { verdict, failure } = runTest(tests[0]);
-    expect([verdict, failure?.message]).toEqual([
-      'broken',
-      'this run has no generator for random runs',
-    ]);
+    expect(verdict).toBe('broken');
+    expect(failure?.message).toMatchInlineSnapshot(`"this run has no generator for random runs"`);
     expect(failure?.expected).toContain('createRandomPort()');
   });
 

@@ -59,22 +59,17 @@ describe('a ticket', () => {
     );
   });
 
-  it.each([
-    ['', 'this is not a ticket'],
-    ['hello', 'this is not a ticket'],
-    ['0.1.0:everything:4711', 'this is not a ticket'],
-    ['0.1.0:everything:4711:0000', 'cut off or mistyped'],
-  ])('%j: %s', (text, words) => {
+  it.each(['', 'hello', '0.1.0:everything:4711', '0.1.0:everything:4711:0000'])('%j', (text) => {
     const read = readTicket(text);
     expect(read.ok).toBe(false);
-    if (!read.ok) expect(read.problem).toContain(words);
+    if (!read.ok) expect(read.problem).toMatchSnapshot();
   });
 
   it('from a later version is refused with the name of the unknown part', () => {
     const spec = { seed: '1', profile: 'tsunami', overrides: {} } as unknown as RunSpec;
     const read = readTicket(ticketOf('9.0.0', spec));
-    expect(!read.ok && read.problem).toBe(
-      'the ticket has the profile "tsunami", which this version does not have',
+    expect(!read.ok && read.problem).toMatchInlineSnapshot(
+      `"the ticket has the profile "tsunami", which this version does not have"`,
     );
   });
 

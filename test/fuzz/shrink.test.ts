@@ -10,6 +10,7 @@ import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
 import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
 import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 const clean = { ...language, ...fuzz };
 
@@ -228,7 +229,9 @@ tick 30
       const { best } = shrunk(language, text, { budgetRuns: 700 });
       // In term 0, no node would have campaigned yet, which is a different reason.
       expect(statementsOf(best.text)).toEqual(['cluster of 1', 'campaign 0', 'check 0.term is 9']);
-      expect(best.text).toMatch(/^# 0\.term is 9 is false: n0\.term is 1$/m);
+      expect(linesWith(best.text, '# 0.term is 9')).toMatchInlineSnapshot(
+        `"# 0.term is 9 is false: n0.term is 1"`,
+      );
     });
 
   it('keeps its reason', () => {
@@ -278,7 +281,7 @@ check 2.term is 50
       const text = `cluster of 3\ntick 40\nclient 1 writes x = 1\n${wait}\n`;
       const { best } = shrunk(language, text, { budgetRuns: sweep(200, 50) });
       expect(statementsOf(best.text)).toContain(wait);
-      expect(best.text).toMatch(/^# 0\.term is 9 was still false after 30 ticks.*: /);
+      expect(linesWith(best.text, '# 0.term is 9')).toMatchSnapshot();
     },
   );
 

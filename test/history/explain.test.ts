@@ -33,46 +33,19 @@ function history(...rows: string[]): HistoryOperation[] {
 
 describe('the sentence says why', () => {
   test.each([
-    ['c1 r4 1 2', 'c1 read x = 4, but no operation wrote 4 there'],
-    [
-      'c1 w4! 1 2, c2 r4 3 4',
-      `c2 read x = 4, but 4 was never written: c1's write of 4 (events 1-2) failed`,
-    ],
-    [
-      'c2 r4 1 2, c1 w4 3 4',
-      `c2 read x = 4, but 4 was not yet written: c1's write of 4 (events 3-4) was called later`,
-    ],
-    [
-      'c1 w4 1 2, c1 w5 3 4, c2 r4 5 6',
-      `c2 read x = 4 after c1's write of 5 had returned, and nothing could have written 4 in between`,
-    ],
-    [
-      'c1 w4 1 2, c1 w5? 3, c2 r5 5 6, c3 r4 7 8',
-      `c3 read x = 4 after c2's read of 5 had returned, and nothing could have written 4 in between`,
-    ],
-    [
-      'c1 w4 1 2, c2 c4>5 3 4, c3 c4>6 5 6',
-      `c3's cas of x to 6 found 4 after c2's cas from 4 to 5 had returned, and nothing could have written 4 in between`,
-    ],
-    [
-      'c1 w4 1 2, c2 rnil 3 4',
-      `c2 read x = nil after c1's write of 4 had returned, and nothing could have written nil in between`,
-    ],
-    [
-      'c1 w4 1 2, c2 c4>5~ 3 4',
-      `c2's cas of x to 5 found another value than 4, but no order of these 2 operations leads to that`,
-    ],
-    [
-      'c1 w4 1 9, c2 r4 2 3, c2 w5 4 5, c3 r4 6 7',
-      `c3 read x = 4, but no order of these 4 operations, starting from nil, leads to that; only c1's write of 4 (events 1-9) could have written it`,
-    ],
-    [
-      'c1 w1 1 2, c2 r1 3 6, c3 rnil 4 5',
-      `c3 read x = nil after c1's write of 1 had returned, and nothing could have written nil in between`,
-    ],
-  ])('%s', (rows, sentence) => {
+    'c1 r4 1 2',
+    'c1 w4! 1 2, c2 r4 3 4',
+    'c2 r4 1 2, c1 w4 3 4',
+    'c1 w4 1 2, c1 w5 3 4, c2 r4 5 6',
+    'c1 w4 1 2, c1 w5? 3, c2 r5 5 6, c3 r4 7 8',
+    'c1 w4 1 2, c2 c4>5 3 4, c3 c4>6 5 6',
+    'c1 w4 1 2, c2 rnil 3 4',
+    'c1 w4 1 2, c2 c4>5~ 3 4',
+    'c1 w4 1 9, c2 r4 2 3, c2 w5 4 5, c3 r4 6 7',
+    'c1 w1 1 2, c2 r1 3 6, c3 rnil 4 5',
+  ])('%s', (rows) => {
     const { window } = checkHistory(history(...rows.split(', ')));
-    expect(windowSentence(window!)).toBe(sentence);
+    expect(windowSentence(window!)).toMatchSnapshot();
   });
 });
 
@@ -84,7 +57,7 @@ describe('a simple sentence is used only if it is true', () => {
     ['c1 w4 1 6', 'c2 r4 2 3', 'c2 w5 4 5', 'c3 r4 7 8'],
   ])('%s', (...rows) => {
     const { window } = checkHistory(history(...rows));
-    expect(windowSentence(window!)).toContain('but no order of these');
+    expect(windowSentence(window!)).toMatchSnapshot();
     expect(window!.operations.map(({ invokedAt }) => invokedAt)).toContain(1);
   });
 });
@@ -96,10 +69,12 @@ describe('a cas that found another value may have found any', () => {
   test('so the lines mention values that are left out', () => {
     const { window } = checkHistory(history('c0 w5? 0', 'c1 w4 1 2', 'c2 c4>9~ 3 4', 'c1 r4 5 6'));
     expect(value(window!.operations)).toEqual(['cas', 'read']);
-    expect(windowSentence(window!)).toContain(
-      `after c2's cas from 4 to 9 had found another value,`,
+    expect(windowSentence(window!)).toMatchInlineSnapshot(
+      `"c1 read x = 4 after c2's cas from 4 to 9 had found another value, and nothing could have written 4 in between"`,
     );
-    expect(windowLines(window!).at(-1)).toBe('even if 5 could have been written at any time');
+    expect(windowLines(window!).at(-1)).toMatchInlineSnapshot(
+      `"even if 5 could have been written at any time"`,
+    );
   });
 
   test('so an operation stays if a second one like it would make the history linearizable', () => {
@@ -119,15 +94,7 @@ test('an operation called after a return does not explain it', () => {
 test('the lines show the operations, where they start from, and what was left out', () => {
   const rows = ['c1 w4? 1', 'c2 w5? 2', 'c3 r5 3 4', 'c1 r4 5 6', 'c3 c4>5 7 8', 'c2 r4 9 10'];
   const { window } = checkHistory(history(...rows));
-  expect([windowSentence(window!, 'lines'), ...windowLines(window!, 'lines')]).toEqual([
-    `c2 read x = 4, but no order of these 4 operations leads to that; of these only c1's write of 4 (lines 1-) could have written it`,
-    'from whatever x held before:',
-    '  c1  write 4     unknown  lines 1-',
-    '  c3  read        5        lines 3-4',
-    '  c3  cas 4 to 5  ok       lines 7-8',
-    '> c2  read        4        lines 9-10',
-    'even if 5 could have been written at any time',
-  ]);
+  expect([windowSentence(window!, 'lines'), ...windowLines(window!, 'lines')]).toMatchSnapshot();
 });
 
 test('failed operations and stale reads are counted but not checked, and unknown reads show nothing', () => {

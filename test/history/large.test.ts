@@ -85,7 +85,9 @@ describe('with one changed response it is not', () => {
     const { verdict, window } = checkHistory(all.map((each) => (each === read ? altered : each)));
     expect(verdict).toBe('violated');
     expect(window).toMatchObject({ culprit: altered, operations: [altered], start: 'nil' });
-    expect(windowSentence(window!)).toContain('no operation wrote never');
+    expect(windowSentence(window!).replace(/\d+/, '<number>')).toMatchInlineSnapshot(
+      `"process <number> read the register = never, but no operation wrote never"`,
+    );
   });
 
   test.each(SEEDS)('a value that was overwritten, seed %s', (seed) => {

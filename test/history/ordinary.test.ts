@@ -18,7 +18,7 @@ const EDN = '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :o
 test.each(['Key', 'KEY', 'k', 'key_name'])('the field %s is the key', async (name) => {
   const [x, y] = [{ [name]: 'x' }, { [name]: 'y' }];
   const text = lines(...done('write', 1, x), ...done('write', 2, y), ...done('read', 2, x));
-  expect((await history({ h: text })).out).toContain('not linearizable  (3 operations, 2 keys');
+  expect((await history({ h: text })).out).toMatchSnapshot();
 });
 
 test.each<[string, string | Uint8Array]>([
@@ -36,20 +36,17 @@ test.each<[string, string | Uint8Array]>([
   ['UTF-16', Buffer.from(`\uFEFF${EDN}`, 'utf16le')],
   ['capitals', lines(...done('write', 1)).toUpperCase()],
 ])('a history with %s is read', async (_, text) => {
-  expect((await history({ h: text })).out).toContain('✓ h: linearizable  (1 operation,');
+  expect((await history({ h: text })).out).toMatchSnapshot();
 });
 
 test.each([
-  ['0\t:invoke\t:write\t1\n0\t:info\t:write\t1\tbad\n1\t:inv\n', 'h:3:1: this is not an event'],
-  [`${WRITE}garbage\n`, 'h:3:1: this is not an event'],
-  ['{“process”: 1}', 'h:1:2: JSON has the quote ", but this is “'],
-  [
-    lines({ Input: { Op: 1 }, Call: 1, Return: 2 }),
-    'h:1:16: the `Input` needs an `Op` that is a word',
-  ],
-  [lines({ Input: { Op: 'get' }, Call: 3, Return: 2 }), 'returns before its call'],
-])('%j is refused', async (text, message) => {
-  expect((await history({ h: text })).out).toContain(message);
+  '0\t:invoke\t:write\t1\n0\t:info\t:write\t1\tbad\n1\t:inv\n',
+  `${WRITE}garbage\n`,
+  '{“process”: 1}',
+  lines({ Input: { Op: 1 }, Call: 1, Return: 2 }),
+  lines({ Input: { Op: 'get' }, Call: 3, Return: 2 }),
+])('%j is refused', async (text) => {
+  expect((await history({ h: text })).out).toMatchSnapshot();
 });
 
 test('the folder of a Jepsen run is one history', async () => {
@@ -80,7 +77,7 @@ test.each([
   [[...done('read', 0), ...done('read', null)], '--initial 0 --ignore-nil-reads'],
 ])('a report names the option that helps: %#', async (events, words) => {
   const files = { h: lines(...events) };
-  expect((await history(files)).out).toContain(`to assume that, add ${words}\n`);
+  expect((await history(files)).out).toMatchSnapshot();
   const { status, out } = await history(files, 'h', ...words.split(' '));
   expect([status, out]).toEqual([0, expect.stringContaining(`${words.replace(' --', ', --')})`)]);
 });
@@ -88,9 +85,7 @@ test.each([
 test('an initial value does not come back, and no hint says that it could', async () => {
   const files = { h: lines(...done('write', 1), ...done('read', 0)) };
   expect((await history(files)).out).not.toContain('hint');
-  expect((await history(files, 'h', '--initial', '0')).out).toContain(
-    'not linearizable  (2 operations',
-  );
+  expect((await history(files, 'h', '--initial', '0')).out).toMatchSnapshot();
 });
 
 describe('operations with their times', () => {
@@ -118,9 +113,18 @@ describe('operations with their times', () => {
 
   test('files of different clients are one history, and those of the same clients are not', async () => {
     const parts = await history({ 'r/a.json': lines(put), 'r/b.json': lines(get('a')) }, 'r');
-    expect(parts.out).toContain('✓ r: linearizable  (2 files, 2 operations');
+    expect(parts.out).toMatchInlineSnapshot(`
+      "✓ r: linearizable  (2 files, 2 operations, 1 key, 2 steps)
+      1 linearizable  (2 files)
+      "
+    `);
     const runs = await history({ 'r/a.json': lines(put), 'r/b.json': lines(put) }, 'r');
-    expect(runs.out).toContain('2 linearizable');
+    expect(runs.out).toMatchInlineSnapshot(`
+      "✓ r/a.json: linearizable  (1 operation, 1 key, 1 step)
+      ✓ r/b.json: linearizable  (1 operation, 1 key, 1 step)
+      2 linearizable  (2 files)
+      "
+    `);
   });
 
   const etcd = (ClientId: number, Call: number, Input: object, Output: object) => ({
@@ -209,11 +213,13 @@ describe('operations with their times', () => {
   test('what has no model is named, and raises no alarm', async () => {
     const grant = etcd(1, 0, { Type: 'leaseGrant', LeaseGrant: { LeaseID: 7 } }, { Revision: 1 });
     const { out } = await report([grant, etcdPut(10, 'a', 2, 7)], [etcdGet(20, 3)]);
-    expect(out).toContain('unknown: no violation');
-    expect(out).toContain('not checked: `leaseGrant` operations (r/client-1/operations.json:1)');
-    expect(out).toContain(
-      'not checked: when a lease deletes its keys (r/client-1/operations.json:2)',
-    );
+    expect(out).toMatchInlineSnapshot(`
+      "? r: unknown: no violation in the parts that can be checked  (2 files, 3 operations, 1 key, 5 steps)
+          not checked: \`leaseGrant\` operations (r/client-1/operations.json:1)
+          not checked: when a lease deletes its keys (r/client-1/operations.json:2)
+      0 linearizable, 1 unknown  (2 files)
+      "
+    `);
   });
 
   test('a damaged file of one client is an error of the whole', async () => {

@@ -156,18 +156,22 @@ describe('pairs of keys and values', () => {
 
   test('a cas of two values is not a pair, unless the option says so', () => {
     expect(read(edn('0 invoke cas [1 2]'))).toEqual(['0 cas 1>2 unknown 1-']);
-    expect(read(edn('0 invoke cas [1 2]'), true)).toEqual([
-      '1:48: the value of a cas must be a list of two: from and to',
-    ]);
+    expect(read(edn('0 invoke cas [1 2]'), true)).toMatchInlineSnapshot(`
+      [
+        "1:48: the value of a cas must be a list of two: from and to",
+      ]
+    `);
   });
 
   test('a mixture of pairs and other values is refused', () => {
-    expect(read(edn('0 invoke write [1 2]', '1 invoke write 2'))[0]).toMatch(
-      /^1:47: the value of a write must be .* pairs of a key and a value, all must be$/,
+    expect(read(edn('0 invoke write [1 2]', '1 invoke write 2'))[0]).toMatchInlineSnapshot(
+      `"1:47: the value of a write must be a number, a text, a keyword or nil; if values are pairs of a key and a value, all must be"`,
     );
-    expect(read(edn('0 invoke write 2'), true)).toEqual([
-      '1:47: expected a pair of a key and a value',
-    ]);
+    expect(read(edn('0 invoke write 2'), true)).toMatchInlineSnapshot(`
+      [
+        "1:47: expected a pair of a key and a value",
+      ]
+    `);
   });
 });
 
@@ -175,66 +179,41 @@ describe('mistakes are reported with their position', () => {
   const json = (over: object): string =>
     JSON.stringify({ process: 0, type: 'invoke', f: 'read', ...over });
   test.each([
-    ['', '1:1: the file is empty'],
-    [' \n', '1:1: the file is empty'],
-    ['{"process":0,"type":"inv', '1:21: this text never ends; the file seems to be cut off'],
-    ['{"process":0,\n"type":"invoke"', '1:1: this object never ends; the file seems to be cut off'],
-    ['{"process":0 "type":"invoke"}', '1:14: expected a comma or }'],
-    ['{"process" 0}', '1:12: expected a colon'],
-    ['{"process":01}', '1:12: 01 is not valid JSON'],
-    ['{"process":0}}', '1:14: } is not valid JSON'],
-    ['{:process 0, :type :invoke\n', '1:1: this map never ends; the file seems to be cut off'],
-    [
-      '[{:process 0, :type :invoke, :f :read}',
-      '1:1: this list never ends; the file seems to be cut off',
-    ],
-    ['{:process 0 :type]', '1:18: expected }, but found ]'],
-    ['{:process}', '1:1: this map has a key without a value'],
-    [`${'['.repeat(100)}`, '1:66: this is nested too deeply'],
-    ['[] []', '1:4: unexpected text after the list of events'],
-    ['5', /^1:1: this is not an event: expected JSON, EDN/],
-    ['hello\nworld\n', /^1:1: this is not an event: expected JSON, EDN/],
-    ['[5]', '1:2: an event must be an object or a map'],
-    [json({ process: 1.5 }), '1:12: an event needs a process, a whole number or a name'],
-    [json({ type: 'begin' }), '1:21: the type must be invoke, ok, fail or info'],
-    [
-      json({ f: 'add' }),
-      '1:34: cannot check `add`: f must be read, write, cas, delete, append or txn',
-    ],
-    [json({ f: 'write' }), '1:1: a write needs a value'],
-    [json({ f: 'cas', value: [1] }), '1:48: the value of a cas must be a list of two: from and to'],
-    [json({ f: 'cas', value: [1, {}] }), /^1:51: the value of a cas must be a number/],
-    [
-      `${json({})}\n${json({})}`,
-      '2:1: process 0 calls read before its read of line 1 has returned',
-    ],
-    [json({ type: 'ok' }), '1:1: process 0 returns from a read that it did not call'],
-    [
-      edn('0 invoke write 1', '0 ok read 1'),
-      '2:1: process 0 returns from a read, but line 1 calls write',
-    ],
-    [edn('0 invoke write 1', '0 ok write 2'), '2:43: the value is not that of the call in line 1'],
-    [`${json({})}\n${json({ type: 'ok' })}`, '2:1: the value of this read is missing'],
-    [
-      `${json({ key: 'a' })}\n${json({ type: 'ok', key: 'b', value: 1 })}`,
-      '2:1: the key is not that of the call in line 1',
-    ],
-    [
-      'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok',
-      /^2:21: this is not an event/,
-    ],
-    [
-      'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jep',
-      '2:1: this line is not complete; the file seems to be cut off',
-    ],
-    [
-      'INFO  jepsen.util - 0\t:invoke\t:cas\t[1',
-      '1:36: this list never ends; the file seems to be cut off',
-    ],
-    ['INFO  jepsen.util - 0\t:invoke\t:cas\n', '1:35: the value is missing; is the file cut off?'],
-  ])('%j', (text, message) => {
+    '',
+    ' \n',
+    '{"process":0,"type":"inv',
+    '{"process":0,\n"type":"invoke"',
+    '{"process":0 "type":"invoke"}',
+    '{"process" 0}',
+    '{"process":01}',
+    '{"process":0}}',
+    '{:process 0, :type :invoke\n',
+    '[{:process 0, :type :invoke, :f :read}',
+    '{:process 0 :type]',
+    '{:process}',
+    `${'['.repeat(100)}`,
+    '[] []',
+    '5',
+    'hello\nworld\n',
+    '[5]',
+    json({ process: 1.5 }),
+    json({ type: 'begin' }),
+    json({ f: 'add' }),
+    json({ f: 'write' }),
+    json({ f: 'cas', value: [1] }),
+    json({ f: 'cas', value: [1, {}] }),
+    `${json({})}\n${json({})}`,
+    json({ type: 'ok' }),
+    edn('0 invoke write 1', '0 ok read 1'),
+    edn('0 invoke write 1', '0 ok write 2'),
+    `${json({})}\n${json({ type: 'ok' })}`,
+    `${json({ key: 'a' })}\n${json({ type: 'ok', key: 'b', value: 1 })}`,
+    'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok',
+    'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jep',
+    'INFO  jepsen.util - 0\t:invoke\t:cas\t[1',
+    'INFO  jepsen.util - 0\t:invoke\t:cas\n',
+  ])('%j', (text) => {
     const [found] = read(text);
-    if (typeof message === 'string') expect(found).toBe(message);
-    else expect(found).toMatch(message);
+    expect(found).toMatchSnapshot();
   });
 });

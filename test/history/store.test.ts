@@ -121,7 +121,7 @@ describe('violations', () => {
       'nothing could have removed 2',
       edn('txn', '[[:append 7 1] [:append 8 2]]') + edn('txn', '[[:r 8 nil]]'),
     ],
-  ])('%s', (sentence, text) => expect(resultOf(text)).toContain(sentence));
+  ])('%s', (_sentence, text) => expect(resultOf(text)).toMatchSnapshot());
 });
 
 describe('what cannot be checked is named', () => {
@@ -146,5 +146,5 @@ describe('what cannot be checked is named', () => {
     ['line 2: a deleted key has version 0', del({ version: 3 })],
     ['line 1: a delete has no value', edn('delete', ':x')],
     ['line 1: a key with appends must hold only lists, or only texts', put(1) + append(2)],
-  ])('%s', (message, text) => expect(resultOf(text)).toContain(message));
+  ])('%s', (_message, text) => expect(resultOf(text)).toMatchSnapshot());
 });

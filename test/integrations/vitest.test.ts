@@ -100,9 +100,12 @@ describe('the module of a file', () => {
   test('has a failing test for each mistake, whose error stands in the file', () => {
     const { calls } = called(moduleOf('cluster of 3\ntick utnil 0.state is leader\ncrash 7\n'));
     expect(calls.map(({ line }) => line)).toEqual([2, 3]);
-    expect(calls[0]?.name).toBe('line 2: `utnil` means nothing here');
+    expect(calls[0]?.name).toMatchInlineSnapshot(`"line 2: \`utnil\` means nothing here"`);
     const error = thrownBy(() => calls[0]?.body?.({}));
-    expect(error.message).toBe('`utnil` means nothing here\nhint: did you mean `until`?');
+    expect(error.message).toMatchInlineSnapshot(`
+      "\`utnil\` means nothing here
+      hint: did you mean \`until\`?"
+    `);
     expect(error.stack).toMatch(/\n {4}at \/project\/my\.raft:2:6$/);
   });
 
@@ -115,7 +118,12 @@ describe('the module of a file', () => {
 
   test('of a file that cannot be read has one failing test', () => {
     const { code } = unreadableModule('/project/my.raft', 'my.raft is "no" text file');
-    expect(code).toContain('test("my.raft is \\"no\\" text file", () => mistake(');
+    expect(code).toMatchInlineSnapshot(`
+      "import { test } from 'vitest';
+      import { mistake } from "virtual:whitewater/runtime";
+      test("my.raft is \\"no\\" text file", () => mistake({"file":"/project/my.raft","span":{"line":1,"column":1},"message":"my.raft is \\"no\\" text file"}));
+      "
+    `);
   });
 });
 
@@ -176,19 +184,14 @@ describe('a test that does not pass', () => {
       random: createRandomPort(),
     });
     expect(meta).toEqual({ whitewater: { seed: '7', verdict, ticks, hash, level: 'expectation' } });
-    expect(error.message).toMatch(
-      /^failed: there is no leader .* the test passes without that line\n/,
-    );
-    expect(error.message).toContain(`\nseed 7, ${ticks} ticks, hash ${hash}\n`);
-    expect(error.message).toMatch(
-      /\nreproduce whitewater run my\.raft:2 --grep "minority \[n=1\]" --seed 7 --trace\ndebug.* --repl-on-failure$/,
-    );
+    expect(error.message).toContain(hash);
+    expect(error.message).toMatchSnapshot();
     expect(error.stack).toMatch(/--repl-on-failure\n {4}at \/project\/my\.raft:8:1$/);
   });
 
   test('stands in the file that it uses, and no value is taken for a frame', async () => {
     const { error } = await errorOf(2);
-    expect(error.message).toContain('stateMachine.data is at /etc/passwd:1:1');
+    expect(error.message).toMatchSnapshot();
     expect(error.stack?.match(/^\s*at .*$/gm)).toEqual([
       '    at /project/common.raft:2:3',
       '    at /project/my.raft:9:1',
@@ -205,7 +208,15 @@ describe('a test that does not pass', () => {
   test('is left alone when vitest cancels it', async () => {
     const task = { meta: {} };
     const cancelled = raftFile(setup).run(0, task, AbortSignal.abort());
-    await expect(cancelled).rejects.toThrow('interrupted: the run was interrupted');
+    await expect(cancelled).rejects.toThrowErrorMatchingInlineSnapshot(`
+      [RaftFailure: interrupted: the run was interrupted
+
+      seed 7, 0 ticks, hash e05d1506e272ab51
+
+      view      whitewater view my.raft:2 --grep "minority [n=0]" --seed 7
+      reproduce whitewater run my.raft:2 --grep "minority [n=0]" --seed 7 --trace
+      debug     whitewater run my.raft:2 --grep "minority [n=0]" --seed 7 --repl-on-failure]
+    `);
   });
 });
 
@@ -221,10 +232,12 @@ describe('files', () => {
     expect(files.read('none.raft')).toBeUndefined();
     expect(files.read('link.raft')).toBeUndefined();
     expect(files.read('data.raft')).toBeUndefined();
-    expect(files.refusals.map((refusal) => refusal.slice(0, 40))).toEqual([
-      'link.raft is outside the folder of the r',
-      'data.raft is not a text file: it has byt',
-    ]);
+    expect(files.refusals.map((refusal) => refusal.slice(0, 40))).toMatchInlineSnapshot(`
+      [
+        "link.raft is outside the folder of the r",
+        "data.raft is not a text file: it has byt",
+      ]
+    `);
     expect(files.asked.has(join(folder, 'none.raft'))).toBe(true);
     // A file that lies elsewhere may use what lies beside it.
     const beside = portFor({ path: join(outside, 'my.raft') }, folder);
@@ -245,13 +258,13 @@ describe('files', () => {
 });
 
 test.each([
-  [{ seed: 'random' }, /seed cannot be "random"/],
-  [{ seed: 1.5 }, /seed must be a whole number or a word \(got 1\.5\)/],
-  [{ seed: '--trace' }, /seed must be/],
-  [{ include: '*.raft' }, /include must be a list of globs/],
-  [{ limits: { tick: 5 } }, /there is no limit tick; use statements, ticks/],
-  [{ limits: { ticks: 0 } }, /the limit ticks must be a whole number from 1 \(got 0\)/],
-  [{ sead: 1, limits: { nodes: -1 } }, /limit nodes[^;]*; there is no option sead/],
-])('the options %j are refused', (options, message) => {
-  expect(() => checkOptions(options as object)).toThrow(message);
+  { seed: 'random' },
+  { seed: 1.5 },
+  { seed: '--trace' },
+  { include: '*.raft' },
+  { limits: { tick: 5 } },
+  { limits: { ticks: 0 } },
+  { sead: 1, limits: { nodes: -1 } },
+])('the options %j are refused', (options) => {
+  expect(() => checkOptions(options as object)).toThrowErrorMatchingSnapshot();
 });

@@ -6,6 +6,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
+import { lastLines } from '../excerpts.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -43,12 +44,18 @@ test('without a language, it writes a first test that passes, and never replaces
   expect(status).toBe(0);
   expect(readdirSync(folder, { recursive: true })).toEqual(['scenarios', 'scenarios/first.raft']);
   const words = /^ {2}whitewater (run .*)/m.exec(out)![1].split(' ');
-  expect((await whitewater(folder, [...words, '--strict'])).out).toMatch(/^1 passed {2}/m);
+  expect(lastLines((await whitewater(folder, [...words, '--strict'])).out)).toMatchInlineSnapshot(
+    `"1 passed  (1 file, default seed 1, <time>)"`,
+  );
 
   const mine = folderWith({ 'scenarios/first.raft': 'mine' });
   const refused = await whitewater(mine, ['init', '--json']);
   expect(refused).toMatchObject({ status: 2, out: '' });
-  expect(refused.err).toContain('already has scenarios/first.raft, so nothing was written');
+  expect(refused.err).toMatchInlineSnapshot(`
+    "whitewater: this folder already has scenarios/first.raft, so nothing was written
+    hint: to run it: whitewater run scenarios/first.raft
+    "
+  `);
 });
 
 test('the project for TypeScript has an adapter that passes its first test without a build', async () => {
@@ -56,7 +63,7 @@ test('the project for TypeScript has an adapter that passes its first test witho
   expect((await whitewater(folder, ['init', 'TS', '.'])).status).toBe(0);
   const adapter = ['--adapter', `node ${folder}/main.mjs`];
   const { status, out } = await whitewater(folder, ['run', 'scenarios', ...adapter]);
-  expect(out).toMatch(/^1 passed {2}/m);
+  expect(out).toMatchSnapshot();
   expect(status).toBe(0);
 });
 
@@ -71,12 +78,13 @@ test('it says what to type next', async () => {
 
 test('if a file is in the way, nothing is written', async () => {
   const folder = folderWith({ 'go.mod': 'mine', 'whitewater-adapter/x': '' });
-  expect(await whitewater(folder, ['init', 'go', '.'])).toEqual({
-    status: 2,
-    out: '',
-    err: `whitewater: this folder already has go.mod, so nothing was written
-hint: name a new folder: whitewater init go whitewater-adapter-2\n`,
-  });
+  const refused = await whitewater(folder, ['init', 'go', '.']);
+  expect(refused).toMatchObject({ status: 2, out: '' });
+  expect(refused.err).toMatchInlineSnapshot(`
+    "whitewater: this folder already has go.mod, so nothing was written
+    hint: name a new folder: whitewater init go whitewater-adapter-2
+    "
+  `);
   expect(readdirSync(folder)).toEqual(['go.mod', 'whitewater-adapter']);
   expect(readFileSync(join(folder, 'go.mod'), 'utf8')).toBe('mine');
 });
@@ -101,27 +109,24 @@ test.each(['lab', 'lab/below', '.'])('a file where a folder belongs: %s', async 
   const folder = folderWith({ lab: 'mine' });
   const { status, err } = await whitewater(folder, ['init', 'go', name]);
   expect(status).toBe(2);
-  expect(err).toMatch(/^whitewater: cannot write to .*: a part of the path is not a folder\n/);
+  expect(err).toMatchSnapshot();
   expect(readdirSync(folder)).toEqual(['lab']);
 });
 
-test.each([
-  [{}, 'there is no `go` on the PATH'],
-  [{ go: 'echo go version go1.9.7 linux/amd64' }, '`go version` says 1.9.7'],
-  [{ go: 'echo 2 errors; exit 1' }, '`go version` does not tell its version'],
-])('a toolchain that does not do is named: %j', async (programs, but) => {
-  install(programs);
-  const folder = folderWith({});
-  const { status, err } = await whitewater(folder, ['init', 'go', '.']);
-  expect(status).toBe(1);
-  expect(err).toBe(
-    `whitewater: the project needs Go 1.22 or newer, but ${but}; get it from https://go.dev/dl\n`,
-  );
-  expect(existsSync(join(folder, 'main.go'))).toBe(true);
-});
+test.each([{}, { go: 'echo go version go1.9.7 linux/amd64' }, { go: 'echo 2 errors; exit 1' }])(
+  'a toolchain that does not do is named: %j',
+  async (programs) => {
+    install(programs);
+    const folder = folderWith({});
+    const { status, err } = await whitewater(folder, ['init', 'go', '.']);
+    expect(status).toBe(1);
+    expect(err).toMatchSnapshot();
+    expect(existsSync(join(folder, 'main.go'))).toBe(true);
+  },
+);
 
 test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
   const { status, err } = await whitewater(folderWith({}), ['init', name]);
   expect(status).toBe(2);
-  expect(err).toContain('hint: the languages are: go, rust, java, python, typescript\n');
+  expect(err).toMatchSnapshot();
 });

@@ -110,7 +110,7 @@ test.each([
   [`void Promise.reject(new Error('broken'))`, 'broken'],
   [`process.nextTick(() => { throw new Error('broken'); })`, 'broken'],
   [`setImmediate(() => { throw new Error('broken'); })`, 'broken'],
-  [`const spin = () => setImmediate(spin); spin()`, 'without an end'],
+  [`const spin = () => setImmediate(spin); spin()`, '`setImmediate`'],
 ])('%s is a panic of its node alone', (library, words) => {
   expect(answersOf(library, 'propose', { call: 'written', node: 1 })).toEqual([
     { panic: expect.stringContaining(words) as string },

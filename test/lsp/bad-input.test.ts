@@ -43,7 +43,11 @@ test.each([
 ])('a file of 10 MB in %s says that it is not checked, and still has help', async (_, text) => {
   await client.write('large.raft', text);
   const [note, ...others] = await client.diagnostics('large.raft');
-  expect([note.message, others]).toEqual([expect.stringContaining('a million characters'), []]);
+  expect(others).toEqual([]);
+  expect(note.message).toMatchInlineSnapshot(`
+    "this file is not checked and run completely while you type, because it has more than a million characters
+    hint: \`whitewater run\` checks and runs it"
+  `);
   expect(await client.ask('hover', 'large.raft', at(1, 1))).not.toBeNull();
   const { items } = await client.ask<Lsp.CompletionList>('completion', 'large.raft', at(1, 2));
   expect(items.map(({ label }) => label)).toContain('cluster of');

@@ -44,15 +44,17 @@ describe('a run', () => {
       `test "x"; ${LED}; # nothing; client a; tick 5; crash 0`,
     );
     expect(diagnostics).toEqual([]);
-    expect(hints).toEqual({
-      1: expect.stringMatching(/^✓ passes in \d+ ticks$/) as string,
-      2: '→ tick 0 · no leader · term 0 · commit 0',
-      3: expect.stringMatching(/^→ tick 0 · no leader/) as string,
-      4: '→ tick 0 · n0 leads · term 1 · commit 1',
-      6: '→ tick 0 · n0 leads · term 1 · commit 1',
-      7: '→ tick 5 · n0 leads · term 1 · commit 2',
-      8: '→ tick 5 · no leader · term 1 · commit 2',
-    });
+    expect(hints).toMatchInlineSnapshot(`
+      {
+        "1": "✓ passes in 26 ticks",
+        "2": "→ tick 0 · no leader · term 0 · commit 0",
+        "3": "→ tick 0 · no leader · term 0 · commit 0",
+        "4": "→ tick 0 · n0 leads · term 1 · commit 1",
+        "6": "→ tick 0 · n0 leads · term 1 · commit 1",
+        "7": "→ tick 5 · n0 leads · term 1 · commit 2",
+        "8": "→ tick 5 · no leader · term 1 · commit 2",
+      }
+    `);
   });
 
   test('shows the last round of a block, and the end of a call', async () => {
@@ -69,7 +71,7 @@ describe('a run', () => {
   test('marks the failing line and its cause', async () => {
     const { hints, diagnostics, file } = await open(FAILS);
     expect(marked(diagnostics)).toEqual(['8 failed', '5 cause']);
-    expect(diagnostics[0].message).toMatch(/line 5.*the test passes without/);
+    expect(diagnostics[0].message).toMatchSnapshot();
     expect(diagnostics[0].relatedInformation).toMatchObject([
       { location: { uri: client.uriOf(file), range: { start: { line: 4 } } } },
     ]);
@@ -80,7 +82,12 @@ describe('a run', () => {
     const { hints, diagnostics } = await open(
       `test "x"; for $n in 1 2 3; ${LED}; tick $n; crash 2; check 0.term is $n`,
     );
-    expect([hints[1], hints[6].slice(2, 8)]).toEqual(['✗ 2 of 3 fail', 'tick 2']);
+    expect([hints[1], hints[6].slice(2, 8)]).toMatchInlineSnapshot(`
+      [
+        "✗ 2 of 3 fail",
+        "tick 2",
+      ]
+    `);
     expect(diagnostics[0].message).toContain('x [n=2]');
   });
 
@@ -94,7 +101,7 @@ describe('a run', () => {
     );
     expect(diagnostics.map(({ range }) => range.start.line + 1)).toEqual([11]);
     expect(Object.keys(hints).map(Number)).toEqual([1, 2, 3, 4, 6, 7, 8, 9]);
-    expect(hints[9]).toMatch(/^→ tick 7 · n0 leads/);
+    expect(hints[9]).toMatchInlineSnapshot(`"→ tick 7 · n0 leads · term 1 · commit 1"`);
   });
 
   test('works in a text without a file', async () => {
@@ -181,7 +188,9 @@ describe('hovering', () => {
   test('tells apart the two sides of a colon, a property and a comment', async () => {
     const { file } = await open('when 0.term is 2: crash 0 # crash');
     expect(await hover(file, 1, 1)).toContain('when CONDITION');
-    expect(await hover(file, 1, 8)).toContain('the latest term');
+    expect(await hover(file, 1, 8)).toMatchInlineSnapshot(
+      `"\`term\`: the latest term the node has seen"`,
+    );
     expect(await hover(file, 1, 19)).toContain('crash NODE');
     expect(await hover(file, 1, 30)).toBeUndefined();
   });

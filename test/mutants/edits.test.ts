@@ -54,23 +54,27 @@ test('a function of one line ends there', () => {
   );
 });
 
-test.each<[Partial<Edit>, string]>([
-  [{ file: 'bag.go' }, 'edit 1: the library has no bag.go'],
-  [{ in: 'wins' }, 'edit 1: box.go has no wins'],
-  [{ find: 'More than' }, '"More than" occurs 0 times in box.wins'],
-  [{ find: 'b.count' }, 'occurs 2 times in box.wins; choose one with "nth"'],
-  [{ find: 'b.count', nth: 3 }, 'occurs 2 times in box.wins'],
-  [{ file: '../box.go' }, 'edits/0/file: '],
-  [{ find: 'x'.repeat(81) }, 'edits/0/find: '],
-  [{ replace: 'BUG' }, 'replace must contain $& exactly once'],
-  [{ replace: '$& + 1' }, 'nothing would switch the bug on'],
-])('the edit %j is refused', (edit, problem) => {
-  expect(() => planted(edit)).toThrow(problem);
+test.each<[Partial<Edit>]>([
+  [{ file: 'bag.go' }],
+  [{ in: 'wins' }],
+  [{ find: 'More than' }],
+  [{ find: 'b.count' }],
+  [{ find: 'b.count', nth: 3 }],
+  [{ file: '../box.go' }],
+  [{ find: 'x'.repeat(81) }],
+  [{ replace: 'BUG' }],
+  [{ replace: '$& + 1' }],
+])('the edit %j is refused', (edit) => {
+  expect(() => planted(edit)).toThrowErrorMatchingSnapshot();
 });
 
 test('a file names its mistake', () => {
-  expect(() => loaded('{')).toThrow(/^planted bug some-bug: cannot read .* as JSON/);
-  expect(() => loaded({ ...BUG, version: 2, edits: [EDIT] })).toThrow('version: Expected 1');
+  expect(() => loaded('{')).toThrowErrorMatchingInlineSnapshot(
+    `[BugError: planted bug some-bug: cannot read <folder>/some-bug.json as JSON: <mistake in JSON>]`,
+  );
+  expect(() => loaded({ ...BUG, version: 2, edits: [EDIT] })).toThrowErrorMatchingInlineSnapshot(
+    `[BugError: planted bug some-bug: version: Expected 1]`,
+  );
   expect(() => loaded({ ...BUG, area: 'votes', edits: [EDIT] })).toThrow(/area: .*election/);
 });
 

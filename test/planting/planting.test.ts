@@ -116,48 +116,29 @@ describe('an engine', () => {
 });
 
 describe('a bug that cannot be planted is refused with a reason', () => {
-  test.each<[what: string, edit: BugEdit, sentence: string]>([
-    [
-      'a text that is not there',
-      { ...twoVotes, find: 'state.votes -= 1;' },
-      'planted bug tiny: find matches never in core/vote.ts, it must match exactly once: ' +
-        '"state.votes -= 1;"',
-    ],
-    [
-      'a text that is there twice',
-      { ...twoVotes, find: '// one vote' },
-      'planted bug tiny: find matches 2 times in core/vote.ts, it must match exactly once: ' +
-        '"// one vote"',
-    ],
-    [
-      'a file that is not there',
-      { ...twoVotes, file: 'core/gone.ts' },
-      'planted bug tiny: there is no core/gone.ts',
-    ],
-    [
-      'a file without importers',
-      { file: 'core/unused.ts', find: '1', replace: '2' },
-      'planted bug tiny: core/unused.ts is edited, but no file of the engine imports it',
-    ],
-    [
-      'an edit that does not parse',
-      { ...twoVotes, replace: 'state.votes += ;' },
-      'planted bug tiny: its edits do not compile: core/vote.ts:4:18: Unexpected ";"',
-    ],
-  ])('%s', async (_what, edit, sentence) => {
-    await expect(plant(bugWith(edit))).rejects.toThrow(sentence);
+  test.each<[what: string, edit: BugEdit]>([
+    ['a text that is not there', { ...twoVotes, find: 'state.votes -= 1;' }],
+    ['a text that is there twice', { ...twoVotes, find: '// one vote' }],
+    ['a file that is not there', { ...twoVotes, file: 'core/gone.ts' }],
+    ['a file without importers', { file: 'core/unused.ts', find: '1', replace: '2' }],
+    ['an edit that does not parse', { ...twoVotes, replace: 'state.votes += ;' }],
+  ])('%s', async (_what, edit) => {
+    await expect(plant(bugWith(edit))).rejects.toThrowErrorMatchingSnapshot();
   });
 
   test('edits that overlap', async () => {
     const overlapping = { ...twoVotes, find: 'votes += 1; // one', replace: '' };
-    await expect(plant(bugWith(twoVotes, overlapping))).rejects.toThrow(
-      'planted bug tiny: two edits of core/vote.ts touch the same text',
+    await expect(plant(bugWith(twoVotes, overlapping))).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[BugError: planted bug tiny: two edits of core/vote.ts touch the same text]`,
     );
   });
 
   test('all problems at once', async () => {
     const bug = bugWith({ ...twoVotes, find: 'x1' }, { ...twoVotes, find: 'x2' });
-    await expect(plant(bug)).rejects.toThrow(/"x1"\nplanted bug tiny: .*"x2"/);
+    await expect(plant(bug)).rejects.toThrowErrorMatchingInlineSnapshot(`
+      [BugError: planted bug tiny: find matches never in core/vote.ts, it must match exactly once: "x1"
+      planted bug tiny: find matches never in core/vote.ts, it must match exactly once: "x2"]
+    `);
   });
 });
 
@@ -182,12 +163,16 @@ test('the next engine uses a source edited on disk', async () => {
 
 test('an engine that needs a module of Node is refused', async () => {
   const other = writeSources({ ...sources, 'core/state.ts': "import 'node:fs';" });
-  await expect(loadCleanEngine(other)).rejects.toThrow('must not import node:fs');
+  await expect(loadCleanEngine(other)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: an engine must not import node:fs, a module of Node's own]`,
+  );
 });
 
 test('the sources are found from inside the clone, and reported as missing elsewhere', () => {
   mkdirSync(join(root, 'dist/cli/planting'), { recursive: true });
   expect(findSourceRoot(join(root, 'dist/cli/planting'))).toBe(root);
   const installed = writeSources({ 'package.json': '{}', 'dist/cli/index.js': '' });
-  expect(() => findSourceRoot(join(installed, 'dist/cli'))).toThrow('use a clone');
+  expect(() => findSourceRoot(join(installed, 'dist/cli'))).toThrowErrorMatchingInlineSnapshot(
+    `[Error: planting bugs needs Whitewater's sources (core/, sim/, dsl/, fuzz/), which the installed package does not carry: use a clone of the repository]`,
+  );
 });

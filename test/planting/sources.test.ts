@@ -66,18 +66,20 @@ test('an edit that breaks the syntax is reported with its position', async () =>
   const bug = bugWith(lineOf('election safety'), `= ${lineOf('election safety')}`);
   const text = readFileSync(join(findSourceRoot(), PROPERTIES), 'utf8');
   const line = text.slice(0, text.indexOf(lineOf('election safety'))).split('\n').length;
-  await expect(plantBug(bug)).rejects.toThrow(
-    `planted bug renamed-property: its edits do not compile: ${PROPERTIES}:${line}:`,
+  const said = await plantBug(bug).then(() => '', String);
+  expect(said.replace(`${PROPERTIES}:${line}:`, '<file>:<line>:')).toMatchInlineSnapshot(
+    `"BugError: planted bug renamed-property: its edits do not compile: <file>:<line>:3: Expected identifier but found "=""`,
   );
 });
 
 test('a `find` that does not match exactly once is reported with its count', async () => {
   const never = { ...bugWith('no such thing', ''), id: 'stale' };
-  await expect(plantBug(never)).rejects.toThrow(
-    `planted bug stale: find matches never in ${PROPERTIES}`,
+  await expect(plantBug(never)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[BugError: planted bug stale: find matches never in sim/common/properties.ts, it must match exactly once: "no such thing"]`,
   );
   const often: Bug = { ...never, edits: [{ file: PROPERTIES, find: 'statement', replace: '' }] };
-  await expect(plantBug(often)).rejects.toThrow(
-    /^planted bug stale: find matches \d+ times in sim\/common\/properties\.ts/,
+  const said = await plantBug(often).then(() => '', String);
+  expect(said.replace(/\d+/, '<count>')).toMatchInlineSnapshot(
+    `"BugError: planted bug stale: find matches <count> times in sim/common/properties.ts, it must match exactly once: "statement""`,
   );
 });

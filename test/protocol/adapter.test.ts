@@ -53,13 +53,15 @@ test('an exception, an unknown field and an answer for another node are findings
   const thrown = messageOf(({ call }) => {
     if (call === 'tick') throw new Error('no such log');
   });
-  expect(thrown).toBe('the adapter throws an error: no such log');
-  expect(messageOf(({ call }) => (call === 'start' ? { speed: 9 } : undefined))).toBe(
-    'the adapter’s answer to `start` has a field `speed`, which the protocol does not have',
+  expect(thrown).toMatchInlineSnapshot(`"the adapter throws an error: no such log"`);
+  expect(
+    messageOf(({ call }) => (call === 'start' ? { speed: 9 } : undefined)),
+  ).toMatchInlineSnapshot(
+    `"the adapter’s answer to \`start\` has a field \`speed\`, which the protocol does not have"`,
   );
   expect(
     messageOf(({ call }) => (call === 'tick' ? { ticks: 1, outputs: [{ node: 7 }] } : undefined)),
-  ).toBe('the adapter answered `tick` for node 7, which was not asked');
+  ).toMatchInlineSnapshot(`"the adapter answered \`tick\` for node 7, which was not asked"`);
 });
 
 /** n0 takes a snapshot of two entries, and n1 gets it together with entries to apply. */
@@ -99,14 +101,16 @@ test('an implementation that acts differently when a test is repeated is named',
     term += 1;
     return { status: { role: 'follower', term, vote: -1, leader: -1, commit: 0 } };
   });
-  expect(run(adapter, 'cluster of 3\ncampaign 1\ncheck 1.state is leader').failure?.message).toBe(
-    'two runs of the same test differ: still 1, or its adapter, is not deterministic',
+  expect(
+    run(adapter, 'cluster of 3\ncampaign 1\ncheck 1.state is leader').failure?.message,
+  ).toMatchInlineSnapshot(
+    `"two runs of the same test differ: still 1, or its adapter, is not deterministic"`,
   );
 });
 
 test('a snapshot comes back as it was given', () => {
-  expect(installing((data) => data.slice(0, -1), 1, 2).failure?.message).toMatch(
-    /^n1 loads a snapshot up to entry 2 with content that no node took/,
+  expect(installing((data) => data.slice(0, -1), 1, 2).failure?.message).toMatchInlineSnapshot(
+    `"n1 loads a snapshot up to entry 2 with content that no node took there"`,
   );
 });
 
@@ -123,10 +127,9 @@ test('a plan is skipped for what its `needs` lines name, but not for its stateme
   const adapter = adapterOf(() => undefined);
   const plan = 'plan\ncluster of 1\nremove 0\ntick 1';
   expect(run(adapter, plan).verdict).toBe('passed');
-  expect(run(adapter, `needs changes\n${plan}`).skipped).toEqual({
-    reason: 'it cannot change its members',
-    line: 1,
-  });
+  const skipped = run(adapter, `needs changes\n${plan}`).skipped;
+  expect(skipped?.line).toBe(1);
+  expect(skipped?.reason).toMatchInlineSnapshot(`"it cannot change its members"`);
 });
 
 test('a node that starts uses the members that it already knows to be committed', () => {

@@ -16,10 +16,11 @@ function create() {
 
 test.each([
   ['set 0.electionTimeout to 5..10\ncheck 0.heartbeat is 1 and 1.heartbeat is 8', 'passed'],
-  ['set 0.heartbeat to 3', 'its `heartbeatTicks` cannot change'],
+  ['set 0.heartbeat to 3', 'skipped'],
 ])('%s', (lines, outcome) => {
   const raft = new Adapter(() => connectionTo(create));
   const text = `cluster of 3 with electionTimeout 40..80\n${lines}`;
   const { verdict, skipped } = run(text, { raft });
-  expect(skipped?.reason ?? verdict).toBe(outcome);
+  expect(verdict).toBe(outcome);
+  expect(skipped?.reason).toMatchSnapshot();
 });

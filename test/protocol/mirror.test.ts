@@ -23,35 +23,34 @@ function run(lines: string, twist: Twist = (answer) => answer) {
 const ONE_WRITE = 'cluster of 3; campaign 0; settle; client a; tick 10';
 
 test.each([
-  [{ fixed: { preVote: true } }, '`preVote` in both `options` and `fixed`: keep it'],
-  [
-    { contract: { firstEntry: 'members', joiners: 'first-members' } },
-    'leave out `contract.joiners`',
-  ],
-  [{ can: ['joint-consensus'] }, 'but not `changes`: add'],
-  [{ can: [], options: [], fixed: { jointConsensus: true } }, '`can` lacks `joint-consensus`: add'],
-  [{ can: ['changes'] }, '`contract.snapshots` is `library`, but `can` lacks `snapshots`: add'],
-  [{ contract: { ids: 'sometimes' } }, 'expected "reusable", "never-reused"'],
-])('a hello with %j is refused with what to do', (part, sentence) => {
-  expect(() => adapterWith((hello) => ({ ...hello, ...part }))).toThrow(sentence);
+  { fixed: { preVote: true } },
+  { contract: { firstEntry: 'members', joiners: 'first-members' } },
+  { can: ['joint-consensus'] },
+  { can: [], options: [], fixed: { jointConsensus: true } },
+  { can: ['changes'] },
+  { contract: { ids: 'sometimes' } },
+])('a hello with %j is refused with what to do', (part) => {
+  expect(() => adapterWith((hello) => ({ ...hello, ...part }))).toThrowErrorMatchingSnapshot();
 });
 
 test.each([
-  [{ compact: 1 }, 'n0 removes the entries up to 1, but has stored no snapshot'],
-  [{ entries: [{ index: 2, term: 0, kind: 'no-op' }] }, 'n0 appends 2@0 after 1@1'],
-  [{ entries: [{ index: 2, term: 1, kind: 'configuration' }] }, 'without `members`: add them'],
-])('the write %j is reported as the library’s', (write, sentence) => {
+  { compact: 1 },
+  { entries: [{ index: 2, term: 0, kind: 'no-op' }] },
+  { entries: [{ index: 2, term: 1, kind: 'configuration' }] },
+])('the write %j is reported as the library’s', (write) => {
   const { failure } = run(ONE_WRITE, (answer, { call }) =>
     call === 'propose' ? { write } : answer,
   );
-  expect(failure?.message).toContain(sentence);
+  expect(failure?.message).toMatchSnapshot();
 });
 
 test('writes without end are a finding, and no overflow of the stack', () => {
   const { failure } = run(ONE_WRITE, (answer, { call }) =>
     call === 'written' ? { write: {} } : answer,
   );
-  expect(failure?.message).toContain('with another write 500 times in a row');
+  expect(failure?.message).toMatchInlineSnapshot(
+    `"n0 answers \`written\` with another write 500 times in a row: report each write once"`,
+  );
 });
 
 test('the library gets a transfer that it must refuse', () => {
@@ -76,10 +75,10 @@ test('a forced campaign that breaks a lease is not held against a library', () =
   const lines =
     'cluster of 3 with leases on; campaign 0; tick 10; cut 0 <-> {1 2}; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; client 2 reads x by lease from 0; settle';
   const { verdict, notes } = run(lines);
-  expect([verdict, notes.join()]).toEqual([
-    'passed',
-    expect.stringContaining('lease reads are not checked'),
-  ]);
+  expect(verdict).toBe('passed');
+  expect(notes.join()).toMatchInlineSnapshot(
+    `"some lease reads are not checked: the scenario kept n1 from waiting for its leader (tick 10)"`,
+  );
 });
 
 test.each([

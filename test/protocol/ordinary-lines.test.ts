@@ -51,5 +51,7 @@ test('the body of a message keeps its nulls', () => {
 
 test('null is still wrong for a number that is needed, and in an unknown field', () => {
   expect(() => read({ committed: [{ index: null, term: 1 }] })).toThrow('`committed.0.index`');
-  expect(() => read({ mesages: null })).toThrow('has a field `mesages`');
+  expect(() => read({ mesages: null })).toThrowErrorMatchingInlineSnapshot(
+    `[Error: the adapter’s answer to \`stop\` has a field \`mesages\`, which the protocol does not have]`,
+  );
 });

@@ -25,16 +25,17 @@ function failureOfCommand(command: readonly string[], silenceMs = 60_000) {
 }
 
 test('a program that does not exist', () => {
-  expect(failureOfCommand(['./no-such-adapter'])).toEqual({
-    kind: 'exited',
-    message: 'there is no program ./no-such-adapter',
-  });
+  const ended = failureOfCommand(['./no-such-adapter']);
+  expect(ended.kind).toBe('exited');
+  expect(ended.message).toMatchInlineSnapshot(`"there is no program ./no-such-adapter"`);
 });
 
 test('a program that ends at once, with its last words', () => {
   const program = 'console.error("no config found"); process.exit(3)';
   const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
-  expect(() => adapter.call({ call: 'hello', protocol: 1 })).toThrow(/exited with status 3$/);
+  expect(() => adapter.call({ call: 'hello', protocol: 1 })).toThrowErrorMatchingInlineSnapshot(
+    `[Error: the adapter exited with status 3]`,
+  );
   expect(adapter.end()).toBe('no config found');
 });
 
@@ -47,21 +48,24 @@ test('a program that has answered may take a second to write its files', () => {
 });
 
 test('a program that is killed', () => {
-  expect(failureOf('process.kill(process.pid, "SIGSEGV")').message).toBe(
-    'the adapter was ended by SIGSEGV',
+  expect(failureOf('process.kill(process.pid, "SIGSEGV")').message).toMatchInlineSnapshot(
+    `"the adapter was ended by SIGSEGV"`,
   );
 });
 
 test('a banner', () => {
-  expect(failureOf('console.log("Listening on port 80"); setInterval(() => 0, 1000)')).toEqual({
-    kind: 'unclear',
-    message: 'the adapter wrote a line that is not JSON: Listening on port 80',
-  });
+  const ended = failureOf('console.log("Listening on port 80"); setInterval(() => 0, 1000)');
+  expect(ended.kind).toBe('unclear');
+  expect(ended.message).toMatchInlineSnapshot(
+    `"the adapter wrote a line that is not JSON: Listening on port 80"`,
+  );
 });
 
 test('an answer that comes twice', () => {
   const program = `process.stdin.on('data', () => process.stdout.write('${HELLO}\\n${HELLO}\\n'))`;
-  expect(failureOf(program).message).toBe('the adapter wrote more than one line for one call');
+  expect(failureOf(program).message).toMatchInlineSnapshot(
+    `"the adapter wrote more than one line for one call"`,
+  );
 });
 
 test.each(['', '{'])('silence after %j', (half) => {
@@ -71,18 +75,19 @@ test.each(['', '{'])('silence after %j', (half) => {
   }); setInterval(() => 0, 1000)`;
   const adapter = new AdapterProcess([process.execPath, '-e', program], 200);
   adapter.call({ call: 'hello', protocol: 1 });
-  expect(() => adapter.call({ call: 'stop', node: 1 })).toThrow(
-    /did not answer within 0.2 seconds/,
+  expect(() => adapter.call({ call: 'stop', node: 1 })).toThrowErrorMatchingInlineSnapshot(
+    `[Error: the adapter did not answer within 0.2 seconds]`,
   );
   adapter.end();
 });
 
 test('an endless answer', () => {
   const program = `const text = 'x'.repeat(2 ** 20); for (;;) require('fs').writeSync(1, text)`;
-  expect(failureOf(program)).toEqual({
-    kind: 'unclear',
-    message: 'the adapter’s answer has more than 16 MB; if it carries a log, lower the log level',
-  });
+  const ended = failureOf(program);
+  expect(ended.kind).toBe('unclear');
+  expect(ended.message).toMatchInlineSnapshot(
+    `"the adapter’s answer has more than 16 MB; if it carries a log, lower the log level"`,
+  );
 });
 
 test('fields that the protocol does not have, or that are missing', () => {
@@ -90,14 +95,20 @@ test('fields that the protocol does not have, or that are missing', () => {
     failureOf(`process.stdin.on('data', () => console.log('${text}'))`);
   expect(
     answer('{"protocol":1,"name":"x","version":"1","can":[],"options":[],"speed":9}').message,
-  ).toBe('the adapter’s answer to `hello` has a field `speed`, which the protocol does not have');
-  expect(answer('{"protocol":1,"name":"x"}').message).toBe(
-    'the adapter’s answer to `hello` lacks the field `version`',
+  ).toMatchInlineSnapshot(
+    `"the adapter’s answer to \`hello\` has a field \`speed\`, which the protocol does not have"`,
   );
-  expect(answer('{"protocol":3,"name":"x","version":"1","can":[],"options":[]}').message).toBe(
-    'the adapter speaks version 3 of the protocol, but Whitewater knows only versions up to 2: update Whitewater',
+  expect(answer('{"protocol":1,"name":"x"}').message).toMatchInlineSnapshot(
+    `"the adapter’s answer to \`hello\` lacks the field \`version\`"`,
+  );
+  expect(
+    answer('{"protocol":3,"name":"x","version":"1","can":[],"options":[]}').message,
+  ).toMatchInlineSnapshot(
+    `"the adapter speaks version 3 of the protocol, but Whitewater knows only versions up to 2: update Whitewater"`,
   );
   expect(
     answer('{"protocol":1,"name":"x","version":"1","can":[],"options":["preVotes"]}').message,
-  ).toMatch(/^`options.0` in .* is "preVotes": expected "electionTimeoutTicksMax", "preVote", /);
+  ).toMatchInlineSnapshot(
+    `"\`options.0\` in the adapter’s answer to \`hello\` is "preVotes": expected "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax", "noOp", "jointConsensus", "batchEntriesMax", "snapshotChunkSize", "leaseReads", "leaseDriftPercent""`,
+  );
 });

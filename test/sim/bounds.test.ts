@@ -27,17 +27,22 @@ function untilHalted(world: World): World {
 describe('a tick that does not end', () => {
   it.each([false, true])('is a violation, also in a lenient world: %s', (lenient) => {
     const { violation, now, violations } = untilHalted(circling({ eventsPerTick: 1000, lenient }));
-    expect(violation).toMatchObject({
-      property: 'assertion',
-      message: `a tick does not end: tick ${now} has more than 1,000 events`,
-      expected: 'at most 1,000 events in one tick',
-    });
+    expect(violation?.property).toBe('assertion');
+    expect(violation?.message).toContain(` ${now} `);
+    expect([violation?.message, violation?.expected]).toMatchInlineSnapshot(`
+      [
+        "a tick does not end: tick 15 has more than 1,000 events",
+        "at most 1,000 events in one tick",
+      ]
+    `);
     expect(violations).toHaveLength(1);
   });
 
   it('may have a million events by default, and ends soon after', () => {
     const { violation, eventOrdinal } = untilHalted(circling());
-    expect(violation?.message).toContain('has more than 1,000,000 events');
+    expect(violation?.message).toMatchInlineSnapshot(
+      `"a tick does not end: tick 15 has more than 1,000,000 events"`,
+    );
     expect(eventOrdinal).toBe(1_000_000);
   });
 
@@ -68,8 +73,9 @@ it('a run whose messages multiply from tick to tick ends before memory is full',
     return true;
   };
   const { violation, now } = untilHalted(world);
-  expect(violation?.message).toMatch(
-    new RegExp(`^messages multiply without end: [1-9],\\d{3},\\d{3} are in flight in tick ${now}$`),
+  expect(violation?.message).toContain(` ${now}`);
+  expect(violation?.message).toMatchInlineSnapshot(
+    `"messages multiply without end: 2,000,400 are in flight in tick 20"`,
   );
 });
 
@@ -83,7 +89,9 @@ describe('the limit', () => {
     if (item === undefined) throw new Error('no test');
     const { verdict, failure } = runTest(item);
     expect(verdict).toBe('broken');
-    expect(failure?.message).toMatch(/^a tick does not end: tick \d+ has more than 40 events$/);
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"a tick does not end: tick 19 has more than 40 events"`,
+    );
   });
 
   it('is by default far above what a busy test needs', () => {
@@ -112,11 +120,16 @@ it.each([false, true])('a call that sends without end is named, also if lenient:
   world.onArrival = (message) => {
     for (;;) world.out.messages.push(message);
   };
-  expect(untilHalted(world).violation).toMatchObject({
-    rule: 'endless-call',
-    message: 'a call of a node does not end: its list of messages has grown to 1,024',
-    why: [expect.stringMatching(/^the most frequent message is \S*vote-request from n\d to n\d$/)],
-  });
+  const { violation } = untilHalted(world);
+  expect(violation?.rule).toBe('endless-call');
+  expect([violation?.message, violation?.why]).toMatchInlineSnapshot(`
+    [
+      "a call of a node does not end: its list of messages has grown to 1,024",
+      [
+        "the most frequent message is pre-vote-request from n1 to n0",
+      ],
+    ]
+  `);
 });
 
 it('a flood ends within its tick', () => {
@@ -126,10 +139,9 @@ it('a flood ends within its tick', () => {
     while (wheel.count < 2_000_000) wheel.put(message, -1, world.now + 1, world.now);
     return false;
   };
-  expect(untilHalted(world).violation).toMatchObject({
-    rule: 'flood',
-    observed: '2,000,001 messages in flight',
-  });
+  const { violation } = untilHalted(world);
+  expect(violation?.rule).toBe('flood');
+  expect(violation?.observed).toMatchInlineSnapshot(`"2,000,001 messages in flight"`);
 });
 
 describe('in edition 0.6', () => {
@@ -160,7 +172,9 @@ describe('in edition 0.6', () => {
     const raft = { ...CORE, step };
     const world = new World({ nodes: 3, seed: '1', edition: '0.6', options, raft });
     while (!world.halted && world.now < 2000) world.tick();
-    expect(world.violation?.message).toMatch(/^a log grows without end: n\d has 2\d,\d+ entries/);
+    expect(world.violation?.message).toMatchInlineSnapshot(
+      `"a log grows without end: n1 has 24,061 entries after tick 403"`,
+    );
   });
 
   it('a program may propose any number of entries at once', () => {
@@ -179,8 +193,8 @@ describe('in edition 0.6', () => {
     const run = new TestRun(testOf('campaign 0\nsettle\nsettle'), { plan: true });
     circle(run.scope.world);
     while (!run.advance(100)) continue;
-    expect(run.result().failure?.message).toMatch(
-      /^messages go in circles: after 10,000 deliveries/,
+    expect(run.result().failure?.message).toMatchInlineSnapshot(
+      `"messages go in circles: after 10,000 deliveries in tick 0, the cluster has not settled"`,
     );
   });
 

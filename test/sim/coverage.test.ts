@@ -85,13 +85,13 @@ describe('coverage', () => {
   });
 
   it.each([
-    [{ runs: 1, situations: { 'split-vtoe': 1 }, messages: {} }, 'no situation split-vtoe'],
-    [{ runs: 1, situations: {}, messages: { boss: {} } }, 'no receiver boss'],
-    [{ runs: 1, situations: {}, messages: { leader: { gossip: 1 } } }, 'no kind of message gossip'],
-    [{ runs: -1, situations: {}, messages: {} }, 'whole number from 0 (got -1 for runs)'],
-    [{ runs: 1, situations: { 'split-vote': 0.5 }, messages: {} }, 'got 0.5 for split-vote'],
-  ])('refuses unknown input: %j', (data, words) => {
-    expect(() => Coverage.fromJSON(data as CoverageData)).toThrow(words);
+    { runs: 1, situations: { 'split-vtoe': 1 }, messages: {} },
+    { runs: 1, situations: {}, messages: { boss: {} } },
+    { runs: 1, situations: {}, messages: { leader: { gossip: 1 } } },
+    { runs: -1, situations: {}, messages: {} },
+    { runs: 1, situations: { 'split-vote': 0.5 }, messages: {} },
+  ])('refuses unknown input: %j', (data) => {
+    expect(() => Coverage.fromJSON(data as CoverageData)).toThrowErrorMatchingSnapshot();
   });
 });
 

@@ -43,11 +43,11 @@ it('zeros in a torn tail are cut off', () => {
 });
 
 it.each([
-  ['corrupt 2 snapshot', 'n2 has written no snapshot'],
-  ['snapshot 2\ncorrupt 2 snapshot with stale data', 'n2 has written no older snapshot'],
-  ['corrupt 2 entry 1 with stale data', 'no older entry to put at index 1'],
-  ['compact 2 to 1\ncorrupt 2 entry 1 with zeros', 'compacted up to index 1'],
-  ['disk 2 full\nclient a\ntick 8\ncorrupt 2 entry 2 with zeros', 'it is not on n2’s disk'],
-])('%j is refused', (lines, reason) => {
-  expect(failureOf(lines)).toContain(reason);
+  'corrupt 2 snapshot',
+  'snapshot 2\ncorrupt 2 snapshot with stale data',
+  'corrupt 2 entry 1 with stale data',
+  'compact 2 to 1\ncorrupt 2 entry 1 with zeros',
+  'disk 2 full\nclient a\ntick 8\ncorrupt 2 entry 2 with zeros',
+])('%j is refused', (lines) => {
+  expect(failureOf(lines)).toMatchSnapshot();
 });

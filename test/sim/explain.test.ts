@@ -34,11 +34,14 @@ describe('explains the result of elections:', () => {
     expect(first).toBe(
       'n0’s election timer ran out in tick 31, so it asks for pre-votes for term 2',
     );
-    expect(second).toContain(
-      'n0 is a pre-candidate in term 1 with 1 of 2 pre-votes; n1 has been cut off',
+    expect(second).toMatchInlineSnapshot(
+      `"n0 is a pre-candidate in term 1 with 1 of 2 pre-votes; n1 has been cut off from n0 since tick 5; n2 has been cut off from n0 since tick 5"`,
     );
-    expect(rest.join('\n')).toContain('n0 stepped down in tick 14');
-    expect(rest.join('\n')).toContain('n1 won the election of term 2 in tick 22');
+    expect(rest.join('\n')).toMatchInlineSnapshot(`
+      "n0 stepped down in tick 14, because no quorum had answered it for an election timeout
+      n1 won the election of term 2 in tick 22; n0 asked for pre-votes for term 2 in tick 31
+      n0 has been cut off from n1 since tick 5"
+    `);
     expect(rest.join('\n')).not.toContain('commitIndex');
   });
 
@@ -50,8 +53,8 @@ describe('explains the result of elections:', () => {
   });
 
   it('a vote, by the refused candidates or the lack of requests', () => {
-    expect(why('cluster of 3\ntick 2\ncheck 0.votedFor is 1\n')[0]).toBe(
-      'no node has asked n0 for its vote in term 0',
+    expect(why('cluster of 3\ntick 2\ncheck 0.votedFor is 1\n')[0]).toMatchInlineSnapshot(
+      `"no node has asked n0 for its vote in term 0"`,
     );
     expect(why(`${LED}check 1.votedFor is 2\n`)).toEqual([
       'n1 gave its vote of term 1 to n0, and a node votes once per term (5.2)',
@@ -64,14 +67,28 @@ describe('explains the result of elections:', () => {
   });
 
   it('nothing before the first tick', () => {
-    expect(why('cluster of 3\ncheck one leader\n')).toEqual(['no tick has passed yet']);
-    expect(why('cluster of 3\ncheck 0.votedFor is 1\n')).toEqual(['no tick has passed yet']);
-    expect(why('cluster of 3\ncrash leader\n')).toEqual(['no tick has passed yet']);
+    expect(why('cluster of 3\ncheck one leader\n')).toMatchInlineSnapshot(`
+      [
+        "no tick has passed yet",
+      ]
+    `);
+    expect(why('cluster of 3\ncheck 0.votedFor is 1\n')).toMatchInlineSnapshot(`
+      [
+        "no tick has passed yet",
+      ]
+    `);
+    expect(why('cluster of 3\ncrash leader\n')).toMatchInlineSnapshot(`
+      [
+        "no tick has passed yet",
+      ]
+    `);
   });
 
   it('only those of several nodes that do not match', () => {
     const reasons = why(`${LED}tick 5\ncrash 2\ncheck all.state is not down\n`);
-    expect(reasons[0]).toContain('n2 has been down since tick 10');
+    expect(reasons[0]).toMatchInlineSnapshot(
+      `"n2 has been down since tick 10 (crashed by the scenario)"`,
+    );
     expect(reasons.join('\n')).not.toContain('n1');
   });
 
@@ -80,8 +97,10 @@ describe('explains the result of elections:', () => {
     expect(why(`${attached}check 3.state is follower\n`)[0]).toBe(
       'n3 is a read-only peer, which never campaigns; its source, n1, last answered 1 tick ago',
     );
-    expect(why(`${attached}cut 1 -> 3\ntick 7\ncheck 3.state is leader\n`)[0]).toMatch(
-      /; its source, n1, last answered [78] ticks ago$/,
+    expect(
+      why(`${attached}cut 1 -> 3\ntick 7\ncheck 3.state is leader\n`)[0],
+    ).toMatchInlineSnapshot(
+      `"n3 is a read-only peer, which never campaigns; its source, n1, last answered 8 ticks ago"`,
     );
   });
 
@@ -113,34 +132,38 @@ describe('explains the result of elections:', () => {
 describe('explains what clients wrote:', () => {
   it('a key, by its last write and when that was committed', () => {
     const text = `${LED}client 1 writes x = 5\ntick 5\ncheck stateMachine.x is 6\n`;
-    expect(why(text)).toEqual([
-      'x was last written by c1.1 (x = 5), entry 2@1, committed in tick 8',
-    ]);
+    expect(why(text)).toMatchInlineSnapshot(`
+      [
+        "x was last written by c1.1 (x = 5), entry 2@1, committed in tick 8",
+      ]
+    `);
   });
 
   it('a key that exists only in another case, or not at all', () => {
     const text = `${LED}client 1 writes X = 5\ntick 5\n`;
-    expect(why(`${text}check stateMachine.x is 5\n`)).toEqual([
-      'there is a key X, but none called x, because case matters in keys',
-    ]);
-    expect(why(`${text}check stateMachine.y is 5\n`)).toEqual([
-      'y has not been written at n0, whose keys are X',
-    ]);
+    expect(why(`${text}check stateMachine.x is 5\n`)).toMatchInlineSnapshot(`
+      [
+        "there is a key X, but none called x, because case matters in keys",
+      ]
+    `);
+    expect(why(`${text}check stateMachine.y is 5\n`)).toMatchInlineSnapshot(`
+      [
+        "y has not been written at n0, whose keys are X",
+      ]
+    `);
   });
 
   it('an uncommitted write, by its entry and the nodes that it waits for', () => {
     const text = `${LED}crash 1 2\nclient 1 writes x = 5\ntick 5\ncheck stateMachine.x is 5\n`;
     const reasons = why(text).join('\n');
-    expect(reasons).toContain('no key has been written at n0 yet');
-    expect(reasons).toContain('n0’s entry 1@1 is not committed');
-    expect(reasons).toContain('c1.1 (x = 5) has been waiting since tick 5');
+    expect(reasons).toMatchSnapshot();
   });
 
   it('a command, by the logs that contain it, or that it was never sent', () => {
-    expect(why(`${LED}client foo\ntick 9\ncheck 1 has not foo\n`)[0]).toBe(
-      'foo is entry 2@1 on n0, n1 and n2, committed in tick 8',
+    expect(why(`${LED}client foo\ntick 9\ncheck 1 has not foo\n`)[0]).toMatchInlineSnapshot(
+      `"foo is entry 2@1 on n0, n1 and n2, committed in tick 8"`,
     );
-    expect(why(`${LED}check 1 has bar\n`)[0]).toBe('no client has sent bar');
+    expect(why(`${LED}check 1 has bar\n`)[0]).toMatchInlineSnapshot(`"no client has sent bar"`);
   });
 
   it('a commitIndex, by the last commit and what prevents the next one', () => {
@@ -150,7 +173,9 @@ describe('explains what clients wrote:', () => {
     expect(first).toBe(
       'n0 knows that 1@1 is committed, since n0 committed it in tick 7; its log ends at index 2',
     );
-    expect(second).toContain('only 1 of 3 voters is running');
+    expect(second).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has been down since tick 14 (crashed by the scenario); n2 has been down since tick 14 (crashed by the scenario)"`,
+    );
   });
 
   it('a log, by its last entry', () => {
@@ -165,8 +190,10 @@ describe('explains why an action is impossible:', () => {
     const { observed, why: reasons } = failure(
       `${LED}expect error not-leader: client 1 sends foo\n`,
     );
-    expect(observed).toBe('c1.1 (foo) succeeded: n0, the leader, answered it');
-    expect(reasons[0]).toContain('without redirects');
+    expect(observed).toMatchInlineSnapshot(`"c1.1 (foo) succeeded: n0, the leader, answered it"`);
+    expect(reasons[0]).toMatchInlineSnapshot(
+      `"the client followed a redirect to the leader; to prevent that, write for example \`client 1 sends foo to 2 without redirects\`"`,
+    );
   });
 
   it('restarting a node that is running', () => {
@@ -186,7 +213,9 @@ describe('explains why an action is impossible:', () => {
 
   it('anything that needs a leader, without one', () => {
     const { expected, why: reasons } = failure('cluster of 3\ntick 3\ncrash leader\n');
-    expect(expected).toBe('a leader, or a node by its name');
-    expect(reasons[0]).toContain('its election timer is at 3 of');
+    expect(expected).toMatchInlineSnapshot(`"a leader, or a node by its name"`);
+    expect(reasons[0]).toMatchInlineSnapshot(
+      `"n0 is a follower in term 0; its election timer is at 3 of 18"`,
+    );
   });
 });

@@ -43,24 +43,22 @@ describe('a cluster that recovered', () => {
   });
 });
 
-/** Bugs that lose a read, and the reason given for the missing answer. */
-const MISTAKES: readonly (readonly [string, string, string, RegExp])[] = [
+/** Bugs that lose a read. */
+const MISTAKES: readonly (readonly [string, string, string])[] = [
   [
     'the leader forgets forwarded reads',
     '    beginRead(node, node.role, { request, from, messageId }, out);\n    return;',
     '    return;',
-    /^n0 does not know yet which entry it must apply before it answers; its leader is n1: /,
   ],
   [
     'the leader queues nothing',
     '  leader.reads.push({ request, from, messageId, round: leader.round, readIndex: index });\n',
     '',
-    /^n1 does not know yet which entry it must apply before it answers; it leads: /,
   ],
 ];
 
 describe('a mistake', () => {
-  test.each(MISTAKES)('by which %s is reported as a stall', async (_, find, replace, why) => {
+  test.each(MISTAKES)('by which %s is reported as a stall', async (_, find, replace) => {
     const engine = await plantBug({
       ...{ id: 'reads-lost', category: 'read', property: 'convergence' },
       ...{ summary: 'A read is lost.', source: 'made up' },
@@ -69,7 +67,7 @@ describe('a mistake', () => {
     const [found] = engine.parseFile('test.raft', 'cluster of 3\ntick until one leader\n').tests;
     const { verdict, failure } = engine.runTest(found);
     expect(verdict).toBe('stalled');
-    expect(failure?.observed).toMatch(/^n\d does not answer a new read$/);
-    expect(failure?.why[0]).toMatch(why);
+    expect(failure?.observed).toMatchSnapshot();
+    expect(failure?.why[0]).toMatchSnapshot();
   });
 });

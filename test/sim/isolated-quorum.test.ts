@@ -57,15 +57,20 @@ describe('an isolated quorum', () => {
     expect(state).toBe('recovered');
     const terms = [1, 2, 3].map((id) => copy.node(id).core?.log.termAt(2));
     expect(terms).toEqual([2, 2, 2]);
-    expect(copy.node(0).reason).toBe('frozen, because another majority must recover alone');
+    expect(copy.node(0).reason).toMatchInlineSnapshot(
+      `"frozen, because another majority must recover alone"`,
+    );
   });
 
   it('stalls if a bug prevents elections, and the reason is named', () => {
     const world = led();
     breakTimers(world);
     const judged = checkIsolatedQuorum(world, [1, 2, 3]);
-    expect(judged).toMatchObject({ state: 'stalled', reason: 'there is no leader', ticks: 400 });
-    expect(judged.why.join('\n')).toContain('n1 is a follower in term 1; its election timer is at');
+    expect(judged).toMatchObject({ state: 'stalled', ticks: 400 });
+    expect(judged.state === 'stalled' && judged.reason).toMatchInlineSnapshot(
+      `"there is no leader"`,
+    );
+    expect(judged.why.join('\n')).toMatchSnapshot();
   });
 
   it('needs neither pre-vote nor check-quorum, because frozen nodes disturb no election', () => {
@@ -111,7 +116,7 @@ describe('not checked', () => {
     faults.corrupt(world, 2, 1);
     world.makeRoom(5);
     expect(reasonOf(world, [0, 1, 3])).toBe('n1 has been out since tick 20: its disk was wiped');
-    expect(reasonOf(world, [0, 2, 3])).toBe('entry 1 of n2 is damaged');
+    expect(reasonOf(world, [0, 2, 3])).toMatchInlineSnapshot(`"entry 1 of n2 is damaged"`);
     expect(reasonOf(world, [0, 3, 4, 5])).toBe('n5 was never started');
     recover(world, [3]);
     expect(reasonOf(world, [0, 3, 4])).toBe(

@@ -20,7 +20,9 @@ describe('while a lease runs', () => {
   it('a follower refuses to forget its leader', () => {
     const { verdict, failure } = run(`edition 0.6\n${LED}isolate 0\nforget leader 1`);
     expect(verdict).toBe('failed');
-    expect(failure?.message).toContain('the lease of its leader may count on it');
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"this cannot be done with n1: the lease of its leader may count on it; turn \`leaseReads\` off, or use \`campaign … by force\`"`,
+    );
   });
 
   it.each([

@@ -96,9 +96,11 @@ describe('an answer', () => {
       isDoubtful: true,
       ended: { outcome: { status: 'ok', value: '' } },
     });
-    expect(world.notes).toEqual([
-      'some lease reads are not checked: the scenario kept n1 from waiting for its leader (tick 12)',
-    ]);
+    expect(world.notes).toMatchInlineSnapshot(`
+      [
+        "some lease reads are not checked: the scenario kept n1 from waiting for its leader (tick 12)",
+      ]
+    `);
     expect(world.checker.checks('linearizability')).toBe(true);
   });
 
@@ -110,7 +112,9 @@ describe('an answer', () => {
     const world = worldOf(...stopped, ...cut, ...write, READ, 'tick 5');
     const [, read] = world.history.records;
     expect(read.ended.outcome).toMatchObject({ status: 'ok', value: '' });
-    expect(world.notes.join()).toContain('the clock of n0 was stopped while it led (tick 0)');
+    expect(world.notes.join()).toMatchInlineSnapshot(
+      `"some lease reads are not checked: the clock of n0 was stopped while it led (tick 0)"`,
+    );
     expect([read.isDoubtful, world.checker.checks('linearizability')]).toEqual([true, true]);
   });
 

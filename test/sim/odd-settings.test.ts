@@ -50,9 +50,9 @@ it.each([
     'cluster of 3 with snapshotChunk 1; set client.timeout to 5000; set snapshot.every to 1; isolate 0; repeat 400 times; client 1 writes x = 5; end; tick 60',
   ],
 ])('convergence is checked and holds if %s', (_, statements) => {
-  const { verdict, notes } = run(statements.replaceAll('; ', '\n'));
+  const { verdict, gaps = [] } = run(statements.replaceAll('; ', '\n'));
   expect(verdict).toBe('passed');
-  expect(notes.join()).not.toContain('convergence is not checked');
+  expect(gaps.filter(({ code }) => code.startsWith('convergence'))).toEqual([]);
 });
 
 it('a leader that has just stepped down may grant a pre-vote', () => {

@@ -72,16 +72,16 @@ describe('a split brain', () => {
       `crash 1; ${UNFENCED}; client 1 sends a to 2; client 2 reads x stale from 0; settle`,
     ],
   ])('is not reported if %s', (_, statements) => {
-    const { verdict, notes } = after(statements);
+    const { verdict, gaps = [] } = after(statements);
     expect(verdict).toBe('passed');
-    expect(notes.join()).not.toContain('convergence is not checked');
+    expect(gaps.filter(({ code }) => code.startsWith('convergence'))).toEqual([]);
   });
 });
 
 it.each([
-  ['recover followers as sole voter', 'n1 and n2 match'],
-  ['recover 0 as sole voter, fencing leader', 'both recovered and fenced'],
-  ['corrupt 2 entry 1; recover 2 as sole voter', 'its disk is damaged'],
-])('`%s` fails', (statements, message) => {
-  expect(after(statements).failure?.message).toContain(message);
+  'recover followers as sole voter',
+  'recover 0 as sole voter, fencing leader',
+  'corrupt 2 entry 1; recover 2 as sole voter',
+])('`%s` fails', (statements) => {
+  expect(after(statements).failure?.message).toMatchSnapshot();
 });

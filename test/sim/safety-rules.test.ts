@@ -167,10 +167,7 @@ describe('a leader loses an entry in a crash', () => {
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
 
-  it.each([
-    [0, 'its own earlier log'],
-    [2, 'the log of n0'],
-  ])('if it was sent, another entry there on n%i is reported with both', (id, other) => {
+  it.each([0, 2])('if it was sent, another entry there on n%i is reported with both', (id) => {
     const world = worldAfter(`cluster of 3\nwhen 2.commitIndex is 1: isolate 2\n${LOSS}`);
     const server = world.node(id);
     const { log } = server.core!;
@@ -183,9 +180,7 @@ describe('a leader loses an entry in a crash', () => {
     callNode(world, server, server.core!, () =>
       log.append(makeEntry(log.lastChecksum, 2, 1, content)),
     );
-    expect(world.violation?.message).toBe(
-      `n${id}’s log up to 2@1 differs from ${other}: it has \`2@1 no-op\` where that had \`2@1 a\``,
-    );
+    expect(world.violation?.message).toMatchSnapshot();
   });
 });
 

@@ -39,8 +39,8 @@ describe('no leader', () => {
     faults.crash(world, 1);
     faults.crash(world, 2);
     run(world, 60);
-    expect(explainStall(world)[0]).toBe(
-      'only 1 of 3 voters is running, but 2 are needed; n1 has been down since tick 15 (crashed by the scenario); n2 has been down since tick 15 (crashed by the scenario)',
+    expect(explainStall(world)[0]).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has been down since tick 15 (crashed by the scenario); n2 has been down since tick 15 (crashed by the scenario)"`,
     );
   });
 
@@ -49,7 +49,10 @@ describe('no leader', () => {
     faults.pause(world, 0);
     faults.pause(world, 1);
     run(world, 60);
-    expect(explainStall(world).join('\n')).toContain('n1 has been paused since tick 15');
+    expect(explainStall(world).join('\n')).toMatchInlineSnapshot(`
+      "only 1 of 3 voters is running, but 2 are needed; n0 has been paused since tick 15; n1 has been paused since tick 15
+      n2 is a pre-candidate in term 1 with 1 of 2 pre-votes"
+    `);
   });
 
   it('too many nodes lost their disks', () => {
@@ -59,8 +62,8 @@ describe('no leader', () => {
       faults.restart(world, id);
     }
     run(world, 60);
-    expect(explainStall(world)[0]).toContain(
-      'n1 has been out since tick 15: its disk was wiped, and it was not added again',
+    expect(explainStall(world)[0]).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has been out since tick 15: its disk was wiped, and it was not added again; n2 has been out since tick 15: its disk was wiped, and it was not added again"`,
     );
   });
 
@@ -72,8 +75,8 @@ describe('no leader', () => {
       faults.restart(world, id);
     }
     run(world, 60);
-    expect(explainStall(world)[0]).toContain(
-      'n2 has refused to serve since tick 15: entry 1 on its disk does not fit its checksum',
+    expect(explainStall(world)[0]).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has refused to serve since tick 15: entry 1 on its disk does not fit its checksum; n2 has refused to serve since tick 15: entry 1 on its disk does not fit its checksum"`,
     );
   });
 
@@ -86,9 +89,7 @@ describe('no leader', () => {
     expect(campaign).toBe(
       'n1 is a pre-candidate in term 1 with 1 of 2 pre-votes; n0 has been cut off from n1 since tick 15; n2 has been cut off from n1 since tick 15',
     );
-    expect(reasons.join('\n')).toMatch(
-      /n0 stepped down in tick \d+, because no quorum had answered it for an election timeout/,
-    );
+    expect(reasons.join('\n')).toMatchSnapshot();
   });
 
   it('one direction is cut', () => {
@@ -99,9 +100,10 @@ describe('no leader', () => {
     faults.heal(world);
     faults.cut(world, { from: 1, to: 2, bothWays: false });
     run(world, 60);
-    expect(explainStall(world).join('\n')).toMatch(
-      /n1 cannot reach n2: that direction was cut in tick 15|n2 cannot hear n1: that direction was cut in tick 15/,
-    );
+    expect(explainStall(world).join('\n')).toMatchInlineSnapshot(`
+      "n1 is a pre-candidate in term 1 with 1 of 2 pre-votes; n0 has been down since tick 15 (crashed by the scenario); n2 cannot hear n1: that direction was cut in tick 15
+      n2 is a pre-candidate in term 1 with 1 of 2 pre-votes; n1 cannot reach n2: that direction was cut in tick 15"
+    `);
   });
 
   it('votes are refused because of the log', () => {
@@ -129,46 +131,41 @@ describe('no leader', () => {
     faults.cut(world, { from: 0, to: 3, bothWays: true });
     run(world, 4);
     const reasons = explainStall(world).join('\n');
-    expect(reasons).toContain(
-      'n0 is a candidate in term 1 with 2 of 3 votes; n1 refused n0 a vote for term 1 in tick 2: it voted for itself in term 1',
-    );
-    expect(reasons).toContain('n3 has been cut off from n0 since tick 0');
+    expect(reasons).toMatchInlineSnapshot(`
+      "n0 is a candidate in term 1 with 2 of 3 votes; n1 refused n0 a vote for term 1 in tick 2: it voted for itself in term 1; n3 has been cut off from n0 since tick 0
+      n1 is a candidate in term 1 with 2 of 3 votes; n0 refused n1 a vote for term 1 in tick 2: it voted for itself in term 1; n2 has been cut off from n1 since tick 0"
+    `);
   });
 
   it('answers are dropped by a rule', () => {
     const world = new World({ nodes: 3, seed: '1' });
     faults.addRule(world, 'drop', { kind: 'pre-vote-response' }, Infinity);
     run(world, 60);
-    expect(explainStall(world).join('\n')).toMatch(
-      /is subject to a rule from tick 0 that drops all pre-vote-response \(\d+ so far\)/,
-    );
+    expect(explainStall(world).join('\n')).toMatchSnapshot();
   });
 
   it('messages are held', () => {
     const world = new World({ nodes: 3, seed: '1' });
     faults.addRule(world, 'hold', { kind: 'vote-request' }, Infinity);
     run(world, 30);
-    expect(explainStall(world).join('\n')).toMatch(
-      /n\d is held up on its link to n\d: \d messages? (is|are) held between them \(vote-request\)/,
-    );
+    expect(explainStall(world).join('\n')).toMatchInlineSnapshot(`
+      "n1 is a pre-candidate in term 1 with 1 of 2 pre-votes; n0 has not answered n1 yet; n2 has not answered n1 yet
+      n2 is a candidate in term 1 with 1 of 2 votes; n0 is held up on its link to n2: 1 message is held between them (vote-request); n1 is held up on its link to n2: 2 messages are held between them (vote-request)"
+    `);
   });
 
   it('links lose all messages', () => {
     const world = new World({ nodes: 3, seed: '1' });
     faults.setChance(world, 'lose', 100);
     run(world, 60);
-    expect(explainStall(world).join('\n')).toContain(
-      'has a link to n0 that loses 100 % of the messages',
-    );
+    expect(explainStall(world).join('\n')).toMatchSnapshot();
   });
 
   it('the network is too slow for the election timeout', () => {
     const world = new World({ nodes: 3, seed: '1' });
     faults.setLatency(world, { min: 30, max: 30 });
     run(world, 100);
-    expect(explainStall(world).join('\n')).toContain(
-      'may answer n0 too late: a round trip may take 60 ticks, but elections begin after 10',
-    );
+    expect(explainStall(world).join('\n')).toMatchSnapshot();
   });
 
   it('clocks stand still', () => {
@@ -176,15 +173,17 @@ describe('no leader', () => {
     for (const { id } of world.nodes) faults.setClockRate(world, id, 0);
     run(world, 60);
     const reasons = explainStall(world);
-    expect(reasons).toContain('n1 has a stopped clock');
-    expect(reasons[0]).toMatch(/^n0 is a follower in term 0; its election timer is at 0 of /);
+    expect(reasons).toMatchSnapshot();
+    expect(reasons[0]).toMatchInlineSnapshot(
+      `"n0 is a follower in term 0; its election timer is at 0 of a timeout that is not drawn yet"`,
+    );
   });
 
   it('the election timers are not due yet', () => {
     const world = new World({ nodes: 3, seed: '1' });
     run(world, 3);
-    expect(explainStall(world)[2]).toMatch(
-      /^n2 is a follower in term 0; its election timer is at 3 of \d+$/,
+    expect(explainStall(world)[2]).toMatchInlineSnapshot(
+      `"n2 is a follower in term 0; its election timer is at 3 of 18"`,
     );
   });
 });
@@ -207,8 +206,8 @@ describe('a leader that cannot commit', () => {
     faults.slowDisk(world, 2, { min: 9, max: 9 });
     write(world, 'x');
     run(world, 4);
-    expect(explainStall(world)[0]).toContain(
-      'n1 waits for its disk: 1 write is not durable yet, the first until tick 26',
+    expect(explainStall(world)[0]).toMatchInlineSnapshot(
+      `"n0’s entry 2@1 is not committed yet: the leader knows it to be durable on n0, 1 of the 2 voters needed; n1 waits for its disk: 1 write is not durable yet, the first until tick 26; n2 waits for its disk: 1 write is not durable yet, the first until tick 26"`,
     );
   });
 
@@ -221,9 +220,7 @@ describe('a leader that cannot commit', () => {
     faults.corrupt(world, 0, 2);
     faults.heal(world);
     run(world, 8);
-    expect(explainStall(world).join('\n')).toContain(
-      'n1 refused entry 2 from n0 in tick 25, because it does not match its checksum',
-    );
+    expect(explainStall(world).join('\n')).toMatchSnapshot();
   });
 
   it('entries of an older term wait for one of its own', () => {
@@ -245,8 +242,8 @@ describe('a leader that cannot commit', () => {
     faults.crash(world, 2);
     write(world, 'x');
     run(world, 10);
-    expect(explainStall(world)[0]).toMatch(
-      /^n2 has entries up to 1 on its disk, and the leader n0 has 2; n2 has been down since tick 15 \(crashed by the scenario\)/,
+    expect(explainStall(world)[0]).toMatchInlineSnapshot(
+      `"n2 has entries up to 1 on its disk, and the leader n0 has 2; n2 has been down since tick 15 (crashed by the scenario); 1 request is unanswered"`,
     );
   });
 
@@ -254,7 +251,10 @@ describe('a leader that cannot commit', () => {
     const world = led({ options: { checkQuorum: false } });
     faults.isolate(world, 0);
     run(world, 60);
-    expect(explainStall(world).join('\n')).toMatch(/n0 still leads term 1; n\d leads term \d/);
+    expect(explainStall(world).join('\n')).toMatchInlineSnapshot(`
+      "n0 has entries up to 1 and commitIndex 1, and the leader n1 has 2 and 2; n0 has been cut off from n1 since tick 15; the leader asks whether their logs agree before entry 2
+      n0 still leads term 1; n1 leads term 2"
+    `);
   });
 });
 
@@ -264,8 +264,8 @@ describe('a client that waits', () => {
     faults.crash(world, 2);
     write(world, 'x', 2);
     run(world, 5);
-    expect(explainStall(world).at(-1)).toBe(
-      'c1.1 (x) has been waiting since tick 15, sent once, to n2',
+    expect(explainStall(world).at(-1)).toMatchInlineSnapshot(
+      `"c1.1 (x) has been waiting since tick 15, sent once, to n2"`,
     );
   });
 
@@ -274,7 +274,9 @@ describe('a client that waits', () => {
     faults.cut(world, { from: clientEndpoint(1), to: 0, bothWays: false });
     write(world, 'x');
     run(world, 5);
-    expect(explainStall(world).at(-1)).toContain('its link to n0 has been cut since tick 15');
+    expect(explainStall(world).at(-1)).toMatchInlineSnapshot(
+      `"c1.1 (x) has been waiting since tick 15, sent once, to n0; its link to n0 has been cut since tick 15"`,
+    );
   });
 
   it('waits for an entry that is not applied', () => {
@@ -282,8 +284,8 @@ describe('a client that waits', () => {
     faults.isolate(world, 0);
     write(world, 'x');
     run(world, 5);
-    expect(explainStall(world).at(-1)).toContain(
-      'n0 proposed it as entry 2, and has not applied that yet',
+    expect(explainStall(world).at(-1)).toMatchInlineSnapshot(
+      `"c1.1 (x) has been waiting since tick 15, sent once, to n0; n0 proposed it as entry 2, and has not applied that yet"`,
     );
   });
 });
@@ -304,8 +306,12 @@ describe('convergence', () => {
     while (convergence.advance() === 'running');
     expect(convergence.deadline - convergence.startedAt).toBe(400);
     expect([world.now, convergence.advance()]).toEqual([convergence.deadline, 'stalled']);
-    expect(convergence.missing()).toBe('there is no leader');
-    expect(convergence.why().join('\n')).toContain('its election timer is at 400 of 5000');
+    expect(convergence.missing()).toMatchInlineSnapshot(`"there is no leader"`);
+    expect(convergence.why().join('\n')).toMatchInlineSnapshot(`
+      "n0 is a follower in term 1; its election timer is at 400 of 5000
+      n1 is a follower in term 1; its election timer is at 401 of 5000, and it follows n0
+      n2 is a follower in term 1; its election timer is at 401 of 5000, and it follows n0"
+    `);
   });
 
   it('is not checked from the tick in which a fault makes the cluster unrecoverable', () => {
@@ -316,8 +322,8 @@ describe('convergence', () => {
     }
     run(world, 50);
     expect(new Convergence(world).advance()).toBe('impossible');
-    expect(world.notes[0]).toContain(
-      'convergence is not checked: only 1 of 3 voters is running, but 2 are needed; n1 has been out since tick 15',
+    expect(world.notes[0]).toMatchInlineSnapshot(
+      `"convergence is not checked: only 1 of 3 voters is running, but 2 are needed; n1 has been out since tick 15: its disk was wiped, and it was not added again; n2 has been out since tick 15: its disk was wiped, and it was not added again"`,
     );
   });
 });
@@ -328,7 +334,10 @@ describe('convergence is not checked, and says why, when', () => {
     let state = convergence.advance();
     while (state === 'running') state = convergence.advance();
     expect(state).toBe('impossible');
-    expect(world.notes).toContain(`convergence is not checked: ${convergence.reason}`);
+    const note = world.notes.find((text) => text.endsWith(convergence.reason));
+    expect(note?.replace(convergence.reason, '<reason>')).toMatchInlineSnapshot(
+      `"convergence is not checked: <reason>"`,
+    );
     return convergence.reason;
   }
 
@@ -348,16 +357,16 @@ describe('convergence is not checked, and says why, when', () => {
     for (const id of [1, 2]) faults.corrupt(world, id, 2);
     expect(world.nodes.every(({ isLive }) => isLive)).toBe(true);
     for (const id of [1, 2]) faults.crash(world, id);
-    expect(excuseOf(world)).toMatch(
-      /^only 1 of 3 voters is running, but 2 are needed; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum; n2/,
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum; n2 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum"`,
     );
   });
 
   it('all voters are lost, and only learners remain', () => {
     const world = led({ nodes: 1, learners: 2 });
     faults.wipe(world, 0);
-    expect(excuseOf(world)).toBe(
-      'no voter is running, and n1 and n2 do not vote; n0 has been out since tick 15: its disk was wiped, and it was not added again',
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"no voter is running, and n1 and n2 do not vote; n0 has been out since tick 15: its disk was wiped, and it was not added again"`,
     );
   });
 
@@ -367,8 +376,8 @@ describe('convergence is not checked, and says why, when', () => {
     run(world, 30);
     expect(world.leader()?.id).toBe(1);
     faults.wipe(world, 1);
-    expect(excuseOf(world)).toBe(
-      'no voter is running, and n0 does not vote; n1 has been out since tick 57: its disk was wiped, and it was not added again',
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"no voter is running, and n0 does not vote; n1 has been out since tick 57: its disk was wiped, and it was not added again"`,
     );
   });
 
@@ -379,10 +388,9 @@ describe('convergence is not checked, and says why, when', () => {
     change(world, 0, { kind: 'set', voters: [0, 1, 2] });
     for (const id of [1, 2]) faults.wipe(world, id);
     const excuse = excuseOf(world);
-    expect(excuse).toContain(
-      'only 1 of 3 voters of the new voters {0 1 2} is running, but 2 are needed',
+    expect(excuse).toMatchInlineSnapshot(
+      `"only 1 of 3 voters of the new voters {0 1 2} is running, but 2 are needed; n1 has been out since tick 27: its disk was wiped, and it was not added again; n2 has been out since tick 27: its disk was wiped, and it was not added again (the members {0} to {0 1 2} of entry 2 of n0)"`,
     );
-    expect(excuse).toContain('(the members {0} to {0 1 2} of entry 2 of n0)');
   });
 
   it('the entries that the leader must send are damaged', () => {
@@ -391,7 +399,9 @@ describe('convergence is not checked, and says why, when', () => {
     write(world, 'x');
     run(world, 5);
     faults.corrupt(world, 0, 2);
-    expect(excuseOf(world)).toBe('entry 2 of n0, the leader, is damaged, and n2 refuses it');
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"entry 2 of n0, the leader, is damaged, and n2 refuses it"`,
+    );
   });
 
   it('the old members are excluded by a recovery, and its survivor is lost', () => {
@@ -400,7 +410,9 @@ describe('convergence is not checked, and says why, when', () => {
     run(world, 60);
     expect(world.leader()?.id).toBe(1);
     faults.wipe(world, 1);
-    expect(excuseOf(world)).toContain('no voter is running; n1 has been out');
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"no voter is running; n1 has been out since tick 75: its disk was wiped, and it was not added again"`,
+    );
   });
 
   it('the survivor of a recovery is damaged before it leads, and only the excluded nodes are running', () => {
@@ -410,8 +422,8 @@ describe('convergence is not checked, and says why, when', () => {
     recover(world, [1]);
     faults.corrupt(world, 1, 2);
     faults.crash(world, 1);
-    expect(excuseOf(world)).toBe(
-      'no voter is running; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum',
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"no voter is running; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum"`,
     );
   });
 
@@ -421,7 +433,9 @@ describe('convergence is not checked, and says why, when', () => {
     change(world, 0, { kind: 'add', node: 1 });
     change(world, 0, { kind: 'add', node: 0 });
     expect(world.node(0).condition).toBe('wiped');
-    expect(excuseOf(world)).toContain('no voter is running');
+    expect(excuseOf(world)).toMatchInlineSnapshot(
+      `"no voter is running, and n1 does not vote; n0 has been out since tick 15: its disk was wiped, and it was not added again"`,
+    );
   });
 });
 
@@ -483,7 +497,8 @@ it.each([
     'convergence is not checked',
     'cluster of 2; tick 18; remove 0; tick 7; add 2; settle; remove 1; settle; wipe 1; attach 1 to 0; wipe 2',
   ],
-])('a cluster that cannot recover passes with a note: %s', (note, text) => {
+])('a cluster that cannot recover passes with a note: %s', (_note, text) => {
   const { verdict, notes } = runText(text.replaceAll('; ', '\n'));
-  expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining(note)]);
+  expect(verdict).toBe('passed');
+  expect(notes.join()).toMatchSnapshot();
 });

@@ -15,18 +15,9 @@ describe('not checked, because', () => {
     [
       'a round trip takes longer than the timeout',
       'cluster of 3\nset network.latency to 6..6\ntick 50\n',
-      'convergence is not checked: an election may take 12 ticks, two messages of up to 6 and two writes of up to 0, and the shortest election timeout is 10 (paper section 5.6)',
     ],
-    [
-      'writes take longer than the timeout',
-      'cluster of 3\nset disk.latency to 20..20\ntick 50\n',
-      'convergence is not checked: an election may take 42 ticks, two messages of up to 1 and two writes of up to 20, and the shortest election timeout is 10 (paper section 5.6)',
-    ],
-    [
-      'all timeouts are equal',
-      'cluster of 3 with electionTimeout 10..10\ntick 100\n',
-      'convergence is not checked: the election timeouts of n0 and n1, 10..10 and 10..10, vary so little that the two tie again and again, because a vote request may take 1 tick (paper section 5.2)',
-    ],
+    ['writes take longer than the timeout', 'cluster of 3\nset disk.latency to 20..20\ntick 50\n'],
+    ['all timeouts are equal', 'cluster of 3 with electionTimeout 10..10\ntick 100\n'],
     [
       'one timeout is twice the other, and only the node with the longer one can win',
       [
@@ -36,7 +27,6 @@ describe('not checked, because', () => {
         'tick 100',
         '',
       ].join('\n'),
-      'convergence is not checked: the election timeouts of n0 and n2, 8..8 and 4..4, vary so little that the two tie again and again, because a vote request may take 1 tick (paper section 5.2)',
     ],
     [
       'two nodes ask for votes at the same time, one of them without a pre-vote',
@@ -46,7 +36,6 @@ describe('not checked, because', () => {
         'set 0.electionTimeout to 4',
         '',
       ].join('\n'),
-      'convergence is not checked: the election timeouts of n0 and n1, 4..4 and 17..17, vary so little that the two tie again and again, because a vote request may take 1 tick (paper section 5.2)',
     ],
     [
       'a voter always campaigns just before a new one, which it does not know to ask',
@@ -59,7 +48,6 @@ describe('not checked, because', () => {
         'set 1.electionTimeout to 12..12',
         '',
       ].join('\n'),
-      'convergence is not checked: the election timeouts of n2 and n3, 10..10 and 10..10, vary so little that the two tie again and again, because a vote request may take 1 tick (paper section 5.2)',
     ],
     [
       'a node that does not know of its removal campaigns while the others catch up slowly',
@@ -76,7 +64,6 @@ describe('not checked, because', () => {
           '',
         ],
       ].join('\n'),
-      'convergence is not checked: n0 does not know whether the members {1 2} of entry 2, without it, are committed, and runs without pre-vote, so it disrupts every election, last in tick 983 (thesis 4.2.3)',
     ],
     [
       'a snapshot takes longer than any node leads',
@@ -90,7 +77,6 @@ describe('not checked, because', () => {
         'tick 6',
         '',
       ].join('\n'),
-      'convergence is not checked: a snapshot of 109 characters may take 218 ticks in pieces of 1, but no node leads for more than 25 (maxLeaderTicks)',
     ],
     [
       'a snapshot takes longer than any node leads, and a leader transfers its leadership in time',
@@ -99,11 +85,11 @@ describe('not checked, because', () => {
         'set network.latency to 3',
         ...['set snapshot.every to 1', 'crash 0', 'campaign 1', 'settle', ''],
       ].join('\n'),
-      'convergence is not checked: a snapshot of 100 characters may take 78 ticks in pieces of 8, but no node leads for more than 30 (maxLeaderTicks)',
     ],
-  ])('%s', (_name, text, note) => {
+  ])('%s', (_name, text) => {
     const result = run(text);
-    expect([result.verdict, result.notes]).toEqual(['passed', [note]]);
+    expect(result.verdict).toBe('passed');
+    expect(result.notes).toMatchSnapshot();
   });
 });
 
@@ -114,14 +100,18 @@ it('timeouts were too similar if candidates tied until the end, even if there is
   ].join('\n');
   const { verdict, notes } = run(text);
   expect(verdict).toBe('passed');
-  expect(notes.join('\n')).toContain('vary so little that the two tie');
+  expect(notes.join('\n')).toMatchInlineSnapshot(
+    `"cannot check whether n0, n1, n4 and n5 recover alone: the election timeouts of n0 and n1, 12..12 and 12..12, vary so little that the two tie again and again, because a vote request may take 3 ticks (paper section 5.2)"`,
+  );
 });
 
 it('a cluster with one voter waits only for its disk', () => {
   expect(run('cluster of 1\nset network.latency to 9..9\ntick 50\n').notes).toEqual([]);
-  expect(run('cluster of 1\nset disk.latency to 30..30\ntick 50\n').notes).toEqual([
-    'convergence is not checked: a write may take 30 ticks, and the shortest election timeout is 10: a candidate starts another election before its own vote is durable (paper section 5.6)',
-  ]);
+  expect(run('cluster of 1\nset disk.latency to 30..30\ntick 50\n').notes).toMatchInlineSnapshot(`
+    [
+      "convergence is not checked: a write may take 30 ticks, and the shortest election timeout is 10: a candidate starts another election before its own vote is durable (paper section 5.6)",
+    ]
+  `);
 });
 
 it('elections with frequent ties get more time', () => {

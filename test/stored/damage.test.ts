@@ -12,6 +12,7 @@ import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { lastLines } from '../excerpts.ts';
 
 const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3));
 
@@ -41,7 +42,9 @@ test('a damaged ticket is refused', async () => {
   );
   for (const { text } of damaged(whole)) {
     const { status, err } = await whitewater(folder, ['replay', text]);
-    expect(err, text).toContain('copy the whole ticket');
+    expect(lastLines(err).split(';')[0]).toMatchInlineSnapshot(
+      `"hint: copy the whole ticket from the report"`,
+    );
     expect(status).toBe(2);
   }
 });
@@ -107,7 +110,9 @@ test('a damaged link says so, or opens the same run', async () => {
 test('a damaged page says so', async () => {
   const run = await traceOf(released('failing.trace.jsonl'));
   for (const { text } of damaged(await packRun(run)).filter(({ isSubtle }) => !isSubtle)) {
-    await expect(unpackRun(text)).rejects.toThrow('Write it again');
+    await expect(unpackRun(text)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: This file is cut off or damaged. Write it again with \`whitewater view\`.]`,
+    );
   }
 });
 

@@ -41,14 +41,21 @@ describe('an edition', () => {
   });
 
   test('that is newer is refused with the version that it needs', async () => {
-    const message = 'edition 0.10 needs Whitewater 0.10.0 or newer';
-    expect(parseFile('a', 'edition 0.10\ncluster of 1\nteleport 0').diagnostics).toMatchObject([
-      { message },
-    ]);
-    expect(() => createCluster({ edition: '0.10' as never })).toThrow(message);
-    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '0.10'])).err).toContain(
-      message,
+    const { diagnostics } = parseFile('a', 'edition 0.10\ncluster of 1\nteleport 0');
+    expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
+      [
+        "edition 0.10 needs Whitewater 0.10.0 or newer",
+      ]
+    `);
+    expect(() => createCluster({ edition: '0.10' as never })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: a cluster cannot have these options: edition 0.10 needs Whitewater 0.10.0 or newer]`,
     );
+    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '0.10'])).err)
+      .toMatchInlineSnapshot(`
+      "whitewater: edition 0.10 needs Whitewater 0.10.0 or newer
+      hint: the newest that this version knows is --edition <newest>
+      "
+    `);
   });
 
   test.each(['elect', 'edition'])('leaves an older definition of %s alone', (word) => {
@@ -80,27 +87,31 @@ describe('a ticket', () => {
     });
   });
 
-  test.each([
-    ['0.1.0', /commit 0be6c9f[^]*saved plan still works/],
-    ['0.10.0', /needs Whitewater 0\.10\.0/],
-  ])('of %s is refused, also with an unknown profile', async (version, sentence) => {
-    for (const profile of ['clients', 'calm']) {
-      const ticket = ticketOf(version, { ...SPEC, profile: profile as never });
-      for (const command of ['replay', 'view', 'diagram']) {
-        const { status, out, err } = await whitewater(folderWith({}), [command, ticket]);
-        expect(err).toMatch(sentence);
-        expect([status, out]).toEqual([2, '']);
+  test.each(['0.1.0', '0.10.0'])(
+    'of %s is refused, also with an unknown profile',
+    async (version) => {
+      const refusals = new Set<string>();
+      for (const profile of ['clients', 'calm']) {
+        const ticket = ticketOf(version, { ...SPEC, profile: profile as never });
+        for (const command of ['replay', 'view', 'diagram']) {
+          const { status, out, err } = await whitewater(folderWith({}), [command, ticket]);
+          refusals.add(err);
+          expect([status, out]).toEqual([2, '']);
+        }
       }
-    }
-  });
+      expect([...refusals]).toMatchSnapshot();
+    },
+  );
 
   test('says that its planted bug is missing, in JSON too', async () => {
     const ticket = ticketOf(VERSION, SPEC, undefined, 'a-bug');
     const { out, err } = await whitewater(folderWith({}), ['replay', ticket, '--json']);
     expect(err).toContain('--bug fixtures/bugs/a-bug');
-    expect(JSON.parse(out)).toMatchObject({
-      warnings: [expect.stringContaining('planted bug a-bug')],
-    });
+    expect((JSON.parse(out) as { warnings: string[] }).warnings).toMatchInlineSnapshot(`
+      [
+        "this ticket was made with the planted bug a-bug, so this is another run; name its folder, as in --bug fixtures/bugs/a-bug",
+      ]
+    `);
   });
 });
 
@@ -110,7 +121,12 @@ describe('a campaign', () => {
 
   test('of 0.5.0 continues in its edition, and in no other', async () => {
     const folder = interrupted();
-    expect((await fuzz(folder, { edition: '0.6' })).err).toContain('interrupted in edition 0.5');
+    expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
+      "whitewater: the campaign in everything-1-<sum>.progress.json was interrupted in edition 0.5
+      hint: to go on with it, leave out --edition
+      or start the campaign again with --fresh, or name another folder with --out
+      "
+    `);
     const [head] = objectsIn(await fuzz(folder, { runs: 33, json: true }));
     expect(head).toMatchObject({ edition: '0.5', resumed: 32 });
     expect(readdirSync(folder)).toEqual([]);
@@ -136,14 +152,25 @@ describe('a campaign', () => {
   test('of a newer version is refused', async () => {
     const { name, text } = await newProgress();
     const { err } = await fuzz(folderWith({ [name]: text.replace(VERSION, '9.1.0') }));
-    expect(err).toContain('needs Whitewater 9.1.0');
+    expect(err).toMatchInlineSnapshot(`
+      "whitewater: the campaign in everything-1-<sum>.progress.json needs Whitewater 9.1.0 or newer, and this is <version>
+      hint: upgrade Whitewater
+      or start the campaign again with --fresh, or name another folder with --out
+      "
+    `);
   });
 
   test('of 0.1.0 is refused, and --fresh leaves it alone', async () => {
     const folder = folderWith({
       'campaign.jsonl': readFileSync('fixtures/stored/0.1.0.campaign.jsonl'),
     });
-    expect((await fuzz(folder)).err).toMatch(/commit 0be6c9f[^]*saved plan still works/);
+    expect((await fuzz(folder)).err).toMatchInlineSnapshot(`
+      "whitewater: the campaign in campaign.jsonl is from version 0.1.0, whose random runs <version> cannot repeat
+      hint: commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci
+      its saved plan still works: whitewater run FILE.plan.raft --edition 0.1
+      or start the campaign again with --fresh, or name another folder with --out
+      "
+    `);
     expect((await fuzz(folder, { fresh: true })).status).toBe(0);
     expect(readdirSync(folder)).toEqual(['campaign.jsonl']);
   });
@@ -166,7 +193,9 @@ test('a trace of 0.1.0 opens whole, and a newer one is refused', async () => {
   expect([notices, recorded.result.verdict]).toEqual([[], 'passed']);
   expect(recorded.events).toHaveLength(text.trim().split('\n').length - 2);
   expect((await traceOf(text.replaceAll('\n', '\r'))).recorded).toEqual(recorded);
-  await expect(traceOf(text.replace('0.1.0', '9.1.0'))).rejects.toThrow('needs Whitewater 9.1.0');
+  await expect(traceOf(text.replace('0.1.0', '9.1.0'))).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: This trace needs Whitewater 9.1.0 or newer, and this is <version>. Upgrade to open it.]`,
+  );
 });
 
 test('a link of 0.5.0 needs no warning, and a newer one is refused', async () => {
@@ -176,5 +205,8 @@ test('a link of 0.5.0 needs no warning, and a newer one is refused', async () =>
     problem: null,
   });
   const { err } = await whitewater(folderWith({}), ['play', link.replace('0.5.0', '9.1.0')]);
-  expect(err).toContain('needs Whitewater 9.1.0');
+  expect(err).toMatchInlineSnapshot(`
+    "whitewater: This link needs Whitewater 9.1.0 or newer, and this is <version>. Upgrade to open it.
+    "
+  `);
 });

@@ -18,7 +18,9 @@ const lineOf = (id: string, lines: readonly string[]): string =>
 describe('a picture of coverage', () => {
   it('counts the situations that occurred, in total and by family', () => {
     const lines = renderCoverage(data, { width: 120 });
-    expect(lines[0]).toBe(`2,000 runs: 3 of ${SITUATIONS.length} situations occurred`);
+    expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
+      `"2,000 runs: 3 of <all> situations occurred"`,
+    );
     expect(lines.filter((line) => /^elections \(2 of \d+\)$/.test(line))).toHaveLength(1);
     for (const family of FAMILIES) {
       expect(lines.some((line) => line.startsWith(`${family} (`))).toBe(true);
@@ -28,9 +30,15 @@ describe('a picture of coverage', () => {
   it('has every situation with its runs, its rate and its sentence', () => {
     const lines = renderCoverage(data, { width: 120 });
     const vote = lineOf('split-vote', lines);
-    expect(vote).toMatch(/^split-vote +500 +25\.0 % {2}Several candidates of one term get votes/);
-    expect(lineOf('leader-crashes', lines)).toMatch(/2,000 +always {2}A leader crashes\.$/);
-    expect(lineOf('leader-returns', lines)).toMatch(/ 0 +never {2}A node becomes leader again/);
+    expect(vote).toMatchInlineSnapshot(
+      `"split-vote                            500   25.0 %  Several candidates of one term get votes, and none is elected."`,
+    );
+    expect(lineOf('leader-crashes', lines)).toMatchInlineSnapshot(
+      `"leader-crashes                      2,000   always  A leader crashes."`,
+    );
+    expect(lineOf('leader-returns', lines)).toMatchInlineSnapshot(
+      `"leader-returns                          0    never  A node becomes leader again after another one."`,
+    );
     for (const { id } of SITUATIONS) expect(lineOf(id, lines)).not.toBe('missing');
   });
 
@@ -59,7 +67,9 @@ describe('a picture of coverage', () => {
   it('explains situations that never occurred below them if there is no room beside them', () => {
     const lines = renderCoverage(data, { width: 60 });
     const place = lines.findIndex((line) => line.startsWith('leader-returns '));
-    expect(lines[place + 1]).toBe('  A node becomes leader again after another one.');
+    expect(lines[place + 1]).toMatchInlineSnapshot(
+      `"  A node becomes leader again after another one."`,
+    );
     const reached = lines.findIndex((line) => line.startsWith('split-vote '));
     expect(lines[reached + 1]).toMatch(/^election-times-out /);
   });
@@ -73,7 +83,9 @@ describe('a picture of coverage', () => {
 
   it('can show a campaign without runs', () => {
     const lines = renderCoverage({ runs: 0, situations: {}, messages: {} }, { width: 80 });
-    expect(lines[0]).toBe(`0 runs: 0 of ${SITUATIONS.length} situations occurred`);
+    expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
+      `"0 runs: 0 of <all> situations occurred"`,
+    );
     expect(lineOf('split-vote', lines)).toMatch(/0 +never$/);
   });
 });

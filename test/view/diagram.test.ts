@@ -122,12 +122,34 @@ describe('what a diagram shows', () => {
     const shown = itemsOf(events).map((item) =>
       item.kind === 'message' ? [item.sentTick, item.tick, item.fate, item.why] : item.kind,
     );
-    expect(shown).toEqual([
-      [3, 8, 'arrives', ''],
-      [3, 3, 'lost', 'the link is cut'],
-      [4, 9, 'lost', 'by chance'],
-      [9, 9, 'open', 'has not arrived'],
-    ]);
+    expect(shown).toMatchInlineSnapshot(`
+      [
+        [
+          3,
+          8,
+          "arrives",
+          "",
+        ],
+        [
+          3,
+          3,
+          "lost",
+          "the link is cut",
+        ],
+        [
+          4,
+          9,
+          "lost",
+          "by chance",
+        ],
+        [
+          9,
+          9,
+          "open",
+          "has not arrived",
+        ],
+      ]
+    `);
   });
 
   test('a duplicate arrives twice, and a held message continues from where it was held', () => {

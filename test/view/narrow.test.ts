@@ -68,8 +68,10 @@ describe('a source frame', () => {
   test('keeps every word of its sentences', () => {
     const text = drawn('cluster of 3\ntikc\n', spanAt(2, 1, 5));
     const { place, rest } = fitDiagnostic(text, 20);
-    expect(words(place)).toBe('some/folder/a.raft:2 :1: error: this is a mistake');
-    expect(words(rest.slice(-2))).toBe('hint: write `tick` instead of it');
+    expect(words(place)).toMatchInlineSnapshot(
+      `"some/folder/a.raft:2 :1: error: this is a mistake"`,
+    );
+    expect(words(rest.slice(-2))).toMatchInlineSnapshot(`"hint: write \`tick\` instead of it"`);
   });
 });
 

@@ -11,6 +11,7 @@ import {
   visible,
   wrapped,
 } from '../../sim/view/index.ts';
+import { linesWith } from '../excerpts.ts';
 
 const row = (over: Partial<StateRow>): StateRow => ({
   node: 'n0',
@@ -91,8 +92,10 @@ describe('events', () => {
 
   test('a message names its other endpoint, and its cause unless that is the previous line', () => {
     const lines = traceOf('cluster of 2\ncampaign 0\nsettle');
-    expect(lines).toMatch(/n0 +from n1: pre-vote-response term 1, granted$/m);
-    expect(lines).toMatch(/n1 +to n0: vote-response term 1, granted {2}<- #\d+$/m);
+    expect(linesWith(lines, /^ *#(6|17) /)).toMatchInlineSnapshot(`
+      "    #6  tick    0  n0  from n1: pre-vote-response term 1, granted
+         #17  tick    0  n1  to n0: vote-response term 1, granted  <- #13"
+    `);
   });
 
   test('a line break in a command does not end the line of an event or of a reason', () => {
@@ -103,8 +106,7 @@ describe('events', () => {
 
   test('a line marks the start of convergence, and the probe is named', () => {
     const lines = traceOf('cluster of 1');
-    expect(lines).toMatch(/world {2}— convergence begins —\n.* all faults end/);
-    expect(lines).toMatch(/ probe {2}probe\.1 ends: done/);
+    expect(lines).toMatchSnapshot();
   });
 });
 

@@ -14,6 +14,7 @@ import {
 } from '../../sim/view/index.ts';
 import { problemsOf, type Schema } from './schema.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 function traceOf(text: string): readonly TraceEvent[] {
   const [item] = parseFile('a.raft', text, { read: () => undefined }).tests;
@@ -32,57 +33,22 @@ describe('a refusal gives its reason with the numbers that decided', () => {
   const three = (logs: string, more: string): string =>
     `cluster of 3 with logs ${logs}, prevote off\nno convergence\n${more}\n`;
   test.each([
-    [
-      'a longer log',
-      three('[1 2] [1 2] [1 2 2]', 'campaign 0\ntick 2'),
-      'refuses n0 its vote for term 3: its log is longer, 3@2 over 2@2',
-    ],
-    [
-      'a newer log',
-      three('[1 1 1] [1 2] [1 2]', 'campaign 0\ntick 2'),
-      'refuses n0 its vote for term 3: its log is newer, 2@2 over 3@1',
-    ],
-    [
-      'a vote given before',
-      three('[1] [1] [1]', 'campaign 0\ncampaign 1\ntick 2'),
-      'refuses n1 its vote for term 2: it voted for itself in term 2',
-    ],
-    [
-      'a voter that leads itself',
-      `${LEADER}campaign 1\ntick 2\n`,
-      'refuses n1 its pre-vote for term 2: it leads itself',
-    ],
-    [
-      'a voter in contact with a leader',
-      `${LEADER}campaign 1\ntick 2\n`,
-      /^refuses n1 its pre-vote for term 2: it heard of leader n0 1 tick ago, and waits 10 ticks at least$/,
-    ],
-    [
-      'a missing entry',
-      three('[1 2] [1] []', 'campaign 0\ntick 5'),
-      'refuses entries of n0 after 2@2: its log ends at 1@1; they may agree up to 1@1',
-    ],
-    [
-      'a log that is empty',
-      three('[1 2] [1] []', 'campaign 0\ntick 5'),
-      'refuses entries of n0 after 2@2: its log is empty; they may agree up to 0@0',
-    ],
-    [
-      'a log with another entry',
-      three('[1 1 3] [1 1 3] [1 1 2]', 'campaign 0\ntick 5'),
-      'refuses entries of n0 after 3@3: it has 3@2 there; they may agree up to 3@2',
-    ],
+    ['a longer log', three('[1 2] [1 2] [1 2 2]', 'campaign 0\ntick 2')],
+    ['a newer log', three('[1 1 1] [1 2] [1 2]', 'campaign 0\ntick 2')],
+    ['a vote given before', three('[1] [1] [1]', 'campaign 0\ncampaign 1\ntick 2')],
+    ['a voter that leads itself', `${LEADER}campaign 1\ntick 2\n`],
+    ['a voter in contact with a leader', `${LEADER}campaign 1\ntick 2\n`],
+    ['a missing entry', three('[1 2] [1] []', 'campaign 0\ntick 5')],
+    ['a log that is empty', three('[1 2] [1] []', 'campaign 0\ntick 5')],
+    ['a log with another entry', three('[1 1 3] [1 1 3] [1 1 2]', 'campaign 0\ntick 5')],
     [
       'an outdated term',
       `${LEADER.replace('of 3', 'of 3 with prevote off')}isolate 0\ncampaign 1\ntick 5\nheal\ntick 4\nno convergence\n`,
-      'refuses entries of n0: its own term, 2, is higher than 1',
     ],
-  ])('%s', (_, text, expected) => {
+  ])('%s', (_, text) => {
     const refusals = traceOf(text).filter(({ kind }) => kind === 'refuse');
     const texts = refusals.map((event) => event.text);
-    expect(texts).toContainEqual(
-      typeof expected === 'string' ? expected : expect.stringMatching(expected),
-    );
+    expect(texts).toMatchSnapshot();
   });
 });
 
@@ -124,9 +90,9 @@ describe('a request', () => {
   test('has a path with the ticks between its steps, in any width', () => {
     const path = pathOf(events);
     const lines = renderPath(path);
-    expect(lines).toContain('tick 10  +1  n0  takes it');
-    expect(lines.at(-2)).toBe(
-      'c1.1 is done after 4 ticks: 1 to n0, 2 to commit, 0 to apply, 1 back',
+    expect(lines).toMatchSnapshot();
+    expect(lines.at(-2)).toMatchInlineSnapshot(
+      `"c1.1 is done after 4 ticks: 1 to n0, 2 to commit, 0 to apply, 1 back"`,
     );
     // A function of chalk joins all its arguments.
     const joins = (...texts: string[]): string => texts.join(' ');
@@ -154,10 +120,13 @@ describe('a request', () => {
   test('whose entry never arrives lists the loss once', () => {
     const text = `${LEADER}crash 2\nclient 1 writes x = 5\ntick 900\nno convergence\n`;
     const steps = pathOf(traceOf(text)).steps.map((step) => step.text);
-    expect(steps.filter((step) => /^sends 2@1 |2@1 to n2 is lost/.test(step))).toEqual([
-      'sends 2@1 to n1, n2',
-      '2@1 to n2 is lost: the node is down',
-    ]);
+    expect(steps.filter((step) => /^sends 2@1 |2@1 to n2 is lost/.test(step)))
+      .toMatchInlineSnapshot(`
+      [
+        "sends 2@1 to n1, n2",
+        "2@1 to n2 is lost: the node is down",
+      ]
+    `);
   });
 });
 
@@ -176,7 +145,9 @@ describe('a trace for people', () => {
       ['tick', 'c1', 'n0', 'n1', 'n2'],
     ]);
     const text = lines.join('\n');
-    expect(text).toMatch(/├─+▶│ .* n0 → n1: vote-request term 1/);
+    expect(linesWith(text, /├─+▶│ .* n0 → n1: vote-request/)).toMatchInlineSnapshot(
+      `"   4     ├───────▶│        │     n0 → n1: vote-request term 1, log ends at 0@0"`,
+    );
     expect(text).toMatch(/├─+▶█ .* c1 → n0: client-request c1\.1 x = 5/);
   });
 

@@ -28,7 +28,11 @@ test('every bundled package needs a licence', () => {
     LICENSE: 'MIT',
     'node_modules/bare/package.json': '{"name":"bare"}',
   });
-  expect(() => licencesOf(folder, ['node_modules/bare/index.js'])).toThrow('bare is bundled');
+  expect(() =>
+    licencesOf(folder, ['node_modules/bare/index.js']),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[Error: bare is bundled, but node_modules/bare contains no licence]`,
+  );
 });
 
 test('a build is stale once a source changes, even to an older one', () => {

@@ -59,7 +59,9 @@ describe('a fork', () => {
 
   it('is refused in a final recovery that a line of the test would stop', () => {
     const text = `${START}crash 1\nalways 1.state is down\ntick 9`;
-    expect(() => forked(text, endOfTick(text, 11), CRASH)).toThrow('Go back to tick 9');
+    expect(() => forked(text, endOfTick(text, 11), CRASH)).toThrowErrorMatchingInlineSnapshot(
+      `[Error: \`crash 2\` cannot run here: the test's lines would change the final recovery. Go back to tick 9, before it begins.]`,
+    );
   });
 
   it('drops the second of two like messages', () => {
@@ -86,11 +88,8 @@ describe('a fork', () => {
     ]);
   });
 
-  it.each([
-    ['crash 9', 'there is no node n9'],
-    ['restart 1', 'n1 is a follower'],
-  ])('says why `%s` cannot run', (statement, why) => {
-    expect(() => forked(`${START}tick 30`, 3, { statement })).toThrow(why);
+  it.each(['crash 9', 'restart 1'])('says why `%s` cannot run', (statement) => {
+    expect(() => forked(`${START}tick 30`, 3, { statement })).toThrowErrorMatchingSnapshot();
   });
 
   it.each([

@@ -75,7 +75,9 @@ test('a huge scenario is refused in both directions', async () => {
   const bomb = deflateSync(Buffer.alloc(20_000_000)).toString('base64url');
   expect((await decodeLink(`#run=${bomb}`, VERSION)).problem?.kind).toBe('huge');
   const scenario = { ...shipped(), text: 'tick\n'.repeat(200_001) };
-  await expect(encodeLink({ scenario }, VERSION)).rejects.toThrow('larger than 1 MB');
+  await expect(encodeLink({ scenario }, VERSION)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: This scenario is larger than 1 MB, so it does not fit into a link.]`,
+  );
 });
 
 test('any other text gets a sentence', async () => {

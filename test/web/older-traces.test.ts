@@ -21,7 +21,7 @@ test('events get back the data that was only in their sentences', () => {
 
 test('a failure keeps its words, and links the faults that it dates', () => {
   const { symptom, facts } = explain(failureOf(older(failure))!, events, failure.file);
-  expect(symptom.text).toBe('`1 has a` is false');
+  expect(symptom.text).toMatchInlineSnapshot(`"\`1 has a\` is false"`);
   const down = facts
     .flatMap(({ clauses }) => clauses)
     .find(({ text }) => text.includes('down since'));

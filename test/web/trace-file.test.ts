@@ -29,7 +29,9 @@ test('of several tests, the one that failed is read, with its explanation', asyn
   expect(recorded.result).toMatchObject({ test: 'bad', failure: { span: { line: 6 }, cause: {} } });
   expect(reproduce).toBe('whitewater run my.raft:3 --seed 1');
   expect((await read(trace, 'GOOD')).recorded.result.verdict).toBe('passed');
-  await expect(read(trace, 'ugly')).rejects.toThrow('No test in this trace has "ugly"');
+  await expect(read(trace, 'ugly')).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: No test in this trace has "ugly" in its name.]`,
+  );
 });
 
 test('a damaged trace is read up to the damage', async () => {
@@ -54,13 +56,13 @@ test('a damaged trace is read up to the damage', async () => {
 });
 
 test.each([
-  ['', 'not a trace'],
-  ['PK\u0003\u0004', 'not a trace'],
-  ['{"type":"invoke","f":"read"}', 'not a trace'],
-  ['{"type":"trace","format":2}', 'has format 2'],
-  ['{"type":"trace","format":1}', 'not the start of a trace'],
-])('%j is refused', async (text, sentence) => {
-  await expect(read(text)).rejects.toThrow(sentence);
+  '',
+  'PK\u0003\u0004',
+  '{"type":"invoke","f":"read"}',
+  '{"type":"trace","format":2}',
+  '{"type":"trace","format":1}',
+])('%j is refused', async (text) => {
+  await expect(read(text)).rejects.toThrowErrorMatchingSnapshot();
 });
 
 test('a long run keeps its end, and the roles that it starts from', () => {

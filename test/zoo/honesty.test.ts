@@ -90,16 +90,11 @@ describe('the canary', () => {
     expect((await visit(silent)).status).toBe(0);
   });
 
-  const broken: readonly (readonly [string, Story, RegExp])[] = [
-    [
-      'is not found',
-      (order) => (isHuntFor(order, 'canary') ? missed(21) : undefined),
-      /the canary, which affects every election, was not found: 21 runs/,
-    ],
+  const broken: readonly (readonly [string, Story])[] = [
+    ['is not found', (order) => (isHuntFor(order, 'canary') ? missed(21) : undefined)],
     [
       'violates another property',
       (order) => (isHuntFor(order, 'canary') ? find(order, 'log-matching') : undefined),
-      /the canary violated log-matching, not elected-by-quorum/,
     ],
     [
       'cannot be planted',
@@ -107,31 +102,26 @@ describe('the canary', () => {
         isHuntFor(order, 'canary')
           ? { kind: 'unplantable', problem: 'find matches never' }
           : undefined,
-      /the canary cannot be planted: find matches never/,
     ],
     [
       'cannot be shrunk',
       (order) =>
         order.kind === 'shrink' ? { kind: 'unshrinkable', problem: 'no test' } : undefined,
-      /the run that found the canary cannot be shrunk: not shrunk: no test/,
     ],
     [
       'is found, but a run fails without a bug',
       (order) => (isHuntFor(order, null) ? find(order, 'exactly-once') : undefined),
-      /without a bug, the run with seed 1\.2 fails: exactly-once: two leaders/,
     ],
     [
       'is found, but the engine without a bug does not run',
       (order) => (isHuntFor(order, null) ? new Error('no memory') : undefined),
-      /the engine without a bug does not run/,
     ],
   ];
 
-  test.each(broken)('that %s ends the command with status 3', async (_, story, words) => {
+  test.each(broken)('that %s ends the command with status 3', async (_, story) => {
     const { status, out, err } = await visit(story);
     expect(status).toBe(3);
-    expect(err).toMatch(/^whitewater: the results of the zoo prove nothing:/m);
-    expect(err).toMatch(words);
+    expect(err).toMatchSnapshot();
     expect(out).not.toMatch(/^one /m);
   });
 });
@@ -145,9 +135,14 @@ describe('a hunt', () => {
       return { ...find(order, 'election-safety'), falseAlarms: [accusation] } as Answer;
     });
     expect(status).toBe(3);
-    expect(err).toContain('the run with seed 1.1.0 fails: no-disruption: a term rises');
+    expect(err).toMatchInlineSnapshot(`
+      "first a bug that cannot be missed, and the engine without any …
+      whitewater: the results of the zoo prove nothing:
+        without a bug, the run with seed 1.1.0 fails: no-disruption: a term rises
+      "
+    `);
     expect(err.match(/without a bug/g)).toHaveLength(1);
-    expect(out).toMatch(/3 of 3 planted bugs found/);
+    expect(out).toMatchSnapshot();
   });
 
   test('that loses its thread or hangs finds nothing, and the others continue', async () => {
@@ -156,10 +151,8 @@ describe('a hunt', () => {
       return isHuntFor(order, 'two') ? new Error('out of memory\nat x.js') : undefined;
     });
     expect(status).toBe(1);
-    expect(out).toMatch(/^one .* 0\/3 .*\n {4}loops for ever: no sign of life for 5 s/m);
-    expect(out).toMatch(/^two .* 0\/3 .*\n {4}its thread ended: out of memory$/m);
+    expect(out).toMatchSnapshot();
     expect(out).toMatch(/^three .* 3\/3 /m);
-    expect(out).toMatch(/1 of 3 planted bugs found/);
   });
 
   test('whose thread is lost while shrinking still counts as a find', async () => {
@@ -167,7 +160,7 @@ describe('a hunt', () => {
       order.kind === 'shrink' && order.bug.id === 'one' ? 'stuck' : undefined,
     );
     expect(status).toBe(0);
-    expect(out).toMatch(/^one .* 3\/3 .* 3 +– +4 +–\n {4}not shrunk: loops for ever/m);
+    expect(out).toMatchSnapshot();
   });
 });
 
@@ -201,7 +194,7 @@ describe('a find with a large result', () => {
     expect(firsts).toEqual([0, 3]);
     expect(row).toMatchObject({ shrunk: 5, runs: 3, seconds: 2 });
     expect(row.hunts).toMatchObject([{ catch: { shrinkSeconds: 2 }, runs: 3 }]);
-    expect(out).toContain('what run 1.1.2 showed came to 40 statements');
+    expect(out).toMatchSnapshot();
   });
 
   test('is kept if another hunt has a larger result or none', async () => {
@@ -290,37 +283,41 @@ describe('Ctrl-C', () => {
     expect(out).toMatch(/^one .* 3\/3 /m);
     expect(out).toMatch(/^three .* 1\/1 /m);
     expect(out).not.toMatch(/^two /m);
-    expect(out).toMatch(/^2 of 3 planted bugs found/m);
-    expect(err).toContain('zoo.md was not written');
+    expect(out).toMatchSnapshot();
+    expect(err).toMatchInlineSnapshot(`
+      "first a bug that cannot be missed, and the engine without any …
+      zoo.md was not written, because some bugs were not hunted
+      "
+    `);
   });
 });
 
 describe('the arguments', () => {
-  test.each<[what: string, typed: Typed, message: string]>([
-    ['no threads', { jobs: '0' }, "argument '0' is invalid. Use a whole number from 1 to 256."],
-    ['half a thread', { jobs: '0.5' }, "argument '0.5' is invalid. Use a whole number"],
-    ['a negative budget', { budget: '-3' }, "argument '-3' is invalid. Use a number above 0"],
-    ['no budget', { budget: '0' }, "argument '0' is invalid. Use a number above 0"],
-    ['a budget in words', { budget: 'soon' }, "argument 'soon' is invalid. Use a number"],
-    ['no seeds', { seeds: '0' }, "argument '0' is invalid. Use a whole number"],
-    ['a seed that no ticket can hold', { seed: 'a b' }, '"a b" cannot be the start of a seed'],
-    ['a bug that is not there', { only: ['won'] }, 'there is no bug "won" in bugs'],
-    ['a folder that is not there', { bugs: 'cages' }, 'cannot read the bugs in cages: there is no'],
-    ['a folder without bugs', { bugs: 'bugs/one' }, 'there are no bugs in bugs/one'],
-    ['a page in no folder', { out: 'pages/zoo.md' }, 'cannot write pages/zoo.md: there is no'],
-    ['a page without a name', { out: '' }, "argument '' is invalid. It must not be empty."],
-  ])('%s is refused before the first hunt', async (_, typed, message) => {
+  test.each<[what: string, typed: Typed]>([
+    ['no threads', { jobs: '0' }],
+    ['half a thread', { jobs: '0.5' }],
+    ['a negative budget', { budget: '-3' }],
+    ['no budget', { budget: '0' }],
+    ['a budget in words', { budget: 'soon' }],
+    ['no seeds', { seeds: '0' }],
+    ['a seed that no ticket can hold', { seed: 'a b' }],
+    ['a bug that is not there', { only: ['won'] }],
+    ['a folder that is not there', { bugs: 'cages' }],
+    ['a folder without bugs', { bugs: 'bugs/one' }],
+    ['a page in no folder', { out: 'pages/zoo.md' }],
+    ['a page without a name', { out: '' }],
+  ])('%s is refused before the first hunt', async (_, typed) => {
     const orders: Order[] = [];
     const { status, err } = await visit((order) => void orders.push(order), typed);
     expect(err).toMatch(/^whitewater: /);
-    expect(err).toContain(message);
+    expect(err).toMatchSnapshot();
     expect(status).toBe(2);
     expect(orders).toEqual([]);
   });
 
   test('--only hunts only the given bugs', async () => {
     const { out } = await visit(() => undefined, { only: ['two', 'one'] });
-    expect(out).toMatch(/2 of 2 planted bugs found/);
+    expect(out).toMatchSnapshot();
     expect(out).not.toContain('three');
   });
 
@@ -330,7 +327,6 @@ describe('the arguments', () => {
     );
     const { status, out } = await visit(() => undefined, {}, bad);
     expect(status).toBe(2);
-    expect(out).toMatch(/planted bug four: edits is missing/);
-    expect(out).toMatch(/planted bug five: cannot read .*bug\.json/);
+    expect(out).toMatchSnapshot();
   });
 });

@@ -108,19 +108,23 @@ test('a bug whose row is incomplete is hunted again', () => {
 });
 
 test.each([
-  ['a text', 'hello\nworld\n', /^line 1 of 0\.jsonl is not a result/],
-  ['other objects', '{"type":"run"}\n', /^line 1 of/],
-  ['a bug without hunts', '{"type":"bug","bug":"x"}\n', /^line 1 of/],
-  ['a hunt without numbers', '{"type":"bug","bug":"x","hunts":[{"seed":"1"}]}\n', /^line 1 of/],
-  ['null', 'null\n', /^line 1 of/],
-])('%s is refused', (_what, text, message) => {
+  ['a text', 'hello\nworld\n'],
+  ['other objects', '{"type":"run"}\n'],
+  ['a bug without hunts', '{"type":"bug","bug":"x"}\n'],
+  ['a hunt without numbers', '{"type":"bug","bug":"x","hunts":[{"seed":"1"}]}\n'],
+  ['null', 'null\n'],
+])('%s is refused', (_what, text) => {
   const { folder, names } = filesWith(text);
-  expect(() => readKnown(names, folder, collection.targets, 1)).toThrow(message);
+  expect(() => readKnown(names, folder, collection.targets, 1)).toThrowErrorMatchingInlineSnapshot(
+    `[UsageError: line 1 of 0.jsonl is not a result for a bug]`,
+  );
 });
 
 test('a missing file is named', () => {
   const { folder } = filesWith();
-  expect(() => readKnown(['none.jsonl'], folder, collection.targets, 1)).toThrow(
-    /^cannot read none\.jsonl/,
+  expect(() =>
+    readKnown(['none.jsonl'], folder, collection.targets, 1),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[UsageError: cannot read none.jsonl: there is no such file or folder]`,
   );
 });

@@ -13,6 +13,7 @@ import { runZoo } from '../../tools/zoo/zoo.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { type CapturedHost, hostIn } from '../cli/surroundings.ts';
 import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
+import { linesWith } from '../excerpts.ts';
 
 /** Bugs that are quick to find and to shrink. */
 const SAMPLE = sampleOf(
@@ -112,18 +113,17 @@ describe('a sample of the planted bugs', () => {
 describe('an unusable bug', () => {
   test('does not prevent the hunts for the others, and gives status 2', () => {
     expect(status).toBe(2);
-    expect(host.err.text()).toMatch(/^first a bug that cannot be missed.*\n/);
+    expect(host.err.text()).toMatchInlineSnapshot(`
+      "first a bug that cannot be missed, and the engine without any …
+      "
+    `);
     expect(host.err.text()).not.toContain('whitewater:');
     expect([...lines.keys()].sort()).toEqual([...SAMPLE, ...Object.keys(BROKEN)].sort());
   });
 
-  test.each([
-    ['matches-never', /find matches never in core\/quorum.ts, it must match exactly once/],
-    ['does-not-compile', /its edits do not compile: core\/quorum.ts:\d+:\d+: /],
-    ['does-not-load', /the engine does not load with it: undefinedName is not defined/],
-  ])('%s is reported', (id, words) => {
+  test.each(['matches-never', 'does-not-compile', 'does-not-load'])('%s is reported', (id) => {
     expect(lines.get(id)).toMatchObject({ found: false });
-    expect(lines.get(id)?.problem).toMatch(words);
+    expect(lines.get(id)?.problem).toMatchSnapshot();
   });
 });
 
@@ -134,6 +134,8 @@ test('the page has a row for each bug, names its command, and is formatted', asy
   expect(page.replace(' --no-shrink', '')).toContain(
     'npm run zoo -- --seeds 1 --seed 1 --budget 60 --bugs bugs --out zoo.md',
   );
-  expect(page).toMatch(/`matches-never`: .* matches never/);
+  expect(linesWith(page, '`matches-never`: ')).toMatchInlineSnapshot(
+    `"- \`matches-never\`: planted bug matches-never: find matches never in core/quorum.ts, it must match exactly once: "this text is not there""`,
+  );
   expect(await check(page, { parser: 'markdown' })).toBe(true);
 });

@@ -66,27 +66,29 @@ test('runs that die together with a poisoned one are not blamed', async () => {
   expect(bugs).toMatchObject([{ runs: 1, first: { index: 300 } }]);
 });
 
-test.each<[object, string]>([
-  [{ version: 2 }, 'version: expected 1'],
-  [{ adapter: './program' }, 'adapter: unexpected property'],
-  [{ campaign: { ...HEAD.campaign, bug: '/tmp/bug' } }, 'campaign.bug: '],
-  [{ campaign: { ...HEAD.campaign, overrides: { ticks: 1e9 } } }, 'campaign.overrides.ticks: '],
-  [{ identity: { ...HEAD.identity, version: '0.7.0' } }, 'with Whitewater 0.7.0, but the worker'],
-  [{ identity: { ...HEAD.identity, checksum: 'ffffffff' } }, 'it is for the core (ffffffff)'],
-  [{ range: { from: 0, to: 1e6 } }, 'it has 1000000 runs'],
-  [{ shrink: { text: '', runs: 1 } }, 'range: unexpected property'],
-])('a worker refuses a job with %j', (change, problem) => {
+test.each<[object]>([
+  [{ version: 2 }],
+  [{ adapter: './program' }],
+  [{ campaign: { ...HEAD.campaign, bug: '/tmp/bug' } }],
+  [{ campaign: { ...HEAD.campaign, overrides: { ticks: 1e9 } } }],
+  [{ identity: { ...HEAD.identity, version: '0.5.0' } }],
+  [{ identity: { ...HEAD.identity, checksum: 'ffffffff' } }],
+  [{ range: { from: 0, to: 1e6 } }],
+  [{ shrink: { text: '', runs: 1 } }],
+])('a worker refuses a job with %j', (change) => {
   expect(problemInJob(JOB, HEAD.identity)).toBeUndefined();
-  expect(problemInJob({ ...JOB, ...change }, HEAD.identity)).toContain(problem);
+  expect(problemInJob({ ...JOB, ...change }, HEAD.identity)).toMatchSnapshot();
 });
 
 test('a result must be that of its job', () => {
   const shrink: Job = { ...HEAD, shrink: { text: '', runs: 1 } };
   expect(problemInResult(resultFor(JOB.range), JOB)).toBeUndefined();
-  expect(problemInResult(resultFor({ from: 4, to: 7 }), JOB)).toBe('it has 3 runs instead of 4');
-  expect(problemInResult(null, JOB)).toBe('all of it: expected object');
-  expect(problemInResult({ version: 1, text: '', file: 'x' }, shrink)).toContain(
-    'file: unexpected',
+  expect(problemInResult(resultFor({ from: 4, to: 7 }), JOB)).toMatchInlineSnapshot(
+    `"it has 3 runs instead of 4"`,
+  );
+  expect(problemInResult(null, JOB)).toMatchInlineSnapshot(`"all of it: expected object"`);
+  expect(problemInResult({ version: 1, text: '', file: 'x' }, shrink)).toMatchInlineSnapshot(
+    `"file: unexpected property"`,
   );
 });
 
@@ -101,17 +103,18 @@ test('an address has all parts of its URL, and shows no password', () => {
 });
 
 test.each([
-  ['fuzz --queue', 'the URL of Redis is missing\nhint: type --queue redis://HOST, or put'],
-  ['worker', 'the URL of Redis is missing'],
-  ['fuzz --queue queue.example:6379', 'is not the URL of a Redis server'],
-  ['fuzz --queue redis://:sec/ret@queue.example', 'rediss://USER:PASSWORD@HOST:PORT/DATABASE; in'],
-  ['worker --queue redis://queue.example?password=sec', 'is not the URL of a Redis server'],
-  ['fuzz --queu=redis://:sec@queue.example', "unknown option '--queu=redis://***@queue.example'"],
-  ['fuzz --queue --jobs 2', 'type whitewater worker --jobs 2'],
-  ['fuzz --queue --shard 1/2', 'cannot be used with'],
-  ['fuzz --queue-timeout 5', 'add --queue redis://HOST'],
-])('%s is refused', async (line, sentence) => {
+  'fuzz --queue',
+  'worker',
+  'fuzz --queue queue.example:6379',
+  'fuzz --queue redis://:sec/ret@queue.example',
+  'worker --queue redis://queue.example?password=sec',
+  'fuzz --queu=redis://:sec@queue.example',
+  'fuzz --queue --jobs 2',
+  'fuzz --queue --shard 1/2',
+  'fuzz --queue-timeout 5',
+])('%s is refused', async (line) => {
   const { status, err } = await whitewater(folderWith({}), line.split(' '));
-  expect([status, err]).toEqual([2, expect.stringContaining(sentence)]);
+  expect(status).toBe(2);
+  expect(err).toMatchSnapshot();
   expect(err).not.toMatch(/[:=]sec/);
 });

@@ -43,11 +43,7 @@ test('random numbers that depend on earlier runs are detected, and the first dif
   };
   const setup = localSetup(undefined, true);
   const done = await campaign(hostIn(folder), { ...options, checkDeterminism: true }, setup);
-  expect(done.out).toMatch(
-    /! [\d.]+:network:1\.\d+:ticks=40:bug=leak:[0-9a-f]{4} {2}two runs with one seed differ, first at tick \d+, \w+, event #\d+/,
-  );
-  expect(done.out).toMatch(/first run {3}.+\n {2}second run {2}.+/);
-  expect(done.out).toMatch(/\d+ runs? not deterministic/);
+  expect(done.out).toMatchSnapshot();
   expect(done.status).toBe(3);
 });
 

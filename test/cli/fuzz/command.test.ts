@@ -9,6 +9,7 @@ import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
 import { campaign } from './local-workers.ts';
 import { IS_LONG } from '../../setup/sweep.ts';
+import { lastLines } from '../../excerpts.ts';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 const FAILS = 'cluster of 3\ntick 5\nclient 1 writes x = 1\ntick 20\ncheck 0.term is 77\ntick 5\n';
@@ -38,7 +39,14 @@ describe('a campaign on threads', () => {
 
   test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
-    expect(audited.out).toContain('24 of 24 runs held, each made twice with the same hash');
+    expect(audited.out).toMatchInlineSnapshot(`
+      "24 random runs: profile network, seed 1, 2 jobs; what fails is saved in whitewater-out
+
+      excused in 2 runs: some lease reads: the test broke what leases assume about clocks and timers
+
+      24 of 24 runs held, each made twice with the same hash  (959 ticks, hash 3bd864b63a530cc1, <time>)
+      "
+    `);
     expect(audited.status).toBe(0);
     const plain = await campaign(hostIn(folderWith({})), {
       ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
@@ -66,7 +74,7 @@ describe('a campaign on threads', () => {
         expect([null, 0, 130]).toContain(status);
       }
       const last = await runProcess(folder, words);
-      expect(last.out).toContain('24 of 24 runs held');
+      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(`"24 of 24 runs held"`);
       const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
       expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
     });
@@ -82,7 +90,12 @@ describe('a ticket', () => {
     const traced = await whitewater(folder, ['replay', ticket, '--trace']);
     expect(traced.out).toMatch(/^ +#0 +tick /m);
     const saved = await whitewater(folder, ['run', 'saved.raft']);
-    expect(saved.out).toContain('1 passed');
+    expect(saved.out).toMatchInlineSnapshot(`
+      "✓     58 ticks  seed 1.7  cf148a100f50d6cf  saved.raft  test at line 7
+
+      1 passed  (1 file, default seed 1, <time>)
+      "
+    `);
     const hashes = [plain, saved].map(hashIn);
     expect(new Set(hashes).size).toBe(1);
     expect(traced.out).toContain(hashes[0]);
@@ -95,7 +108,11 @@ describe('a ticket', () => {
   test('of a newer version is refused', async () => {
     const ticket = ticketFor('clients', '9.9.9');
     const { err, status } = await whitewater(folderWith({}), ['replay', ticket]);
-    expect(err).toContain(`needs Whitewater 9.9.9 or newer, and this is ${version}`);
+    expect(err).toMatchInlineSnapshot(`
+      "whitewater: this ticket needs Whitewater 9.9.9 or newer, and this is <version>
+      hint: upgrade Whitewater
+      "
+    `);
     expect(status).toBe(2);
   });
 });
@@ -105,10 +122,10 @@ describe('shrink', () => {
     const folder = folderWith({ 'two.raft': `test "a"\ncluster of 1\ntest "b"\n${FAILS}` });
     const { out, status } = await whitewater(folder, ['shrink', 'two.raft:4', '--runs', '200']);
     expect(status).toBe(0);
-    expect(out).toContain('5 statements became 3, in ');
+    expect(out).toMatchSnapshot();
     expect(out).toContain('whitewater run two.shrunk.raft');
     const shrunk = await whitewater(folder, ['run', 'two.shrunk.raft']);
-    expect(shrunk.out).toContain('1 failed');
+    expect(shrunk.out).toMatchSnapshot();
     expect(shrunk.out).toContain('check 0.term is 77');
   });
 
@@ -145,9 +162,7 @@ describe('a shrink that ends immediately', () => {
   test('says that it found nothing smaller yet, and prints only the beginning', async () => {
     const folder = folderWith({ 'long.raft': long });
     const { out } = await whitewater(folder, ['shrink', 'long.raft', '--runs', '1']);
-    expect(out).toContain('long.raft: nothing smaller than 62 statements found yet, in 1 run\n');
-    expect(out).toContain('the runs ended before it was known that every line is needed');
-    expect(out).toMatch(/^ {2}… \d+ more lines$/m);
+    expect(out).toMatchSnapshot();
     expect(out.split('\n').length).toBeLessThan(40);
   });
 
@@ -159,41 +174,40 @@ describe('a shrink that ends immediately', () => {
     expect(await runCommandLine([...words, '--bug', bug], host)).toBe(0);
     const out = host.out.text();
     const [more, again] = out.split('\n').filter((line) => line.includes('whitewater'));
-    expect(more).toMatch(/for more: whitewater shrink long\.raft --runs \d+ --seed 7 --out /);
+    expect(more?.replace(bug, '<bug>')).toMatchInlineSnapshot(
+      `"the runs ended before it was known that every line is needed; for more: whitewater shrink long.raft --runs 30000 --seed 7 --out "a b.raft" --bug <bug>"`,
+    );
     expect(more?.endsWith(` --out "a b.raft" --bug ${bug}`)).toBe(true);
     expect(again).toBe(`  whitewater run "a b.raft" --seed 7 --bug ${bug}`);
   });
 });
 
-/** The path of a bug in the repository, as an argument. */
-const OWN = 'fixtures/bugs/meta-loss-resets-term';
-
 describe('an invalid argument', () => {
   const ticket = ticketFor('everything');
 
   test.each([
-    ['no jobs', ['fuzz', '--jobs', '0'], 'Use a whole number from 1 to 256'],
-    ['a negative budget', ['fuzz', '--runs', '-5'], "argument '-5' is invalid"],
-    ['no time', ['fuzz', '--minutes', '0'], 'Use a whole number from 1'],
-    ['a time in words', ['fuzz', '--seconds', 'ten'], "argument 'ten' is invalid"],
-    ['two times', ['fuzz', '--minutes', '1', '--seconds', '1'], 'cannot be used with'],
-    ['a mistyped profile', ['fuzz', '--profile', 'netwrok'], 'did you mean `network`?'],
-    ['an unknown profile', ['fuzz', '-p', 'zebra'], 'clients, network, crash, disk'],
-    ['too many nodes', ['fuzz', '--nodes', '12'], '--nodes takes a whole number from 1 to 9'],
-    ['a seed for no ticket', ['fuzz', '--seed', 'a:b'], 'tickets carry it: use letters'],
-    ['an unknown pace', ['fuzz', '--pace', 'slow'], 'steady, stepwise'],
-    ['no folder', ['fuzz', '--out', ''], 'It must not be empty'],
-    ['a bug that is not there', ['fuzz', '--bug', 'none'], 'planted bug none: cannot read'],
-    ['a bug by its name', ['fuzz', '--bug', 'meta-loss-resets-term'], `--bug ${OWN}\n`],
-    ['no ticket', ['replay', 'hello'], 'this is not a ticket: "hello"'],
-    ['a ticket cut off', ['replay', ticket.slice(0, -1)], 'cut off or mistyped'],
-    ['a ticket mistyped', ['replay', ticket.replace('1.7', '1.8')], 'cut off or mistyped'],
-    ['a test that holds', ['shrink', 'good.raft'], 'does not fail: there is nothing to shrink'],
-    ['a file with mistakes', ['shrink', 'bad.raft'], 'bad.raft:1:1'],
-    ['several tests', ['shrink', 'two.raft'], 'two.raft:1, two.raft:3'],
-    ['no file', ['shrink', 'none.raft'], 'there is no file or folder none.raft'],
-    ['no runs to shrink with', ['shrink', 'good.raft', '-n', '0'], 'Use a whole number'],
-  ])('%s', async (_what, words, text) => {
+    ['no jobs', ['fuzz', '--jobs', '0']],
+    ['a negative budget', ['fuzz', '--runs', '-5']],
+    ['no time', ['fuzz', '--minutes', '0']],
+    ['a time in words', ['fuzz', '--seconds', 'ten']],
+    ['two times', ['fuzz', '--minutes', '1', '--seconds', '1']],
+    ['a mistyped profile', ['fuzz', '--profile', 'netwrok']],
+    ['an unknown profile', ['fuzz', '-p', 'zebra']],
+    ['too many nodes', ['fuzz', '--nodes', '12']],
+    ['a seed for no ticket', ['fuzz', '--seed', 'a:b']],
+    ['an unknown pace', ['fuzz', '--pace', 'slow']],
+    ['no folder', ['fuzz', '--out', '']],
+    ['a bug that is not there', ['fuzz', '--bug', 'none']],
+    ['a bug by its name', ['fuzz', '--bug', 'meta-loss-resets-term']],
+    ['no ticket', ['replay', 'hello']],
+    ['a ticket cut off', ['replay', ticket.slice(0, -1)]],
+    ['a ticket mistyped', ['replay', ticket.replace('1.7', '1.8')]],
+    ['a test that holds', ['shrink', 'good.raft']],
+    ['a file with mistakes', ['shrink', 'bad.raft']],
+    ['several tests', ['shrink', 'two.raft']],
+    ['no file', ['shrink', 'none.raft']],
+    ['no runs to shrink with', ['shrink', 'good.raft', '-n', '0']],
+  ])('%s', async (_what, words) => {
     const folder = folderWith({
       'good.raft': 'cluster of 3\ntick 1\n',
       'bad.raft': 'clutser of 3\n',
@@ -201,6 +215,6 @@ describe('an invalid argument', () => {
     });
     const host = hostIn(folder);
     expect(await runCommandLine(words, host)).toBe(2);
-    expect(host.err.text()).toContain(text);
+    expect(host.err.text().replace(/"[0-9a-f]{3,4}"/, '"<sum>"')).toMatchSnapshot();
   });
 });

@@ -10,6 +10,7 @@ import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
+import { lastLines, linesWith } from '../../excerpts.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
@@ -51,28 +52,45 @@ describe('a campaign that finds bugs', () => {
     const typed = relative(folder, BUG);
     const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
     expect(first.err).toBe('planting quorum-too-small …\n');
-    expect(first.out).toMatch(/^12 random runs with the bug quorum-too-small: profile everything/);
+    expect(first.out.split('\n')[0]).toMatchInlineSnapshot(
+      `"12 random runs with the bug quorum-too-small: profile everything, seed 1, 2 jobs; what fails is saved in found"`,
+    );
     expect(first.out).toContain(` --bug ${typed}`);
     expect(first.out).not.toContain(` --bug ${BUG}`);
-    expect(first.out).toMatch(
-      /✗ [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} {2}elected-by-quorum: .*leads term/,
+    expect(
+      linesWith(
+        first.out,
+        /^✗ [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} {2}elected-by-quorum: /,
+      ),
+    ).toMatchInlineSnapshot(
+      `"✗ <version>:everything:1.11:ticks=60:bug=quorum-too-small:<sum>  elected-by-quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)"`,
     );
-    expect(first.out).toMatch(/observed {2}it has those of /);
+    expect(linesWith(first.out, 'n2 and n4')).toMatchInlineSnapshot(
+      `"  observed  it has those of n2 and n4"`,
+    );
     expect(first.out).toMatch(/whitewater run found\/elected-by-quorum-\S+\.raft --seed \S+ --bug/);
     expect(first.out).toMatch(
       /whitewater replay [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} --bug/,
     );
-    expect(first.out).toMatch(
-      /of 12 runs with the bug quorum-too-small held, \d+ failed by \d bugs? /,
+    expect(lastLines(first.out)).toMatchInlineSnapshot(
+      `"5 of 12 runs with the bug quorum-too-small held, 7 failed by 3 bugs  (623 ticks, hash b2fab8934e7640ea, <time>)"`,
     );
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
-    expect(again.out).toMatch(/saved before: found\/elected-by-quorum-\S+ still fails/);
-    expect(again.out).toContain('fails the same way');
+    expect(linesWith(again.out, /found\/\S+\.raft(?! --)/)).toMatchInlineSnapshot(`
+      "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails: commit durability: n0 commits 5@4 in term 4 before a quorum has acknowledged it (rule)
+      ✗ saved before: found/commit-durability-1.6-<sum>.raft still fails: commit durability: n1 commits 6@1 in term 1, but no quorum has it on disk (rule)
+      ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
+      ✗ found/elected-by-quorum-other.3-<sum>.raft:4: n1 leads term 1 without the votes of a quorum of {0 1}: this happens even without faults
+        shrunk     found/elected-by-quorum-other.3-<sum>.raft
+        whole run  found/elected-by-quorum-other.3-<sum>.plan.raft
+        saved      found/commit-durability-1.6-<sum>.raft fails the same way
+        saved      found/elected-by-quorum-1.11-<sum>.raft fails the same way"
+    `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;
     const healed = await campaign(hostIn(folder), { ...healthy, runs: 2 });
-    expect(healed.out).toMatch(/saved before: found\/elected-by-quorum-\S+ holds now/);
+    expect(healed.out).toMatchSnapshot();
     expect(healed.status).toBe(0);
   });
 
@@ -82,7 +100,10 @@ describe('a campaign that finds bugs', () => {
     const saved = filesIn(join(folder, 'found'));
     expect(Object.keys(saved).length).toBeGreaterThan(0);
     const again = await campaign(hostIn(folder), FINDS);
-    expect(again.out).toMatch(/saved before: found\/elected-by-quorum-\S+ still fails/);
+    expect(linesWith(again.out, 'found/elected-by-quorum-')).toMatchInlineSnapshot(`
+      "✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
+        saved      found/elected-by-quorum-1.11-<sum>.raft fails the same way"
+    `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);
   });
 
@@ -125,14 +146,21 @@ describe('a campaign with invalid files or folders', () => {
   test('refuses a file as its folder', async () => {
     const folder = folderWith({ found: 'something else\n' });
     const done = campaign(hostIn(folder), { runs: 1 });
-    await expect(done).rejects.toThrow('cannot save to found: it is a file');
+    await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: cannot save to found: it is a file]`,
+    );
   });
 
   test('reports a saved file with errors, and continues', async () => {
     const folder = folderWith({ 'found/bad.raft': 'clutser of 3\n' });
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
-    expect(done.out).toContain('saved before: found/bad.raft cannot run: found/bad.raft:1:1:');
-    expect(done.out).toContain('2 of 2 runs held');
+    expect(done.out).toMatchInlineSnapshot(`
+      "2 random runs: profile clients, seed 1, 2 jobs; what fails is saved in found
+      ! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
+
+      2 of 2 runs held  (54 ticks, hash 221d12e275fc3db1, <time>)
+      "
+    `);
     expect(done.status).toBe(2);
   });
 
@@ -146,16 +174,20 @@ describe('a campaign with invalid files or folders', () => {
       return asked.length === 1 ? { kind: 'stuck', megabytes: null } : undefined;
     });
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' }, hanging);
-    expect(done.out).toMatch(/a\.raft still fails: .*the run hangs: it stays inside one tick/);
-    expect(done.out).toMatch(/a\.raft still fails: .*this is false/);
-    expect(done.out).toContain('2 of 2 runs held');
+    expect(done.out).toMatchSnapshot();
     expect([done.status, asked.slice(0, 3)]).toEqual([1, ['test', 'test', 'batch']]);
   });
 
   test('reports a saved file without a test', async () => {
     const folder = folderWith({ 'found/empty.raft': '# nothing\n' });
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
-    expect(done.out).toContain('cannot run: there are no tests in found/empty.raft');
+    expect(done.out).toMatchInlineSnapshot(`
+      "2 random runs: profile clients, seed 1, 2 jobs; what fails is saved in found
+      ! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
+
+      2 of 2 runs held  (54 ticks, hash 221d12e275fc3db1, <time>)
+      "
+    `);
     expect(done.status).toBe(2);
   });
 
@@ -169,13 +201,17 @@ describe('a campaign with invalid files or folders', () => {
     const file = JSON.stringify({ ...bug, ...words, edits });
     const folder = folderWith({ 'early/bug.json': file });
     const done = campaign(hostIn(folder), { runs: 2, bug: 'early' });
-    await expect(done).rejects.toThrow(/^planted bug early: .*no way/);
+    await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: planted bug early: the engine does not load with it: no way]`,
+    );
   });
 
   test('refuses a folder below a file', async () => {
     const folder = folderWith({ x: '' });
-    await expect(campaign(hostIn(folder), { runs: 1, out: 'x/y' })).rejects.toThrow(
-      'cannot save to x/y: a part of the path is not a folder',
+    await expect(
+      campaign(hostIn(folder), { runs: 1, out: 'x/y' }),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: cannot save to x/y: a part of the path is not a folder]`,
     );
   });
 });
@@ -196,8 +232,8 @@ test('a campaign that must reach every situation fails if one never occurs', () 
     missingFaults: RANDOM_FAULTS,
     reason: null,
   });
-  expect(missingIn({ ...settings, profile: 'clients' }, totals).reason).toContain(
-    'profile clients',
+  expect(missingIn({ ...settings, profile: 'clients' }, totals).reason).toMatchInlineSnapshot(
+    `"with the profile clients"`,
   );
   const fewer = missingIn({ ...settings, overrides: { nodes: 3 } }, totals);
   expect(fewer.reason).toContain('--nodes');

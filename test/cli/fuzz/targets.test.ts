@@ -17,30 +17,30 @@ async function typed(host: CapturedHost, ...words: string[]): Promise<number> {
 }
 
 describe('a file that must not be replaced is refused before the run', () => {
-  test.runIf(CAN_LINK).each([
-    ['', '--save needs the name of a file'],
-    ['mine.raft', 'mine.raft is there already, and does not begin as what this command writes'],
-    ['link.raft', 'cannot write link.raft: it is a symbolic link'],
-    ['folder', 'cannot write folder: it is a folder'],
-    ['/dev/null', 'cannot write /dev/null: it is a device'],
-    ['none/x.raft', 'cannot write none/x.raft: there is no such file or folder'],
-  ])('%j', async (name, text) => {
-    const folder = folderWith({ 'mine.raft': FAILS });
-    symlinkSync('mine.raft', join(folder, 'link.raft'));
-    mkdirSync(join(folder, 'folder'));
-    const host = hostIn(folder);
-    expect(await typed(host, 'replay', TICKET, '--save', name)).toBe(2);
-    expect(host.err.text()).toContain(text);
-    expect(host.out.text()).toBe('');
-    expect(readFileSync(join(folder, 'mine.raft'), 'utf8')).toBe(FAILS);
-    expect(lstatSync(join(folder, 'link.raft')).isSymbolicLink()).toBe(true);
-  });
+  test.runIf(CAN_LINK).each(['', 'mine.raft', 'link.raft', 'folder', '/dev/null', 'none/x.raft'])(
+    '%j',
+    async (name) => {
+      const folder = folderWith({ 'mine.raft': FAILS });
+      symlinkSync('mine.raft', join(folder, 'link.raft'));
+      mkdirSync(join(folder, 'folder'));
+      const host = hostIn(folder);
+      expect(await typed(host, 'replay', TICKET, '--save', name)).toBe(2);
+      expect(host.err.text()).toMatchSnapshot();
+      expect(host.out.text()).toBe('');
+      expect(readFileSync(join(folder, 'mine.raft'), 'utf8')).toBe(FAILS);
+      expect(lstatSync(join(folder, 'link.raft')).isSymbolicLink()).toBe(true);
+    },
+  );
 
   test('such as the file to shrink', async () => {
     const folder = folderWith({ 'mine.raft': FAILS });
     const host = hostIn(folder);
     expect(await typed(host, 'shrink', 'mine.raft', '--out', './mine.raft')).toBe(2);
-    expect(host.err.text()).toContain('--out ./mine.raft is the file that is to be shrunk');
+    expect(host.err.text()).toMatchInlineSnapshot(`
+      "whitewater: --out ./mine.raft is the file that is to be shrunk
+      hint: give another file, so that what it says is not lost
+      "
+    `);
     expect(readFileSync(join(folder, 'mine.raft'), 'utf8')).toBe(FAILS);
   });
 });

@@ -31,25 +31,29 @@ test('--update-known starts a list, and a second time changes nothing', async ()
   const { folder, run, list, text } = project();
   rmSync(join(folder, 'known.json'));
   expect((await run()).err).toContain('add --update-known');
-  expect((await run('--update-known')).out).toContain('wrote known.json with 1 new case');
-  expect(list().findings).toEqual([
-    { reason: 'Not explained yet: `check one leader` fails', cases: [CASE] },
-  ]);
+  expect((await run('--update-known')).out).toMatchInlineSnapshot(`
+    "-      0 ticks  seed 1   e05d1506e272ab51  a.raft  failed: early
+        known expectation: Not explained yet: \`check one leader\` fails
+
+    known in 1 run: Not explained yet: \`check one leader\` fails
+    wrote known.json with 1 new case; give each its reason there
+
+    0 passed, 1 known to fail  (1 file, default seed 1, <time>)
+    "
+  `);
+  expect(list().findings.map(({ cases }) => cases)).toEqual([[CASE]]);
+  expect(list().findings[0].reason).toMatchInlineSnapshot(
+    `"Not explained yet: \`check one leader\` fails"`,
+  );
   const first = text();
   expect((await run('--update-known')).status).toBe(0);
   expect(text()).toBe(first);
 });
 
-test.each([
-  ['text', '0 passed, 1 known to fail'],
-  ['tap', 'not ok 1 - a.raft: early # TODO known expectation: it is slow'],
-  ['junit', '<skipped message="known expectation: it is slow"/>'],
-  ['markdown', '✓ 0 tests passed, 1 known to fail'],
-])('%s counts a known failure', async (reporter, line) => {
+test.each(['text', 'tap', 'junit', 'markdown'])('%s counts a known failure', async (reporter) => {
   const { out, status } = await project().run('--reporter', reporter);
   expect(status).toBe(0);
-  expect(out).toContain(line);
-  expect(out).toContain('known in 1 run: it is slow');
+  expect(out.replace(/ time(stamp)?="[^"]*"/g, '')).toMatchSnapshot();
   if (reporter === 'junit') expect(() => readXml(out)).not.toThrow();
 });
 
@@ -88,12 +92,26 @@ test.each([
 
 test('a case that passes is reported, and removed with its reason', async () => {
   const { run, list } = project({ 'a.raft': FAILING.replace('check', 'tick 100\ncheck') });
-  const said =
-    'a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow';
   const { status, out } = await run();
   expect(status).toBe(0);
-  expect(out).toContain(`stale: ${said}`);
-  expect((await run('--update-known')).out).toContain(`removed: ${said}`);
+  expect(out).toMatchInlineSnapshot(`
+    "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
+
+    stale: a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow
+    a stale case accepts nothing; to bring known.json up to date, add --update-known
+
+    1 passed  (1 file, default seed 1, <time>)
+    "
+  `);
+  expect((await run('--update-known')).out).toMatchInlineSnapshot(`
+    "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
+
+    removed: a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow
+    wrote known.json with 0 new cases
+
+    1 passed  (1 file, default seed 1, <time>)
+    "
+  `);
   expect(list().findings).toEqual([]);
 });
 
@@ -102,7 +120,7 @@ test('an update keeps reasons: of a renamed test, of one that did not run, and o
   await run('b.raft', '--update-known');
   expect(list()).toEqual(LIST);
   rmSync(join(folder, 'a.raft'));
-  expect((await run('--update-known')).out).toContain('restore its scenario');
+  expect((await run('--update-known')).out).toMatchSnapshot();
   expect(list()).toEqual(LIST);
   writeFileSync(join(folder, 'a.raft'), FAILING.replace('early', 'renamed'));
   await run('--update-known');
@@ -137,26 +155,34 @@ test.each([
     'lists findings of mine 2, but this command tests whitewater',
     { ...LIST, implementation: { name: 'mine', version: '2' } },
   ],
-])('a list that %s is refused, and not overwritten', async (problem, content) => {
+])('a list that %s is refused, and not overwritten', async (_problem, content) => {
   const before = typeof content === 'string' ? content : JSON.stringify(content);
   const { run, text } = project({ 'known.json': before });
   const { status, out, err } = await run('--update-known');
   expect({ status, out, text: text() }).toEqual({ status: 2, out: '', text: before });
-  expect(err).toContain(`known.json ${problem}`);
+  expect(err).toMatchSnapshot();
   expect(err).toContain('\nhint: ');
 });
 
 test('a list for another version is refused until it is updated', async () => {
   const old = { ...LIST, implementation: { name: 'whitewater', version: '0' } };
   const { run, list } = project({ 'known.json': JSON.stringify(old) });
-  expect((await run()).err).toContain('to move the list to this version, add --update-known');
+  expect((await run()).err).toMatchInlineSnapshot(`
+    "whitewater: known.json lists findings of whitewater 0, but this command tests whitewater
+    hint: to move the list to this version, add --update-known
+    "
+  `);
   await run('--update-known');
   expect(list()).toEqual(LIST);
 });
 
 test('--update-known needs --known', async () => {
   const { err } = await whitewater(project().folder, ['run', '--update-known']);
-  expect(err).toContain('add --known known.json');
+  expect(err).toMatchInlineSnapshot(`
+    "whitewater: --update-known needs the file to write
+    hint: add --known known.json
+    "
+  `);
 });
 
 test('a test without a name stays known below a new comment', async () => {
@@ -164,5 +190,13 @@ test('a test without a name stays known below a new comment', async () => {
   const { folder, run } = project({ 'a.raft': text });
   await run('--update-known');
   writeFileSync(join(folder, 'a.raft'), `# Too early.\n${text}`);
-  expect((await run()).out).toContain('0 passed, 1 known to fail');
+  expect((await run()).out).toMatchInlineSnapshot(`
+    "-      0 ticks  seed 1   e05d1506e272ab51  a.raft  failed: test at line 2
+        known expectation: it is slow
+
+    known in 1 run: it is slow
+
+    0 passed, 1 known to fail  (1 file, default seed 1, <time>)
+    "
+  `);
 });

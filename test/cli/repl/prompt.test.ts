@@ -71,16 +71,27 @@ function terminal(typed: Partial<TypedReplOptions> = {}, columns = 80, folder = 
     { columns },
   );
   const input = new PassThrough();
+  /** What the command writes itself, without prompts and the echo of keys. */
+  const said: string[] = [];
   const host = hostIn(folder, {
     terminal: true,
     columns,
-    write: (text) => void output.write(text),
+    write: (text) => {
+      said.push(text);
+      output.write(text);
+    },
   });
   const streams = { input, output, isTerminal: true };
   const ended = replCommand(undefined, { seed: '1', history: false, ...typed }, host, streams);
   const sees = (text: string): Promise<void> => until(() => shown.includes(text));
   const press = (keys: string): void => void input.write(keys);
-  return { press, sees, ended, shown: () => shown, host, input };
+  /** Presses keys, and waits for an answer in whatever words. */
+  const answers = (keys: string): Promise<void> => {
+    const before = said.length;
+    press(keys);
+    return until(() => said.length > before);
+  };
+  return { press, sees, answers, said, ended, shown: () => shown, host, input };
 }
 
 /** Repeats a transcript from the documentation by typing the lines after each prompt. */
@@ -139,7 +150,16 @@ describe('a prompt', () => {
       await type('check stateMachine.x is 6'),
     ].map((text) => text.split('  state at tick')[0] ?? '');
     for (const line of said.join('\n').split('\n')) expect(line.length).toBeLessThanOrEqual(40);
-    expect(said[1]).toMatch(/but found the end of the\n {2}line\n/);
+    expect(said[1]).toMatchInlineSnapshot(`
+      "prompt:4:13: error: expected a request
+        such as c1.3, but found the end of the
+        line
+       3 | tick until 0.state is leader
+       4 | show request
+         |             ^
+      hint: write it like \`show request c1.3\`
+      "
+    `);
     expect(said[2]).toMatch(/tick 5 +c1 {2}asks n0: x = 5/);
     expect(said[3]).toBe('tick 13: now false: one leader (there is\n  no leader)\n');
   });
@@ -148,8 +168,15 @@ describe('a prompt', () => {
     const { type } = open();
     await type(...ELECT);
     const said = await type('repeat 2 times', 'undo');
-    expect(said).toContain('`undo` cannot be part of a block');
-    expect(said).toContain('hint: type `end` to finish the block, or press Ctrl-C to discard it');
+    expect(said).toMatchInlineSnapshot(`
+      "prompt:5:1: error: \`undo\` cannot be part of a block
+       4 | repeat 2 times
+       5 | undo
+         | ^^^^
+      hint: type \`end\` to finish the block, or press Ctrl-C to discard it
+      this line was not added; the block is still open
+      "
+    `);
   });
 
   test('explains every command in the table', () => {
@@ -164,51 +191,56 @@ describe('a prompt', () => {
     }
     expect(helpLines('TICK  until', 80, PLAIN)).toEqual(helpLines('tick until', 80, PLAIN));
     expect(helpLines('undo', 80, PLAIN)).toContain('  undo N');
-    expect(helpLines('tikc', 80, PLAIN).at(-1)).toContain('did you mean `tick`?');
+    expect(helpLines('tikc', 80, PLAIN).at(-1)).toMatchInlineSnapshot(
+      `"hint: did you mean \`tick\`?"`,
+    );
     for (const line of helpLines('', 20, PLAIN)) expect(line.length).toBeLessThan(32);
   });
 
   test.each([
-    ['undo', 'nothing to undo'],
-    ['undo x', '`undo` needs a number'],
-    ['undo -1', '`undo` needs a number'],
-    ['watch one leader', 'there is no cluster to watch yet'],
-    ['watch', 'no conditions are watched'],
-    ['verdict', 'there is no test yet'],
-    ['text', 'there is no test yet'],
-    ['save', 'there is no test yet'],
-    ['load', '`load` needs a file'],
-    ['load none.raft', 'cannot read none.raft'],
-    ['tick 5', 'type `cluster of 3` first'],
-    ['xyzzyx', 'type `help` for a list of commands'],
-    ['tick \u0007', 'characters that cannot be typed'],
-    ['end', 'this `end` closes nothing'],
-  ])('answers `%s` with advice', async (line, answer) => {
+    'undo',
+    'undo x',
+    'undo -1',
+    'watch one leader',
+    'watch',
+    'verdict',
+    'text',
+    'save',
+    'load',
+    'load none.raft',
+    'tick 5',
+    'xyzzyx',
+    'tick \u0007',
+    'end',
+  ])('answers `%s` with advice', async (line) => {
     const { type, prompt } = open();
-    expect(await type(line)).toContain(answer);
+    expect(await type(line)).toMatchSnapshot();
     expect(prompt.text).toBe('whitewater> ');
   });
 
   test('reports a failure like `run`, with the line as typed', async () => {
     const { type, prompt } = open();
     const said = await type(...ELECT, 'check 1.state is leader');
-    expect(said).toContain('prompt:4: `1.state is leader` is false');
-    expect(said).toContain('line 4    check 1.state is leader\n');
-    expect(said).toMatch(
-      /observed {2}n1\.state is follower[\s\S]*becomes leader[\s\S]*node +state/,
-    );
+    expect(said).toMatchSnapshot();
     expect(said).not.toContain('reproduce');
     expect(prompt.status).toBe(1);
-    expect(await type('undo', 'undo')).toBe(
-      'undone: check 1.state is leader\nundone: tick until 0.state is leader\n',
-    );
+    expect(await type('undo', 'undo')).toMatchInlineSnapshot(`
+      "undone: check 1.state is leader
+      undone: tick until 0.state is leader
+      "
+    `);
   });
 
   test('says when the test has ended', async () => {
     const { type } = open();
     const said = await type(...ELECT, 'repeat 2 times', 'check 1.state is leader', 'end');
-    expect(said).toContain('the test has ended: look around');
-    expect(await type('tick 5')).toContain('type `undo` to go back before the failure');
+    expect(said).toMatchSnapshot();
+    expect(await type('tick 5')).toMatchInlineSnapshot(`
+      "whitewater: the test has ended, so no statement can follow
+      hint: type \`undo\` to go back before the failure, or \`cluster of 3\` to begin
+        another test
+      "
+    `);
     expect(await type('show log 0')).toBe('n0 1@1 no-op  durable\n');
     expect(await type('undo', 'tick 5')).not.toContain('ended');
   });
@@ -218,27 +250,35 @@ describe('a prompt', () => {
     const said = await type(
       ...['expect violation of convergence', ...ELECT, 'check 0.state is leader', 'verdict'],
     );
-    expect(said).toContain('convergence was not violated');
-    expect(said).toContain('✗ failed at tick');
+    expect(said).toMatchSnapshot();
   });
 
   test('prints the verdict of a test without moving on', async () => {
     const { type, prompt } = open();
-    expect(await type(...ELECT, 'crash 0', 'verdict')).toMatch(/^✓ passed at tick \d+, hash/);
+    expect(await type(...ELECT, 'crash 0', 'verdict')).toMatchInlineSnapshot(`
+      "✓ passed at tick 26, hash 445ce9add1e27d17
+      "
+    `);
     expect(prompt.text).toBe('tick 5, no leader> ');
   });
 
   test('shows watched conditions, even for a node removed by an undo', async () => {
     const { type } = open();
     await type('cluster of 1', 'add 1', 'tick 40', 'watch 1.state is follower');
-    expect(await type('watch')).toBe('1.state is follower: true (n1.state is follower)\n');
+    expect(await type('watch')).toMatchInlineSnapshot(`
+      "1.state is follower: true (n1.state is follower)
+      "
+    `);
     const gone = '1.state is follower: false (n1.state is absent)\n';
     expect(await type('undo 2')).toBe(`undone: add 1\nundone: tick 40\n${gone}`);
     expect(await type('watch')).toBe(gone);
     // Only changes are reported.
     expect(await type('tick', 'undo')).toBe('undone: tick\n');
     await type('unwatch');
-    expect(await type('watch')).toContain('no conditions are watched');
+    expect(await type('watch')).toMatchInlineSnapshot(`
+      "no conditions are watched; for example, type \`watch leader.commitIndex >= 5\`
+      "
+    `);
   });
 
   test('loads a file', async () => {
@@ -250,10 +290,28 @@ describe('a prompt', () => {
   test('saves without replacing files that it did not write', async () => {
     const { type, host } = open({ 'mine.raft': 'cluster of 1\n' });
     await type('test "of # mine"', ...ELECT, 'client "a # b"');
-    expect(await type('save mine.raft')).toContain('mine.raft is there already');
-    expect(await type('save new.raft')).toContain('saved new.raft (8 lines');
-    expect(await type('tick 4', 'save new.raft')).toContain('saved new.raft (9 lines');
-    expect(await type('save none/new.raft')).toContain('cannot write none/new.raft');
+    expect(await type('save mine.raft')).toMatchInlineSnapshot(`
+      "whitewater: mine.raft is there already, and does not begin as what this command
+        writes
+      hint: give another file by save, or take it away: rm mine.raft
+      "
+    `);
+    expect(await type('save new.raft')).toMatchInlineSnapshot(`
+      "saved new.raft (8 lines, hash 9f2ac6aa009b82d1); run it with
+        whitewater run new.raft
+      "
+    `);
+    expect(await type('tick 4', 'save new.raft')).toMatchInlineSnapshot(`
+      "c0.1 (a # b) succeeded at tick 9
+      saved new.raft (9 lines, hash b5f291dd7c47ee72); run it with
+        whitewater run new.raft
+      "
+    `);
+    expect(await type('save none/new.raft')).toMatchInlineSnapshot(`
+      "whitewater: cannot write none/new.raft: there is no such file or folder
+      hint: give another file by save
+      "
+    `);
     const hash = /hash ([0-9a-f]{16})/.exec(host.out.text().split('9 lines')[1] ?? '')?.[1];
     const run = hostIn(host.folder);
     expect(await runCommandLine(['run', 'new.raft', '--seed', '5'], run)).toBe(0);
@@ -270,7 +328,11 @@ describe('a prompt', () => {
     const other = new Prompt({ session, host, style: PLAIN, renderDiagnostic });
     await other.open('use "own.raft"\ncluster of 1\none-tick\n', null);
     await other.take('save saved.raft');
-    expect(host.out.text()).toContain('it cannot run from there');
+    expect(host.out.text()).toMatchInlineSnapshot(`
+      "saved saved.raft, but it cannot run from there:
+        line 2: there is no file "own.raft" (looked for own.raft)
+      "
+    `);
     expect(prompt.status).toBe(0);
   });
 
@@ -295,12 +357,15 @@ describe('a pipe', () => {
     expect(good).toMatchObject({ status: 0, out: 'n0 1@1 no-op  durable\n' });
     const failing = await piped(`${ELECT.join('\r\n')}\r\ncheck no leader\r\nshow log 0\r\n`);
     expect(failing.status).toBe(1);
-    expect(failing.out).toMatch(/`no leader` is false[\s\S]*n0 1@1 no-op {2}durable\n$/);
+    expect(failing.out).toMatchSnapshot();
     expect(await piped('cluster of 3\ntikc\ntick 5\ncheck no leader')).toMatchObject({ status: 2 });
     expect(await piped('cluster of 3\nquit\ntikc')).toMatchObject({ status: 0, out: '' });
     const open = await piped('cluster of 3\nrepeat 3 times\n  tick\n');
     expect(open).toMatchObject({ status: 2 });
-    expect(open.out).toContain('`repeat 3 times` has no `end`');
+    expect(open.out).toMatchInlineSnapshot(`
+      "\`repeat 3 times\` has no \`end\`, so its block did not run
+      "
+    `);
   });
 
   test('continues after a file', async () => {
@@ -317,8 +382,12 @@ describe('a pipe', () => {
       status: 2,
       out: expect.stringContaining('bad.raft:2:1: error') as string,
     });
-    await expect(piped('', 'none.raft', files)).rejects.toThrow('there is no file');
-    await expect(piped('', '.', files)).rejects.toThrow('. matches 2 files');
+    await expect(piped('', 'none.raft', files)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: there is no file or folder none.raft]`,
+    );
+    await expect(piped('', '.', files)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: . matches 2 files]`,
+    );
   });
 
   test('can be interrupted without losing saved files', async () => {
@@ -339,7 +408,7 @@ describe('a pipe', () => {
 describe('a terminal', () => {
   test('edits, completes, recalls and stops', async () => {
     const folder = folderWith({ history: 'cluster of 5\ntick 1\n' });
-    const { press, sees, ended, shown } = terminal({ history: 'history' }, 80, folder);
+    const { press, sees, answers, ended, shown } = terminal({ history: 'history' }, 80, folder);
     await sees('whitewater> ');
     press('\u001b[A');
     press('\u001b[A');
@@ -350,14 +419,13 @@ describe('a terminal', () => {
     press('to 0\rtick until 0.state is leader\r');
     await sees('tick 5, n0 leads> ');
     press('tick 9000000\r');
-    press('\u0003');
-    await sees('went back to before the statement');
+    await answers('\u0003');
     press('junk');
     press('\u0003');
     press('show log 0\r');
     await sees('n0 1@1 no-op  durable');
     press('\u0003');
-    await sees('(to leave, type quit or press Ctrl-D)');
+    await sees('Ctrl-D');
     press('\u0004');
     expect(await ended).toBe(0);
     expect(shown()).not.toContain('error');
@@ -370,35 +438,38 @@ describe('a terminal', () => {
   });
 
   test('with 20 columns shows everything', async () => {
-    const { press, sees, ended, shown, host } = terminal({}, 20);
+    const { press, sees, ended, said } = terminal({}, 20);
     await sees('> ');
     press(`${ELECT.join('\r')}\rcheck 1.state is leader\r`);
     await sees('5 n0> ');
-    await sees('without this');
+    await sees('✗');
     press(`check all.commitIndex >= 30 and 0.state is candidate or one leader\r`);
     await sees('5 n0> ');
     press('tick untli 0.commitIndex >= 30 and one leader\r');
-    await sees('did you mean');
+    await sees('`until`');
     press('undo 99999999\r');
-    await sees('hint: undo 5');
+    await sees('undo 5');
     press('\u0003');
-    await sees('press Ctrl-D');
+    await sees('Ctrl-D');
     press('help undo\rexit\r');
     expect(await ended).toBe(0);
-    for (const line of host.out.text().split('\n')) expect(line.length).toBeLessThanOrEqual(20);
-    expect(shown().replace(/\s+/g, ' ')).toContain('n1.state is follower');
+    for (const line of said.join('').split('\n')) expect(line.length).toBeLessThanOrEqual(20);
+    expect(said.join('')).toMatch(/n1\.state\s[^]*follower/);
   });
 
   test('stops a running statement on Ctrl-D, and shows no further prompt', async () => {
-    const { press, sees, ended, shown, input } = terminal();
+    const { press, sees, answers, ended, shown, input } = terminal();
     press('cluster of 3\r');
     await sees('tick 0, no leader> ');
     press('tick 9000000\rtick 1\r');
-    press('\u0004');
+    await answers('\u0004');
     expect(await ended).toBe(0);
-    await sees('went back to before the statement');
     for (let turn = 0; turn < 100; turn += 1) await setImmediate();
-    expect(shown()).toMatch(/went back to before the statement\n$/);
+    expect(shown().split('\n').slice(-2).join('\n').replace(/^.*> /, '').replace(/\d+/, '<tick>'))
+      .toMatchInlineSnapshot(`
+      "interrupted at tick <tick>, and went back to before the statement
+      "
+    `);
     // If the input were resumed, the command would not end.
     expect(input.isPaused()).toBe(true);
   });
@@ -445,7 +516,11 @@ describe('the history', () => {
     writeFileSync(path, Buffer.concat(bytes.map((each) => Buffer.from(each))));
     const history = openHistory(path);
     expect(history.lines).toEqual(['tick 1', 'tick 2']);
-    expect(history.remarks).toEqual([`history: skipped 2 damaged lines in ${path}`]);
+    expect(history.remarks).toMatchInlineSnapshot(`
+      [
+        "history: skipped 2 damaged lines in <folder>/deep/history",
+      ]
+    `);
     // The incomplete last line gets its line break.
     history.add('tick 3');
     history.add('\u001b[31m');
@@ -463,15 +538,27 @@ describe('the history', () => {
   test('is optional: without it, the prompt gives the reason and works', () => {
     const folder = folderWith({ file: '' });
     const isFolder = openHistory(folder);
-    expect(isFolder.remarks).toEqual([`no history: ${folder}: it is not a regular file`]);
+    expect(isFolder.remarks).toMatchInlineSnapshot(`
+      [
+        "no history: <folder>: it is not a regular file",
+      ]
+    `);
     expect(isFolder.add('tick')).toBeUndefined();
     const below = openHistory(join(folder, 'file', 'history'));
-    expect(below.remarks).toEqual([expect.stringContaining('a part of the path is not a folder')]);
+    expect(below.remarks).toMatchInlineSnapshot(`
+      [
+        "no history: <folder>/file/history: a part of the path is not a folder",
+      ]
+    `);
     if (!IS_WINDOWS) {
       // This pipe has no writer, so a blocking open would never return.
       const pipe = join(folder, 'pipe');
       execFileSync('mkfifo', [pipe]);
-      expect(openHistory(pipe).remarks).toEqual([`no history: ${pipe}: it is not a regular file`]);
+      expect(openHistory(pipe).remarks).toMatchInlineSnapshot(`
+        [
+          "no history: <folder>/pipe: it is not a regular file",
+        ]
+      `);
     }
     // An empty HOME must not be taken for the current folder.
     expect(historyPath({ HOME: '' })).toBeNull();
@@ -489,22 +576,21 @@ describe('run --repl-on-failure', () => {
     );
   });
 
-  test.each([
-    ['--json', '--json'],
-    ['--watch', '-w, --watch'],
-    ['--update', '-u, --update'],
-    ['--reporter=tap', '--reporter <name>'],
-  ])('refuses %s', async (option, named) => {
+  test.each(['--json', '--watch', '--update', '--reporter=tap'])('refuses %s', async (option) => {
     const host = hostIn(folderWith({ 'a.raft': 'cluster of 1\n' }));
     expect(await runCommandLine(['run', 'a.raft', '--repl-on-failure', option], host)).toBe(2);
-    expect(host.err.text()).toContain(`'--repl-on-failure' cannot be used with option '${named}'`);
+    expect(host.err.text()).toMatchSnapshot();
   });
 
   test('opens no prompt if all tests pass, and refuses standard input', async () => {
     const host = hostIn(folderWith({ 'a.raft': 'cluster of 1\n' }));
     expect(await runCommandLine(['run', 'a.raft', '--repl-on-failure'], host)).toBe(0);
     expect(await runCommandLine(['run', '-', '--repl-on-failure'], host)).toBe(2);
-    expect(host.err.text()).toContain('--repl-on-failure needs a file');
+    expect(host.err.text()).toMatchInlineSnapshot(`
+      "whitewater: --repl-on-failure needs a file, not standard input
+      hint: save the test first
+      "
+    `);
   });
 });
 
@@ -521,9 +607,11 @@ describe('words that people try', () => {
     const { type } = open();
     await type(...ELECT, 'client 1 writes x = 5');
     expect(await type('client 1 reads x')).toBe('');
-    expect(await type('tick 30')).toMatch(
-      /^c1\.1 \(x = 5\) succeeded at tick \d+\nc1\.2 \(.*x\) returned 5 at tick \d+\n$/,
-    );
+    expect(await type('tick 30')).toMatchInlineSnapshot(`
+      "c1.1 (x = 5) succeeded at tick 9
+      c1.2 (read of x) returned 5 at tick 13
+      "
+    `);
     expect(await type('tick', 'undo')).toBe('undone: tick\n');
   });
 
@@ -546,6 +634,9 @@ describe('words that people try', () => {
     const [, page] = /^wrote (.*): last \(passed/.exec(out) ?? [out];
     expect(readFileSync(join(folder, page), 'utf8')).toContain('<html');
     const own = await piped('define view\nshow links\nend\ncluster of 1\nview\n');
-    expect(own.out).toBe('no link has been cut\n');
+    expect(own.out).toMatchInlineSnapshot(`
+      "no link has been cut
+      "
+    `);
   });
 });

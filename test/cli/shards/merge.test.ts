@@ -56,19 +56,23 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   const names = await shards(parts, 3, options);
   const merged = await merge(parts, names, { json: true });
   expect(resultOf(merged)).toEqual(withoutTests(resultOf(alone)));
-  expect(merged.err).toBe('note: for the steps and the cause of each bug, add --bug FOLDER\n');
+  expect(merged.err).toMatchInlineSnapshot(`
+    "note: for the steps and the cause of each bug, add --bug FOLDER
+    "
+  `);
   expect(filesIn(parts, 'found')).toEqual(filesIn(one, 'found'));
   const again = await merge(parts, names, { reporter: 'markdown' });
   expect(again.status).toBe(1);
   expect(again.out).toMatch(/\*\*commit-durability\*\*: .*\n- scenario: found\/.*\n- ticket: /);
 
   writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');
-  expect(await merge(parts, names)).toMatchObject({
-    status: 2,
-    err: expect.stringMatching(
-      /older.raft was saved before.*\nhint: add .*--bug FOLDER/,
-    ) as unknown,
-  });
+  const refused = await merge(parts, names);
+  expect(refused.status).toBe(2);
+  expect(refused.err).toMatchInlineSnapshot(`
+    "whitewater: found/older.raft was saved before, and this command cannot run it
+    hint: add what the shards had, --bug FOLDER, or name another folder with --out
+    "
+  `);
 });
 
 test('with --bail, a merge ends at the first failed run, and needs no later shard', async () => {
@@ -101,7 +105,12 @@ if (IS_LONG)
     expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
       withoutTests(resultOf(alone)),
     );
-    expect((await merge(parts, names, SAME)).err).toContain('the shards had other known findings');
+    expect((await merge(parts, names, SAME)).err).toMatchInlineSnapshot(`
+      "planting quorum-too-small …
+      whitewater: the shards had other known findings than this command
+      hint: give it what the shards had: --bug FOLDER --known FILE
+      "
+    `);
   });
 
 test('shards and their merge can share a folder', async () => {
@@ -117,7 +126,13 @@ test('a merge runs the scenarios that its folder had before', async () => {
   const parts = folderWith({ 'found/old.raft': 'cluster of 1\ntick 100\ncheck no leader\n' });
   await shards(parts, 2, CLEAN);
   const merged = await merge(parts, ['.']);
-  expect(merged.out).toMatch(/saved before: found\/old.raft still fails[^]*7 of 7 runs held/);
+  expect(merged.out).toMatchInlineSnapshot(`
+    "7 random runs: profile everything, seed 1, merged from 2 shards; what fails is saved in found
+    ✗ saved before: found/old.raft still fails: failed: this is false (expectation)
+
+    7 of 7 runs held, 1 saved file still failing  (180 ticks, hash 5802873b65d1b08b, <time>)
+    "
+  `);
   expect(merged.status).toBe(1);
 });
 
@@ -132,9 +147,7 @@ test('an interrupted shard is named, and continues where it was', async () => {
     if ('from' in order && order.from >= 12) host.interrupt();
   });
   expect((await campaign(host, second, setup)).status).toBe(130);
-  expect((await merge(parts, names)).err).toMatch(
-    /shard 2\/2 is missing\n.*\nthe shard of s2\/\S+ was cut off; repeat its command/,
-  );
+  expect((await merge(parts, names)).err).toMatchSnapshot();
   const [head] = objectsIn(await campaign(hostIn(parts), second));
   expect(head).toMatchObject({ shard: { index: 2, count: 2, from: 8, to: 16 } });
   expect(head.resumed).toBeGreaterThanOrEqual(4);
@@ -146,10 +159,17 @@ test('a shard that is given twice counts once', async () => {
   const names = await shards(parts, 2, CLEAN);
   cpSync(join(parts, 's1'), join(parts, 'retry'), { recursive: true });
   const { status, out, err } = await merge(parts, [...names, 'retry', 's2']);
-  expect(err).toMatch(
-    /^warning: shard 1\/2 counts once, although it is in s1\/.* and retry\/.*\n$/,
-  );
-  expect([status, out]).toEqual([0, expect.stringContaining('7 of 7 runs held')]);
+  expect(err).toMatchInlineSnapshot(`
+    "warning: shard 1/2 counts once, although it is in s1/everything-1-shard-1-of-2-<sum>.shard.json and retry/everything-1-shard-1-of-2-<sum>.shard.json
+    "
+  `);
+  expect(status).toBe(0);
+  expect(out).toMatchInlineSnapshot(`
+    "7 random runs: profile everything, seed 1, merged from 2 shards; what fails is saved in found
+
+    7 of 7 runs held  (180 ticks, hash 5802873b65d1b08b, <time>)
+    "
+  `);
 });
 
 test('the shards of an earlier version merge, but not with those of another', async () => {
