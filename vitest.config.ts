@@ -32,7 +32,7 @@ export default defineConfig(({ mode }) => {
       globalSetup: 'test/setup/whole-run.ts',
       setupFiles: 'test/setup/each-file.ts',
       snapshotSerializers: ['test/setup/snapshots.ts'],
-      env: { WHITEWATER_TESTS: shared, WHITEWATER_SWEEPS: mode === 'long' ? 'whole' : 'sample' },
+      env: { WHITEWATER_SHARED: shared, WHITEWATER_SWEEPS: mode === 'long' ? 'whole' : 'sample' },
       server: { deps: { external: [/\/compiled-sources\//, /\.mjs$/] } },
       pool: 'threads',
       // Loading the modules anew for each file would take a third of the time.

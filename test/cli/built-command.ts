@@ -12,7 +12,7 @@ import { CAN_LINK } from '../platform.ts';
 
 /** A package with the command. The thread that first needs it builds it for all. */
 function main(): string {
-  const home = join(process.env.WHITEWATER_TESTS!, 'package');
+  const home = join(process.env.WHITEWATER_SHARED!, 'package');
   const ended = join(home, 'ended');
   if (mkdirSync(home, { recursive: true }) !== undefined) {
     try {
