@@ -18,8 +18,8 @@ import { type Answered, Heartbeat } from '../../../apps/system/workers/index.ts'
 import type { Tested } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
-/** Modules by the folder of their bug, shared by all tests of a file. */
-const loaded = new Map<string | undefined, Promise<Modules>>();
+/** Modules by their bug and whether they search for causes, shared by all test files of a thread. */
+const loaded = new Map<string, Promise<Modules>>();
 
 /**
  * Handles a task before the workers do. Returns the answer, or undefined to leave the task to them.
@@ -32,8 +32,9 @@ export type Before = <Name extends TaskName>(
 /** Workers in this thread. With `isFresh`, each group has its own modules, like real threads. */
 export function localSetup(before: Before = () => undefined, isFresh = false): Setup {
   const load = (tested: Tested): Promise<Modules> => {
-    const known = loaded.get(tested.bug) ?? loadModules(tested);
-    loaded.set(tested.bug, known);
+    const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
+    const known = loaded.get(key) ?? loadModules(tested);
+    loaded.set(key, known);
     return known;
   };
   return {
