@@ -1,9 +1,14 @@
-// Tells the watchdog what this thread is running.
+// Prepares a thread for the next test file, and tells the watchdog what it is running.
 
+import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { BroadcastChannel, threadId } from 'node:worker_threads';
 import { afterAll, beforeEach, expect } from 'vitest';
 import { CHANNEL, type Running } from './watchdog.ts';
+
+// If the last file that Node examined was a named pipe, it follows no links in imports, and so loads a
+// CommonJS package under two paths, one of them without exports.
+statSync('.');
 
 const channel = new BroadcastChannel(CHANNEL).unref();
 const begin = (name: string | null): void =>
