@@ -126,7 +126,7 @@ test.each(['--calls-out', '--stderr-out'])(
   },
 );
 
-test('run gives up on an adapter that loops', async () => {
+test.runIf(IS_LONG)('run gives up on an adapter that loops', async () => {
   const { out, err, status } = await project('', 'loop').run(
     '--adapter-timeout',
     '0.05',

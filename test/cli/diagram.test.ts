@@ -7,6 +7,7 @@ import type { Output } from '../../apps/system/host.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const ELECTION =
   'test "an election"\ncluster of 2\nset 0.leaderTimeout to 0\ntick until one leader\n';
@@ -166,7 +167,7 @@ describe('whitewater diagram', () => {
     expect(readdirSync(folder)).toHaveLength(3);
   });
 
-  test.each(['svg', 'mermaid', 'plantuml'])(
+  test.each(sampleOf(['mermaid', 'svg', 'plantuml'], 1))(
     '%s suggests a part of a long run that fits',
     async (format) => {
       const words = ['long.raft', '--heartbeats', '--format', format];

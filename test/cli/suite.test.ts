@@ -9,6 +9,7 @@ import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
+import { IS_LONG, sampleOf } from '../setup/sweep.ts';
 
 const [{ text: DESIGNS }] = buildSync({
   entryPoints: ['tools/designs/adapter.ts'],
@@ -74,18 +75,23 @@ describe('a defect', () => {
     expect(status).toBe(1);
   });
 
-  test.each([
-    ['json', /"topic":"commit","scenario":"commit\/figure-8.raft","source":"paper 5.4.2/],
-    ['tap', /^not ok 1 .*Figure 8/m],
-    ['junit', /<failure /],
-    ['markdown', /```text\ntopic +passed/],
-  ])('is in the report for %s', async (reporter, pattern) => {
+  test.each(
+    sampleOf(
+      [
+        ['json', /"topic":"commit","scenario":"commit\/figure-8.raft","source":"paper 5.4.2/],
+        ['tap', /^not ok 1 .*Figure 8/m],
+        ['junit', /<failure /],
+        ['markdown', /```text\ntopic +passed/],
+      ],
+      1,
+    ),
+  )('is in the report for %s', async (reporter, pattern) => {
     const { status, out } = await withBug().suite(...FIGURE_8, '--reporter', reporter);
     expect(out).toMatch(pattern);
     expect(status).toBe(1);
   });
 
-  test('can be known, wherever the package is', async () => {
+  test.runIf(IS_LONG)('can be known, wherever the package is', async () => {
     const { folder, suite } = withBug();
     await suite(...FIGURE_8, '--known', 'known.json', '--update-known');
     expect(readFileSync(join(folder, 'known.json'), 'utf8')).toContain(

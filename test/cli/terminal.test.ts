@@ -7,7 +7,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
-import { sampleOf, sweep } from '../setup/sweep.ts';
+import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
 
 const NAME = 'a leader that nobody hears steps down before another one commits';
 const FORGED = '\\n✓forged\\n0 errors\\t.';
@@ -117,10 +117,9 @@ describe('colour does not change the text, and names cannot add lines', () => {
     (_line, words) => expectSameInColour((host) => runCommandLine(words, host)),
   );
 
-  test('fuzz', () =>
-    expectSameInColour((host) =>
-      campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
-    ));
+  test.runIf(IS_LONG)('fuzz', () =>
+    expectSameInColour((host) => campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false })),
+  );
 });
 
 test('the whole name of a test is readable on every terminal', async () => {

@@ -62,7 +62,7 @@ describe('a search', () => {
     );
   });
 
-  it('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
+  it.runIf(IS_LONG)('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
     const engine = await plantBug(loadBug('fixtures/bugs/commit-old-term-by-count'));
     const text = `${PLAIN}, noOp off; explore 4 terms, 2 commands, partitions, 0 interruptions`;
     const { search, result, plan } = explored(text, {}, engine);

@@ -120,7 +120,7 @@ describe('a random run', async () => {
     }
   });
 
-  it('has the same result however its runs are divided', () => {
+  it.runIf(IS_LONG)('has the same result however its runs are divided', () => {
     const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
@@ -234,7 +234,7 @@ tick 30
       );
     });
 
-  it('keeps its reason', () => {
+  it.runIf(IS_LONG)('keeps its reason', () => {
     const text = `cluster of 5
 set 0.leaderTimeout to 0
 tick until 0.state is leader

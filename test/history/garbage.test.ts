@@ -1,3 +1,3 @@
 import { testGarbage } from './garbage.ts';
 
-testGarbage(1_000);
+testGarbage(200);

@@ -7,7 +7,7 @@ import type * as Lsp from 'vscode-languageserver';
 import { runProcess } from '../cli/built-command.ts';
 import { at, editorFor, marked } from './editor.ts';
 import { CAN_LINK } from '../platform.ts';
-import { sampleOf, sweep } from '../setup/sweep.ts';
+import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
 
 const { client, folder, open, save } = editorFor();
 
@@ -37,10 +37,15 @@ test('every beginning of a file gets an answer to every request', async () => {
   }
 });
 
-test.each([
-  ['lines', `cluster of 3\n${'tick 1000\n'.repeat(1_000_000)}`],
-  ['one line', `cluster of 3\n${'x'.repeat(10_000_000)}`],
-])('a file of 10 MB in %s says that it is not checked, and still has help', async (_, text) => {
+test.each(
+  sampleOf(
+    [
+      ['lines', `cluster of 3\n${'tick 1000\n'.repeat(1_000_000)}`],
+      ['one line', `cluster of 3\n${'x'.repeat(10_000_000)}`],
+    ],
+    1,
+  ),
+)('a file of 10 MB in %s says that it is not checked, and still has help', async (_, text) => {
   await client.write('large.raft', text);
   const [note, ...others] = await client.diagnostics('large.raft');
   expect(others).toEqual([]);
@@ -85,7 +90,7 @@ describe('an endless test', () => {
     expect((await client.hints('endless.raft'))[2]).toMatch(/^→ tick 3 /);
   });
 
-  test('gives way even within a tick that never pauses', async () => {
+  test.runIf(IS_LONG)('gives way even within a tick that never pauses', async () => {
     await client.write('wide.raft', `cluster of 1001\n${'campaign all\n'.repeat(99)}settle`);
     await client.ask('documentSymbol', 'wide.raft');
     await client.write('wide.raft', 'cluster of 1\ntick 3');

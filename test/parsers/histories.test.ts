@@ -34,11 +34,14 @@ function dataOf(form: Form): unknown {
 
 test.each(['JSON', 'EDN'])('any value comes back from %s', (name) => {
   const isJson = name === 'JSON';
-  const property = fc.property(fc.jsonValue({ maxDepth: 4, stringUnit: 'binary' }), (value) => {
-    const text = isJson ? JSON.stringify(value, null, 1) : edn(value);
-    const form = readForm({ text, isJson, at: 0, problem: undefined });
-    expect(JSON.stringify(dataOf(form!))).toBe(JSON.stringify(value));
-  });
+  const property = fc.property(
+    fc.jsonValue({ maxDepth: 4, stringUnit: sweep('binary', 'binary-ascii') }),
+    (value) => {
+      const text = isJson ? JSON.stringify(value, null, 1) : edn(value);
+      const form = readForm({ text, isJson, at: 0, problem: undefined });
+      expect(JSON.stringify(dataOf(form!))).toBe(JSON.stringify(value));
+    },
+  );
   fc.assert(property, SEEDED);
 });
 

@@ -145,20 +145,23 @@ createInterface({ input: process.stdin }).on('line', (line) => {
 });
 `;
 
-test('--check-determinism and check-adapter ask the adapter every time', async () => {
-  const remembering = vi.spyOn(Adapter.prototype, 'remembering');
-  onTestFinished(() => remembering.mockRestore());
-  withoutThreads();
-  const folder = folderWith({
-    'adapter.mjs': FICKLE,
-    'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
-  });
-  const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
-  const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
-  expect(twice.status).toBe(3);
-  const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
-  expect(
-    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
-  ).toBe(0);
-  expect(remembering).not.toHaveBeenCalled();
-});
+test.runIf(IS_LONG)(
+  '--check-determinism and check-adapter ask the adapter every time',
+  async () => {
+    const remembering = vi.spyOn(Adapter.prototype, 'remembering');
+    onTestFinished(() => remembering.mockRestore());
+    withoutThreads();
+    const folder = folderWith({
+      'adapter.mjs': FICKLE,
+      'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
+    });
+    const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
+    const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
+    expect(twice.status).toBe(3);
+    const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
+    expect(
+      (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
+    ).toBe(0);
+    expect(remembering).not.toHaveBeenCalled();
+  },
+);

@@ -37,9 +37,11 @@ describe('a campaign on threads', () => {
     '2',
   ];
 
-  test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
-    const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
-    expect(audited.out).toMatchInlineSnapshot(`
+  test.runIf(IS_LONG)(
+    'has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs',
+    async () => {
+      const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
+      expect(audited.out).toMatchInlineSnapshot(`
       "24 random runs: profile network, seed 1, 2 jobs; what fails is saved in whitewater-out
 
       excused in 2 runs: some lease reads: the test broke what leases assume about clocks and timers
@@ -47,12 +49,13 @@ describe('a campaign on threads', () => {
       24 of 24 runs held, each made twice with the same hash  (959 ticks, hash 3bd864b63a530cc1, <time>)
       "
     `);
-    expect(audited.status).toBe(0);
-    const plain = await campaign(hostIn(folderWith({})), {
-      ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
-    });
-    expect(hashIn(plain)).toBe(hashIn(audited));
-  });
+      expect(audited.status).toBe(0);
+      const plain = await campaign(hostIn(folderWith({})), {
+        ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
+      });
+      expect(hashIn(plain)).toBe(hashIn(audited));
+    },
+  );
 
   if (IS_LONG)
     test('has the same hash after being killed and interrupted', async () => {
@@ -142,7 +145,7 @@ describe('shrink', () => {
     expect(readFileSync(join(folder, 'small.raft'), 'utf8')).toBe(shrunk.text);
   });
 
-  test('keeps the smallest result so far when it is interrupted', async () => {
+  test.runIf(IS_LONG)('keeps the smallest result so far when it is interrupted', async () => {
     const storm = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
     const folder = folderWith({ 'storm.raft': storm });
     const host = hostIn(folder);

@@ -11,6 +11,7 @@ import { Coverage, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { lastLines, linesWith } from '../../excerpts.ts';
+import { IS_LONG } from '../../setup/sweep.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
@@ -36,7 +37,7 @@ function summaryOf(done: Done): Record<string, unknown> {
 }
 
 describe('a campaign that finds bugs', () => {
-  test('reports and saves the same in any order of its batches', async () => {
+  test.runIf(IS_LONG)('reports and saves the same in any order of its batches', async () => {
     const folders = [folderWith({}), folderWith({})] as const;
     const one = await campaign(hostIn(folders[0]), { ...FINDS, jobs: 1, json: true });
     const four = await campaign(hostIn(folders[1]), { ...FINDS, jobs: 4, json: true });
@@ -81,7 +82,7 @@ describe('a campaign that finds bugs', () => {
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails: commit durability: n0 commits 5@4 in term 4 before a quorum has acknowledged it (rule)
       ✗ saved before: found/commit-durability-1.6-<sum>.raft still fails: commit durability: n1 commits 6@1 in term 1, but no quorum has it on disk (rule)
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
-      ✗ found/elected-by-quorum-other.3-<sum>.raft:4: n1 leads term 1 without the votes of a quorum of {0 1}: this happens even without faults
+      ✗ found/elected-by-quorum-other.3-<sum>.raft:4: n1 leads term 1 without the votes of a quorum of {0 1}
         shrunk     found/elected-by-quorum-other.3-<sum>.raft
         whole run  found/elected-by-quorum-other.3-<sum>.plan.raft
         saved      found/commit-durability-1.6-<sum>.raft fails the same way
@@ -94,7 +95,7 @@ describe('a campaign that finds bugs', () => {
     expect(healed.status).toBe(0);
   });
 
-  test('keeps its saved files when it is repeated with the same seed', async () => {
+  test.runIf(IS_LONG)('keeps its saved files when it is repeated with the same seed', async () => {
     const folder = folderWith({});
     await campaign(hostIn(folder), FINDS);
     const saved = filesIn(join(folder, 'found'));
@@ -245,27 +246,30 @@ test('failures whose messages differ only in nodes, values and numbers have the 
   expect(signatureOf('p', 'c4 read y = nil from n0, and n2 holds "c" at 1@1')).not.toBe(one);
 });
 
-test('a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years', async () => {
-  const host = hostIn(folderWith({}));
-  let now = 0;
-  const clock = { ...host, now: () => (now += 200) };
-  const timed = await campaign(clock, {
-    seconds: 1,
-    profile: 'clients',
-    nodes: '1',
-    ticks: '10',
-    json: true,
-  });
-  expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
-  expect(summaryOf(timed).runs).toBeGreaterThan(0);
-  const options = {
-    runs: 3,
-    minutes: 1000000,
-    profile: 'clients',
-    nodes: '1',
-    ticks: '10',
-    json: true,
-  };
-  const long = await campaign(hostIn(folderWith({})), options);
-  expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
-});
+test.runIf(IS_LONG)(
+  'a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years',
+  async () => {
+    const host = hostIn(folderWith({}));
+    let now = 0;
+    const clock = { ...host, now: () => (now += 200) };
+    const timed = await campaign(clock, {
+      seconds: 1,
+      profile: 'clients',
+      nodes: '1',
+      ticks: '10',
+      json: true,
+    });
+    expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
+    expect(summaryOf(timed).runs).toBeGreaterThan(0);
+    const options = {
+      runs: 3,
+      minutes: 1000000,
+      profile: 'clients',
+      nodes: '1',
+      ticks: '10',
+      json: true,
+    };
+    const long = await campaign(hostIn(folderWith({})), options);
+    expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
+  },
+);

@@ -46,7 +46,7 @@ function staleReads(): string {
   });
 }
 
-test('a known stale read does not excuse one of another cause', async () => {
+test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', async () => {
   const folder = staleReads();
   const run = (file: string, bug: string, ...more: string[]) =>
     whitewater(folder, [
@@ -125,19 +125,21 @@ client bar
 tick 20
 `;
 
-test('harm after known rules is a finding of its own, also when it is shrunk', async () => {
-  const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
-  const type = (...words: string[]) =>
-    whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
-  expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
-  const list = json<KnownFile>(folder, 'known.json');
-  expect(list.findings.pop()?.cases[0].property).toBe('state-machine-safety');
-  writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
+test.runIf(IS_LONG)(
+  'harm after known rules is a finding of its own, also when it is shrunk',
+  async () => {
+    const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
+    const type = (...words: string[]) =>
+      whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
+    expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
+    const list = json<KnownFile>(folder, 'known.json');
+    expect(list.findings.pop()?.cases[0].property).toBe('state-machine-safety');
+    writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 
-  await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
-  const { out, status } = await type('run', 'small.raft', '--no-cause');
-  expect(status).toBe(1);
-  expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
+    await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
+    const { out, status } = await type('run', 'small.raft', '--no-cause');
+    expect(status).toBe(1);
+    expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
     "✗ small.raft:14: n1 applies a different entry at index 2 than n0 committed
       violates  state machine safety (paper Figure 3, section 5.4.3), at line 14
       level     harm
@@ -147,35 +149,39 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
                   term 1
                 a known finding in tick 30: n1 commits a different entry at index 2 than n0 did in"
   `);
-});
+  },
+);
 
-test('the ticket of a run that went on past a known rule replays with the list', async () => {
-  const folder = folderWith({});
-  await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
-  const { bugs } = await fuzz(folder, {
-    bug: EARLY_ACK,
-    runs: sweep(10, 4),
-    ticks: '60',
-    out: 'later',
-  });
-  const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
-  expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
-  const words = [
-    'replay',
-    ticket,
-    '--bug',
-    EARLY_ACK,
-    '--known',
-    'known.json',
-    '--json',
-    '--no-cause',
-  ];
-  expect(JSON.parse((await whitewater(folder, words)).out)).toMatchObject({
-    hash,
-    accepted: false,
-    failure: { finding },
-  });
-});
+test.runIf(IS_LONG)(
+  'the ticket of a run that went on past a known rule replays with the list',
+  async () => {
+    const folder = folderWith({});
+    await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
+    const { bugs } = await fuzz(folder, {
+      bug: EARLY_ACK,
+      runs: sweep(10, 4),
+      ticks: '60',
+      out: 'later',
+    });
+    const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
+    expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
+    const words = [
+      'replay',
+      ticket,
+      '--bug',
+      EARLY_ACK,
+      '--known',
+      'known.json',
+      '--json',
+      '--no-cause',
+    ];
+    expect(JSON.parse((await whitewater(folder, words)).out)).toMatchObject({
+      hash,
+      accepted: false,
+      failure: { finding },
+    });
+  },
+);
 
 if (IS_LONG)
   test('a run that went on past a known rule did not hold', async () => {

@@ -75,16 +75,19 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   `);
 });
 
-test('with --bail, a merge ends at the first failed run, and needs no later shard', async () => {
-  const options = { ...FINDS, bail: true, json: true };
-  const alone = await campaign(hostIn(folderWith({})), options);
-  const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
-  expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
-  const parts = folderWith({});
-  const names = await shards(parts, 7, options);
-  for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
-    expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
-});
+test.runIf(IS_LONG)(
+  'with --bail, a merge ends at the first failed run, and needs no later shard',
+  async () => {
+    const options = { ...FINDS, bail: true, json: true };
+    const alone = await campaign(hostIn(folderWith({})), options);
+    const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
+    expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
+    const parts = folderWith({});
+    const names = await shards(parts, 7, options);
+    for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
+      expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
+  },
+);
 
 if (IS_LONG)
   test('known findings are counted over all shards, and the list must be the same', async () => {

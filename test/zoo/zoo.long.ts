@@ -12,14 +12,10 @@ import answer from '../../tools/zoo/zoo-worker.ts';
 import { runZoo } from '../../tools/zoo/zoo.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { type CapturedHost, hostIn } from '../cli/surroundings.ts';
-import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
 import { linesWith } from '../excerpts.ts';
 
 /** Bugs that are quick to find and to shrink. */
-const SAMPLE = sampleOf(
-  ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'],
-  1,
-);
+const SAMPLE = ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'];
 
 const QUORUM = 'Math.trunc(voters.length / 2) + 1';
 
@@ -56,7 +52,7 @@ beforeAll(async () => {
   for (const [id, edit] of Object.entries(BROKEN)) plantIn(join(folder, 'bugs', id), id, edit);
   host = hostIn(folder);
   const words = '--bugs bugs --seeds 1 --budget 60 --jobs 1 --json --out zoo.md'.split(' ');
-  status = await runZoo([...words, ...sweep([], ['--no-shrink'])], host, {
+  status = await runZoo(words, host, {
     openWorkers,
     patienceMs: Infinity,
   });
@@ -95,12 +91,11 @@ describe('a sample of the planted bugs', () => {
     expect(line?.seconds).toBeGreaterThan(0);
   });
 
-  if (IS_LONG)
-    test.each(SAMPLE)('%s is shrunk to at most twice the size of its fixture', (id) => {
-      const line = lines.get(id);
-      expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
-      expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
-    });
+  test.each(SAMPLE)('%s is shrunk to at most twice the size of its fixture', (id) => {
+    const line = lines.get(id);
+    expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
+    expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
+  });
 
   test('contains every find', () => {
     expect(summary).toMatchObject({
