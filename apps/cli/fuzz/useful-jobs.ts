@@ -1,4 +1,4 @@
-// How many threads make a fuzz session faster. V8 compiles the simulator for each thread anew, in the
+// How many threads make a fuzz session faster. V8 compiles the simulator again for each thread, in the
 // background, and that takes as long as some 1,500 runs. If all cores make runs, it delays them.
 
 import { availableParallelism } from 'node:os';
