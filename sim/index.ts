@@ -5,7 +5,32 @@
 
 export { Before } from './server/before.ts';
 export { cellsOf } from './common/display-width.ts';
-export { levelOf, needsOf, type RuleCode, RULES } from './checks/catalogue.ts';
+export {
+  evidenceOf,
+  failOnProblem,
+  findRule,
+  guardsSafety,
+  levelOf,
+  needsOf,
+  type RuleCode,
+  RULES,
+  waiverProblem,
+} from './checks/catalogue.ts';
+export {
+  EXCLUDABLE_FAULTS,
+  type ExcludableFault,
+  type FaultModel,
+  isReported,
+  type Report,
+  REPORTS,
+} from './common/model.ts';
+export {
+  EVIDENCE_KINDS,
+  type EvidenceKind,
+  fails,
+  type RuleWaiver,
+  type RuleWarning,
+} from './common/strictness.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
 export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';

@@ -1,6 +1,7 @@
 // What a world can begin with, and every rule that a setup breaks, a sentence each.
 
 import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts';
+import { failOnProblem, waiverProblem } from './checks/catalogue.ts';
 import { type EditionName, editionProblems } from './common/edition.ts';
 import { NODES_MAX } from './common/endpoint.ts';
 import type { FindingPattern } from './common/finding.ts';
@@ -8,6 +9,7 @@ import { type LogShape, logsProblem } from './server/initial-logs.ts';
 import type { Range } from './common/latency.ts';
 import type { SettingValues } from './common/own-settings.ts';
 import type { Raft } from './common/raft.ts';
+import type { EvidenceKind } from './common/strictness.ts';
 import type { MachineDefinition } from './server/custom-state-machine.ts';
 import { PROPERTIES, type PropertyId } from './common/properties.ts';
 
@@ -76,6 +78,10 @@ export interface WorldSetup {
   readonly off?: readonly PropertyId[];
   /** Rules and expectations that are known to break, and do not halt the world. Harm always does. */
   readonly known?: readonly FindingPattern[] | undefined;
+  /** The weakest evidence that halts the world. Default: what the implementation asks for. */
+  readonly failOn?: EvidenceKind | undefined;
+  /** Codes of rules that do not apply, besides those that the adapter waives. */
+  readonly waive?: readonly string[] | undefined;
   /**
    * The state machine of all nodes. Without it they run the built-in one, the only one checked for
    * linearizability.
@@ -88,6 +94,8 @@ export function setupProblems(setup: WorldSetup): readonly string[] {
   const { nodes, learners = 0, seed, options = {}, logs = [], off = [], sessionsMax = 1 } = setup;
   const { eventsPerTick = 1 } = setup;
   const problems = [...editionProblems(setup.edition)];
+  const strictness = [failOnProblem(setup.failOn), ...(setup.waive ?? []).map(waiverProblem)];
+  problems.push(...strictness.filter((problem) => problem !== undefined));
   const whole = (name: string, value: number, least: number, most: number): void => {
     if (Number.isSafeInteger(value) && value >= least && value <= most) return;
     const range = most === Infinity ? `from ${least} on` : `from ${least} to ${most}`;

@@ -33,6 +33,7 @@ import { IS_PLANTED } from './common/planted.ts';
 import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
 import { Shuffle } from './common/shuffle.ts';
+import type { EvidenceKind, RuleWarning } from './common/strictness.ts';
 import type { ReportViolation, Violation } from './common/violation.ts';
 import { CoverageWatch } from './coverage/watch.ts';
 import { allowsFastPath } from './fast-path.ts';
@@ -40,7 +41,6 @@ import type { Chaos } from './faults/chaos.ts';
 import type { Evidence } from './checks/facts/evidence.ts';
 import { noteSetting } from './faults/hosts.ts';
 import { guarded } from './guard.ts';
-import { tolerates } from './known.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
 import { Network } from './network/network.ts';
 import type { SafetyChecker } from './checks/facts/checker.ts';
@@ -51,6 +51,7 @@ import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
 import { settle } from './settle.ts';
 import { runTick, runTimer } from './tick.ts';
+import { tolerates } from './tolerance.ts';
 import { Tracer } from './trace/tracer.ts';
 
 /** Sees an event before it happens. Returning false suppresses it; only deliveries can be suppressed. */
@@ -76,6 +77,8 @@ export class World implements WorldView {
   readonly setup: WorldSetup;
   readonly edition: Edition;
   readonly isLenient: boolean;
+  /** The weakest evidence that halts it. */
+  readonly failOn: EvidenceKind;
   /** Runs the nodes. */
   readonly raft: Raft;
   /** Every draw follows from it. */
@@ -113,6 +116,8 @@ export class World implements WorldView {
   violations: Violation[] = [];
   /** What broke without halting it, because it is known. Replaced, never changed. */
   tolerated: readonly Tolerated[] = [];
+  /** What broke with weaker evidence than `failOn`. Replaced, never changed. */
+  warnings: readonly RuleWarning[] = [];
   /** Failed assertions of the core that a lenient world did not stop for. */
   passedOver: string[] = [];
   /** Remarks for the report, such as properties that a fault voided. */
@@ -169,6 +174,7 @@ export class World implements WorldView {
     this.edition = EDITIONS[setup.edition ?? DEFAULT_EDITION];
     this.isLenient = setup.lenient === true;
     this.raft = setup.raft ?? CORE;
+    this.failOn = setup.failOn ?? this.raft.about.failOn ?? 'convention';
     this.eventsPerTick = Math.max(setup.eventsPerTick ?? EVENTS_PER_TICK, 4 * count * count);
     this.initialConfiguration = configurationOf(ids.slice(0, voters), ids.slice(voters));
     this.seed = original?.seed ?? seed;
@@ -401,6 +407,7 @@ export class World implements WorldView {
     copy.hash = this.hash.copy();
     copy.violations = this.violations.slice();
     copy.tolerated = this.tolerated;
+    copy.warnings = this.warnings;
     copy.passedOver = this.passedOver.slice();
     copy.gaps = this.gaps;
     copy.hostTraits = this.hostTraits;

@@ -1,6 +1,12 @@
 // The level of a failure, and what known findings match it by.
 
-import { findingOf, levelOf, type PropertyId, type Tolerated } from '../../sim/index.ts';
+import {
+  evidenceOf,
+  findingOf,
+  levelOf,
+  type PropertyId,
+  type Tolerated,
+} from '../../sim/index.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
 
@@ -15,16 +21,16 @@ export function classify(
   failing: Failing,
   test: TestCase,
   after: readonly Tolerated[],
-): Pick<Failure, 'level' | 'finding' | 'after'> {
+): Pick<Failure, 'level' | 'evidence' | 'finding' | 'after'> {
   const { verdict, id, problem, statement } = failing;
   const earlier = after.length === 0 ? {} : { after };
   if (id !== undefined) {
     const finding = findingOf({ ...problem, property: id }, after);
-    return { level: levelOf(id, finding.rule), finding, ...earlier };
+    return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
   }
   if (verdict === 'broken') return earlier;
   // A custom invariant, or an implementation that does not answer.
-  if (verdict !== 'failed') return { level: 'harm', ...earlier };
+  if (verdict !== 'failed') return { level: 'harm', evidence: 'outcome', ...earlier };
   const occurrence = occurrenceOf(failing, test);
   const facts = [
     ...(occurrence > 1 ? [`occurrence-${occurrence}`] : []),

@@ -17,6 +17,7 @@ import {
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
+  type RuleWarning,
   stateRows,
   type Tolerated,
   Unsupported,
@@ -61,6 +62,7 @@ export class Outcome {
   private golden: GoldenUpdate[] = [];
   /** Known findings that only copies of the world went on past. */
   private toleratedInCopies: readonly Tolerated[] = [];
+  private warnedInCopies: readonly RuleWarning[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
 
@@ -81,6 +83,7 @@ export class Outcome {
     copy.warnings = this.warnings.copyFor(state);
     copy.operations = this.operations.copyFor(state, copy.warnings);
     copy.toleratedInCopies = this.toleratedInCopies;
+    copy.warnedInCopies = this.warnedInCopies;
     copy.skipped = this.skipped;
     return copy;
   }
@@ -282,11 +285,12 @@ export class Outcome {
     this.hasEnded = true;
   }
 
-  /** Takes over the known findings that a copy of the world went on past. */
+  /** Takes over the known findings and warnings that a copy of the world went on past. */
   noteTolerated(copy: World): void {
     const earlier = [...this.state.world.tolerated, ...this.toleratedInCopies];
     const more = copy.tolerated.filter((one) => !earlier.some((old) => matchesFinding(old, one)));
     this.toleratedInCopies = [...this.toleratedInCopies, ...more];
+    this.warnedInCopies = firstOfEachRule([...this.warnedInCopies, ...copy.warnings]);
   }
 
   /** Forgets the failure, so that the test can continue. */
@@ -299,6 +303,7 @@ export class Outcome {
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...this.toleratedInCopies];
+    const warned = firstOfEachRule([...world.warnings, ...this.warnedInCopies]);
     const gaps = gapsOf(world.raft.about, world.gaps);
     const { waived } = world.checks.rules;
     const warnings = this.verdict === 'passed' ? this.warnings.list() : [];
@@ -312,6 +317,7 @@ export class Outcome {
       hash: world.hash.toString(),
       ...(this.failure === null ? {} : { failure: this.failure }),
       ...(tolerated.length === 0 ? {} : { tolerated }),
+      ...(warned.length === 0 ? {} : { warnings: warned }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
       ...(gaps.length === 0 ? {} : { gaps }),
       ...(waived.length === 0 ? {} : { waived }),
@@ -428,4 +434,8 @@ export class Outcome {
     const shown = new Set(this.output.map(({ line }) => line));
     return goldenShows(this.state.test).filter((line) => !shown.has(line));
   }
+}
+
+function firstOfEachRule(warnings: readonly RuleWarning[]): readonly RuleWarning[] {
+  return warnings.filter(({ rule }, at) => warnings.findIndex((one) => one.rule === rule) === at);
 }

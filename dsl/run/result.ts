@@ -4,10 +4,12 @@ import type { RequestId } from '../../core/index.ts';
 import type {
   CoverageData,
   Divergence,
+  EvidenceKind,
   Gap,
   Finding,
   Level,
   Reason,
+  RuleWarning,
   StateRow,
   Step,
   Subjects,
@@ -35,6 +37,7 @@ export interface Problem {
   /** Of a property: see `Violation`. */
   readonly rule?: string;
   readonly facts?: readonly string[];
+  readonly evidence?: EvidenceKind;
   /** One sentence. */
   readonly message: string;
   readonly expected: string;
@@ -61,6 +64,8 @@ export interface Problem {
 export interface Failure {
   /** How much it matters; absent if the test reached a limit, or Whitewater failed. */
   readonly level?: Level;
+  /** What shows it; absent if no rule broke. */
+  readonly evidence?: EvidenceKind;
   /** What known findings are matched by; absent if it cannot be accepted as known. */
   readonly finding?: Finding;
   /** The known rules and expectations that broke before it; absent if none did. */
@@ -165,6 +170,8 @@ export interface TestResult {
   readonly failure?: Failure;
   /** The known rules and expectations that the run went on past; absent if there are none. */
   readonly tolerated?: readonly Tolerated[];
+  /** The rules that broke with weaker evidence than `failOn`, each once; absent if there are none. */
+  readonly warnings?: readonly RuleWarning[];
   /** What the implementation cannot do, and the line that needs it. */
   readonly skipped?: { readonly reason: string; readonly line: number };
   /** What was skipped, excused or unchecked. Absent if everything was tested. */

@@ -3,6 +3,7 @@
 import type { Exploration, ExploreOptions, Refusal } from '../../sim/explore/index.ts';
 import type {
   EditionName,
+  EvidenceKind,
   FindingPattern,
   MachineDefinition,
   RaftFactory,
@@ -35,6 +36,10 @@ export interface RunOptions {
   readonly lenient?: boolean;
   /** Rules and expectations that are known to break. The run goes on past them, and lists them in `TestResult.tolerated`. */
   readonly known?: readonly FindingPattern[] | undefined;
+  /** The weakest evidence that fails the test. Weaker findings are in `TestResult.warnings`. Default: what the adapter asks for, or `convention`. */
+  readonly failOn?: EvidenceKind | undefined;
+  /** Codes of rules that do not apply. Outcomes cannot be waived. */
+  readonly waive?: readonly string[] | undefined;
   /** Run the test as if it had no `expect violation` line. */
   readonly ignoreExpectedViolation?: boolean;
   /** Skip statements that cannot be carried out, as a `plan` line does. */

@@ -474,7 +474,9 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     coverage: options.coverage === true || waitsForCoverage(test),
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
     // A test that expects a violation must see it.
-    known: expected === undefined || options.ignoreExpectedViolation ? options.known : undefined,
+    ...(expected === undefined || options.ignoreExpectedViolation
+      ? { known: options.known, failOn: options.failOn, waive: options.waive }
+      : { failOn: 'convention' }),
     eventsPerTick: test.limits.eventsPerTick,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),

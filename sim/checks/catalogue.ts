@@ -3,6 +3,8 @@
 import type { Level } from '../common/finding.ts';
 import type { Implementation } from '../common/implementation.ts';
 import { type PropertyId, propertyOf } from '../common/properties.ts';
+import { EVIDENCE_KINDS, type EvidenceKind } from '../common/strictness.ts';
+import type { Violation } from '../common/violation.ts';
 import { lackOfNeeds, type Need } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
@@ -14,9 +16,38 @@ export const RULES: readonly Rule<RuleCode>[] = Object.values<Rule<RuleCode>>(de
   (one, other) => one.place - other.place,
 );
 
+const BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));
+
+export function findRule(code = ''): Rule | undefined {
+  return BY_CODE.get(code);
+}
+
+/** A violation of no declared rule, such as one that a program reports, always fails. */
+export function evidenceOf(violation: Pick<Violation, 'rule' | 'evidence'>): EvidenceKind {
+  return violation.evidence ?? findRule(violation.rule)?.evidence ?? 'outcome';
+}
+
+export function guardsSafety({ evidence, guardsSafety = false }: Rule): boolean {
+  return guardsSafety || evidence === 'act';
+}
+
+/** Why a rule cannot be waived; undefined if it can. */
+export function waiverProblem(code: string): string | undefined {
+  const rule = findRule(code);
+  if (rule === undefined) return `there is no rule \`${code}\``;
+  if (rule.evidence !== 'outcome') return undefined;
+  return `\`${code}\` is an outcome, which users of the cluster see, so it cannot be waived`;
+}
+
+/** Why a value cannot be the weakest evidence that fails; undefined if it can, or if none is given. */
+export function failOnProblem(value: unknown): string | undefined {
+  if (value === undefined || EVIDENCE_KINDS.includes(value as EvidenceKind)) return undefined;
+  return `failOn must be outcome, act or convention (got ${JSON.stringify(value)})`;
+}
+
 /** How much it matters that a rule of a property is broken. */
 export function levelOf(id: PropertyId, code = ''): Level {
-  return RULES.find((rule) => rule.code === code)?.level ?? propertyOf(id).level;
+  return findRule(code)?.level ?? propertyOf(id).level;
 }
 
 export function needsOf({ property, needs = [] }: Rule): readonly Need[] {

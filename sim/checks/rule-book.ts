@@ -42,10 +42,8 @@ class RuleInWorld implements Check<object, WaiverName> {
   }
 
   waive(waiver: WaiverName): void {
-    const { rules } = this.ledger;
-    const name = `${this.rule.code}/${waiver}`;
-    if (this.ledger.checks(this.rule.property) && !rules.waived.includes(name))
-      rules.waived = [...rules.waived, name];
+    if (this.ledger.checks(this.rule.property))
+      this.ledger.rules.noteWaiver(this.rule.code, waiver);
   }
 }
 
@@ -64,6 +62,11 @@ class Book {
       isOn[at] ? new RuleInWorld(rule, world, ledger) : undefined,
     );
     this.stateful = statefulOf(this.checks);
+  }
+
+  noteWaiver(code: string, waiver: WaiverName): void {
+    const name = `${code}/${waiver}`;
+    if (!this.waived.includes(name)) this.waived = [...this.waived, name];
   }
 
   /** Raises an event, and returns what the first rule would report. The world learns nothing of it. */

@@ -6,6 +6,7 @@ import { WORLD } from '../common/endpoint.ts';
 import type { Level } from '../common/finding.ts';
 import type { GapPart } from '../common/gaps.ts';
 import type { PropertyId } from '../common/properties.ts';
+import type { EvidenceKind } from '../common/strictness.ts';
 import type { Violation } from '../common/violation.ts';
 import type { World } from '../world.ts';
 import type { Need } from './design.ts';
@@ -40,6 +41,10 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
   readonly property: PropertyId;
   /** Known findings match it, so it never changes. */
   readonly code: Code;
+  /** A breach may name a weaker one, such as `convention` if only a status shows it. */
+  readonly evidence: EvidenceKind;
+  /** For a convention: whether Raft's safety argument rests on it. Every `act` does. */
+  readonly guardsSafety?: boolean;
   /** One sentence that is true of every correct implementation. */
   readonly says: string;
   readonly source: string;

@@ -3,7 +3,9 @@
 
 import type { Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
+import type { FaultModel, Report } from './model.ts';
 import type { OwnSetting } from './own-settings.ts';
+import type { EvidenceKind, RuleWaiver } from './strictness.ts';
 
 /**
  * What an implementation may be able to do, as it reads in "cannot …". The built-in Raft can do
@@ -88,6 +90,12 @@ export interface Implementation {
   readonly settings?: readonly OwnSetting[];
   /** In which order a host may store the parts of one write. Default `atomic`. */
   readonly writeOrder?: WriteOrder;
+  /** What its adapter reports. Default: all. */
+  readonly reports?: ReadonlySet<Report>;
+  /** The weakest evidence that fails a run, unless the user chooses. Default `convention`. */
+  readonly failOn?: EvidenceKind;
+  readonly waivers?: readonly RuleWaiver[];
+  readonly model?: FaultModel;
 }
 
 /** The first of `needs` that an implementation cannot do. */

@@ -2,6 +2,7 @@
 
 import type { LogIndex, NodeId, RequestId, Term } from '../../core/index.ts';
 import type { PropertyId } from './properties.ts';
+import type { EvidenceKind } from './strictness.ts';
 
 /** What a message names, as data. Reports choose their steps by it, and the page marks it. */
 export interface Subjects {
@@ -18,6 +19,8 @@ export interface Violation {
   readonly rule?: string;
   /** Circumstances that tell causes apart, sorted: stable codes without nodes, indexes or ticks. */
   readonly facts?: readonly string[];
+  /** Absent if it is that of the rule. */
+  readonly evidence?: EvidenceKind;
   readonly tick: number;
   readonly node: NodeId;
   /** What clashes, naming both sides. */

@@ -5,7 +5,9 @@ import {
   designIn,
   HELLO_DEFAULTS,
   type Implementation,
+  REPORTS,
   SETTING_MAX,
+  waiverProblem,
 } from '../index.ts';
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
@@ -63,6 +65,10 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     design,
     settings: hello.settings ?? [],
     writeOrder: hello.writeOrder ?? HELLO_DEFAULTS.writeOrder,
+    reports: new Set(hello.reports ?? REPORTS),
+    failOn: hello.failOn ?? (hello.protocol < 3 ? 'convention' : 'act'),
+    waivers: hello.waivers ?? [],
+    model: hello.model ?? {},
   };
 }
 
@@ -133,7 +139,24 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     if (contract[field] !== value || can.includes(capability)) continue;
     return `says that \`contract.${field}\` is \`${value}\`, but \`can\` lacks \`${capability}\`: add it there, or leave out \`contract.${field}\``;
   }
-  return contradictionInSettings(hello);
+  return contradictionInSettings(hello) ?? contradictionInVersion3(hello);
+}
+
+function contradictionInVersion3(hello: HelloAnswer): string | undefined {
+  const { protocol, reports = REPORTS, waivers = [] } = hello;
+  const fields = ['reports', 'failOn', 'waivers', 'model'] as const;
+  const early = fields.find((field) => protocol < 3 && hello[field] !== undefined);
+  if (early !== undefined)
+    return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 3\``;
+  if (reports.length > 0 && !reports.includes('status'))
+    return `has \`${reports[0]}\` in \`reports\`, but not \`status\`: report the status first`;
+  for (const { rule, reason } of waivers) {
+    const problem = waiverProblem(rule);
+    if (problem !== undefined) return `has a waiver, but ${problem}: remove it from \`waivers\``;
+    if (reason.trim() === '')
+      return `waives \`${rule}\` without a reason: say in \`reason\` why the library is safe all the same`;
+  }
+  return undefined;
 }
 
 function contradictionInSettings({ settings = [] }: HelloAnswer): string | undefined {

@@ -2,10 +2,16 @@
 // the checks and docs/protocol.schema.json all follow from the definitions here.
 
 import { type Static, type TObject, type TProperties, Type } from '@sinclair/typebox';
-import { HELLO_DEFAULTS } from '../index.ts';
+import {
+  EVIDENCE_KINDS,
+  EXCLUDABLE_FAULTS,
+  type ExcludableFault,
+  HELLO_DEFAULTS,
+  REPORTS,
+} from '../index.ts';
 
 /** The newest version of the protocol that this simulator speaks. */
-export const PROTOCOL = 2;
+export const PROTOCOL = 3;
 
 /** An object without other fields than these, so that a misspelled one is noticed. */
 function object<P extends TProperties>(properties: P, description?: string): TObject<P> {
@@ -195,6 +201,18 @@ const output = {
   committed: Type.Optional(
     Type.Array(EntrySchema, { description: 'To apply now, in order. Each entry once.' }),
   ),
+  applied: Type.Optional(
+    Type.Array(Type.String(), {
+      description:
+        'Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies now, in order.',
+    }),
+  ),
+  restored: Type.Optional(
+    Type.Array(Type.String(), {
+      description:
+        'If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these commands, from the first ever applied. `applied` follows them.',
+    }),
+  ),
   reads: Type.Optional(
     Type.Array(
       object({
@@ -252,6 +270,9 @@ const output = {
   ),
   panic: Type.Optional(
     text('The implementation panicked, with this message. Whitewater stops the node.'),
+  ),
+  adapterError: Type.Optional(
+    text('The adapter’s own code failed, with this message and place. The library is not blamed.'),
   ),
 };
 
@@ -338,11 +359,53 @@ function byDefault(value: string | boolean): string {
 
 export const HelloAnswerSchema = object(
   {
-    protocol: Type.Union([Type.Literal(1), Type.Literal(PROTOCOL)], {
+    protocol: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(PROTOCOL)], {
       description: 'The version that the adapter was written for.',
     }),
     name: text('The name of the implementation, such as `etcd raft`.'),
     version: text('Its exact version.'),
+    reports: Type.Optional(
+      Type.Array(Type.Union(REPORTS.map((report) => Type.Literal(report))), {
+        description:
+          'What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all three.',
+      }),
+    ),
+    failOn: choice(
+      EVIDENCE_KINDS,
+      'The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`.',
+    ),
+    waivers: Type.Optional(
+      Type.Array(
+        object({
+          rule: text('The code of a rule that is no outcome.'),
+          reason: text('Why the library is safe although it breaks the rule.'),
+        }),
+        { description: 'Rules that do not apply to the library. Reports count their uses.' },
+      ),
+    ),
+    model: Type.Optional(
+      object(
+        {
+          excludes: Type.Optional(
+            Type.Array(
+              Type.Union(
+                (Object.keys(EXCLUDABLE_FAULTS) as ExcludableFault[]).map((fault) =>
+                  Type.Literal(fault),
+                ),
+              ),
+              { description: 'Faults that the library’s manual rules out.' },
+            ),
+          ),
+          clusterSizes: Type.Optional(
+            Type.Array(Type.Integer({ minimum: 1 }), {
+              minItems: 1,
+              description: 'The numbers of voters with which a cluster may start. Default: all.',
+            }),
+          ),
+        },
+        'What the library is made to bear. It limits the faults of random runs, and never the rules.',
+      ),
+    ),
     can: Type.Array(
       Type.Union(
         (Object.keys(CAPABILITIES) as Capability[]).map((capability) => Type.Literal(capability)),

@@ -7,11 +7,12 @@ import { code, list, table } from './table.ts';
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   rules: () =>
     table(
-      ['rule', 'property', 'what must be true', 'source', 'needs', 'waivers'],
+      ['rule', 'property', 'evidence', 'what must be true', 'source', 'needs', 'waivers'],
       PROPERTIES.flatMap(({ id, name, level }) =>
         RULES.filter(({ property }) => property === id).map((rule) => [
           code(rule.code),
           levelOf(id, rule.code) === level ? name : `${name}, as ${levelOf(id, rule.code)}`,
+          rule.guardsSafety === true ? `${rule.evidence}, guards safety` : rule.evidence,
           rule.says,
           rule.source,
           list(needsOf(rule)),

@@ -329,6 +329,23 @@ export interface FailStorageCall {
   access: 'write' | 'read';
 }
 
+export interface Waivers {
+  /** The code of a rule that is no outcome. */
+  rule: string;
+  /** Why the library is safe although it breaks the rule. */
+  reason: string;
+}
+
+/**
+ * What the library is made to bear. It limits the faults of random runs, and never the rules.
+ */
+export interface Model {
+  /** Faults that the library’s manual rules out. */
+  excludes?: ('reordering' | 'duplication' | 'mixed-options')[];
+  /** The numbers of voters with which a cluster may start. Default: all. */
+  clusterSizes?: number[];
+}
+
 export type Capability =
   | 'campaign'
   | 'timeouts'
@@ -466,11 +483,24 @@ export interface Contract {
 /** The answer to `hello`. */
 export interface About {
   /** The version that the adapter was written for. */
-  protocol: 1 | 2;
+  protocol: 1 | 2 | 3;
   /** The name of the implementation, such as `etcd raft`. */
   name: string;
   /** Its exact version. */
   version: string;
+  /**
+   * What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
+   * three.
+   */
+  reports?: ('status' | 'messages' | 'writes')[];
+  /** The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`. */
+  failOn?: 'outcome' | 'act' | 'convention';
+  /** Rules that do not apply to the library. Reports count their uses. */
+  waivers?: Waivers[];
+  /**
+   * What the library is made to bear. It limits the faults of random runs, and never the rules.
+   */
+  model?: Model;
   /** What it can do. Tests that need something else are skipped. */
   can: Capability[];
   /** The settings in `options` that it follows, besides the two that all follow. */
@@ -628,6 +658,16 @@ export interface Output {
   messagesAfterWrite?: Message[];
   /** To apply now, in order. Each entry once. */
   committed?: Entry[];
+  /**
+   * Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
+   * now, in order.
+   */
+  applied?: string[];
+  /**
+   * If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
+   * commands, from the first ever applied. `applied` follows them.
+   */
+  restored?: string[];
   /** Reads that are confirmed. */
   reads?: Read[];
   /**
@@ -654,6 +694,8 @@ export interface Output {
   refused?: string;
   /** The implementation panicked, with this message. Whitewater stops the node. */
   panic?: string;
+  /** The adapter’s own code failed, with this message and place. The library is not blamed. */
+  adapterError?: string;
 }
 
 export interface NodeOutput {
@@ -681,6 +723,16 @@ export interface NodeOutput {
   messagesAfterWrite?: Message[];
   /** To apply now, in order. Each entry once. */
   committed?: Entry[];
+  /**
+   * Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
+   * now, in order.
+   */
+  applied?: string[];
+  /**
+   * If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
+   * commands, from the first ever applied. `applied` follows them.
+   */
+  restored?: string[];
   /** Reads that are confirmed. */
   reads?: Read[];
   /**
@@ -707,6 +759,8 @@ export interface NodeOutput {
   refused?: string;
   /** The implementation panicked, with this message. Whitewater stops the node. */
   panic?: string;
+  /** The adapter’s own code failed, with this message and place. The library is not blamed. */
+  adapterError?: string;
 }
 
 /** The answer to `tick`. */

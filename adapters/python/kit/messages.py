@@ -308,6 +308,20 @@ class FailStorageCall(TypedDict):
     access: Literal["write", "read"]
 
 
+class Waivers(TypedDict):
+    # The code of a rule that is no outcome.
+    rule: str
+    # Why the library is safe although it breaks the rule.
+    reason: str
+
+
+class Model(TypedDict, total=False):
+    # Faults that the library’s manual rules out.
+    excludes: list[Literal["reordering", "duplication", "mixed-options"]]
+    # The numbers of voters with which a cluster may start. Default: all.
+    clusterSizes: list[int]
+
+
 Capability = Literal[
     "campaign",
     "timeouts",
@@ -427,7 +441,7 @@ class Contract(TypedDict, total=False):
 
 class _About(TypedDict):
     # The version that the adapter was written for.
-    protocol: Literal[1, 2]
+    protocol: Literal[1, 2, 3]
     # The name of the implementation, such as `etcd raft`.
     name: str
     # Its exact version.
@@ -439,6 +453,15 @@ class _About(TypedDict):
 
 
 class About(_About, total=False):
+    # What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
+    # three.
+    reports: list[Literal["status", "messages", "writes"]]
+    # The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`.
+    failOn: Literal["outcome", "act", "convention"]
+    # Rules that do not apply to the library. Reports count their uses.
+    waivers: list[Waivers]
+    # What the library is made to bear. It limits the faults of random runs, and never the rules.
+    model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.
     settings: list[SettingRange]
     # In which order the library’s manual lets a host store the parts of one write. Default
@@ -581,6 +604,12 @@ class Output(TypedDict, total=False):
     messagesAfterWrite: list[Message]
     # To apply now, in order. Each entry once.
     committed: list[Entry]
+    # Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
+    # now, in order.
+    applied: list[str]
+    # If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
+    # commands, from the first ever applied. `applied` follows them.
+    restored: list[str]
     # Reads that are confirmed.
     reads: list[Read]
     # Earlier calls that the library refuses only now. They never take effect. Leave out those whose
@@ -603,6 +632,8 @@ class Output(TypedDict, total=False):
     refused: str
     # The implementation panicked, with this message. Whitewater stops the node.
     panic: str
+    # The adapter’s own code failed, with this message and place. The library is not blamed.
+    adapterError: str
 
 
 class _NodeOutput(TypedDict):
@@ -627,6 +658,12 @@ class NodeOutput(_NodeOutput, total=False):
     messagesAfterWrite: list[Message]
     # To apply now, in order. Each entry once.
     committed: list[Entry]
+    # Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
+    # now, in order.
+    applied: list[str]
+    # If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
+    # commands, from the first ever applied. `applied` follows them.
+    restored: list[str]
     # Reads that are confirmed.
     reads: list[Read]
     # Earlier calls that the library refuses only now. They never take effect. Leave out those whose
@@ -649,6 +686,8 @@ class NodeOutput(_NodeOutput, total=False):
     refused: str
     # The implementation panicked, with this message. Whitewater stops the node.
     panic: str
+    # The adapter’s own code failed, with this message and place. The library is not blamed.
+    adapterError: str
 
 
 class _TickAnswer(TypedDict):

@@ -9,6 +9,8 @@ import { type Breach, rule } from '../rule.ts';
 export const uncommittedEntryApplied = rule({
   property: 'state-machine-safety',
   code: 'uncommitted-entry-applied',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A node applies only what it knows to be committed.',
   source: 'paper 5.3',
   on: {
@@ -22,6 +24,7 @@ export const uncommittedEntryApplied = rule({
 export const otherEntryApplied = rule({
   property: 'state-machine-safety',
   code: 'other-entry-applied',
+  evidence: 'act',
   says: 'At each index, a node applies the entry that was committed there.',
   source: 'paper 5.4.3',
   on: {

@@ -5,6 +5,7 @@ import { type Breach, rule } from '../rule.ts';
 export const entrySkipped = rule({
   property: 'commit-and-applied-monotone',
   code: 'entry-skipped',
+  evidence: 'outcome',
   says: 'A node skips no entry when it applies its log.',
   source: 'paper Figure 2',
   on: {
@@ -17,6 +18,7 @@ export const entrySkipped = rule({
 export const entryAppliedAgain = rule({
   property: 'commit-and-applied-monotone',
   code: 'entry-applied-again',
+  evidence: 'outcome',
   says: 'Until it restarts, a node applies each index once.',
   source: 'paper Figure 2',
   on: {

@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const claimsBetterLog = rule({
   property: 'leader-completeness',
   code: 'claims-better-log',
+  evidence: 'act',
   says: 'A candidate claims no better log than it has.',
   source: 'paper 5.4.1',
   on: {

@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const crash = rule({
   property: 'assertion',
   code: 'crash',
+  evidence: 'outcome',
   says: 'The implementation does not panic, throw, or fail an assertion.',
   source: 'the implementation',
   on: {

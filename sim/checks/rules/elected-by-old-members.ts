@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const electedByOldMembers = rule({
   property: 'elected-by-quorum',
   code: 'elected-by-old-members',
+  evidence: 'act',
   says: 'A leader’s voters overlap every quorum of the newest committed configuration in its log, even if it has not applied that.',
   source: 'thesis 4.1',
   needs: ['members-on-apply'],

@@ -11,6 +11,7 @@ const SAMPLE_TICKS = 60;
 export const endlessCall = rule({
   property: 'assertion',
   code: 'endless-call',
+  evidence: 'outcome',
   says: 'One call gives no more output than the logs and the requests can explain.',
   source: 'the bounds of a run',
   on: {
@@ -36,6 +37,7 @@ export const endlessCall = rule({
 export const endlessTick = rule({
   property: 'assertion',
   code: 'endless-tick',
+  evidence: 'outcome',
   says: 'One tick has no more events than the cluster and its logs can explain.',
   source: 'the bounds of a run',
   on: {
@@ -55,6 +57,7 @@ export const endlessTick = rule({
 export const endlessExchange = rule({
   property: 'assertion',
   code: 'endless-exchange',
+  evidence: 'outcome',
   says: 'While no time passes, nodes stop answering each other.',
   source: 'the bounds of a run',
   on: {
@@ -74,6 +77,7 @@ export const endlessExchange = rule({
 export const flood = rule({
   property: 'assertion',
   code: 'flood',
+  evidence: 'outcome',
   says: 'Messages do not multiply without end.',
   source: 'the bounds of a run',
   on: {

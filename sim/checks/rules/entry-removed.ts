@@ -6,6 +6,7 @@ import { type Check, rule } from '../rule.ts';
 export const entryRemoved = rule({
   property: 'committed-never-changes',
   code: 'entry-removed',
+  evidence: 'act',
   says: 'No node removes a committed entry from its log.',
   source: 'paper 5.4',
   on: {
@@ -18,6 +19,7 @@ export const entryRemoved = rule({
 export const entryReplaced = rule({
   property: 'committed-never-changes',
   code: 'entry-replaced',
+  evidence: 'act',
   says: 'No node replaces a committed entry by another.',
   source: 'paper 5.4',
   on: {

@@ -5,6 +5,7 @@ import { type Check, reportMissing, rule } from '../rule.ts';
 export const leaderIgnoresRead = rule({
   property: 'convergence',
   code: 'leader-ignores-read',
+  evidence: 'outcome',
   says: 'After all faults end, the leader answers a new read.',
   source: 'thesis 6.4',
   needs: ['reads'],
@@ -19,6 +20,7 @@ export const leaderIgnoresRead = rule({
 export const memberIgnoresRead = rule({
   property: 'convergence',
   code: 'member-ignores-read',
+  evidence: 'outcome',
   says: 'After all faults end, every member answers or rejects a new read.',
   source: 'thesis 6.4',
   needs: ['reads'],
@@ -33,6 +35,7 @@ export const memberIgnoresRead = rule({
 export const leaderRefusesRead = rule({
   property: 'convergence',
   code: 'leader-refuses-read',
+  evidence: 'outcome',
   says: 'After all faults end, the leader does not reject a new read.',
   source: 'thesis 6.4',
   needs: ['reads'],

@@ -6,6 +6,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const voteForShorterLog = rule({
   property: 'leader-completeness',
   code: 'vote-for-shorter-log',
+  evidence: 'act',
   says: 'A node votes only for a log that is as up to date as its own.',
   source: 'paper 5.4.1',
   on: {
@@ -18,6 +19,7 @@ export const voteForShorterLog = rule({
 export const preVoteForShorterLog = rule({
   property: 'no-disruption',
   code: 'pre-vote-for-shorter-log',
+  evidence: 'convention',
   says: 'A node grants a pre-vote only to a log that is as up to date as its own.',
   source: 'thesis 9.6',
   on: {
@@ -30,6 +32,7 @@ export const preVoteForShorterLog = rule({
 export const voteNotAskedFor = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-not-asked-for',
+  evidence: 'act',
   says: 'A vote answers a request of its term.',
   source: 'paper Figure 2',
   on: {
@@ -43,6 +46,8 @@ export const voteNotAskedFor = rule({
 export const voteInOldTerm = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-in-old-term',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A node rejects a RequestVote of an earlier term.',
   source: 'paper 5.1',
   on: {

@@ -5,6 +5,8 @@ import { rule } from '../rule.ts';
 export const leaderHeedsCandidate = rule({
   property: 'no-disruption',
   code: 'leader-heeds-candidate',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'With check-quorum, a leader ignores candidates, unless their campaign is forced.',
   source: 'thesis 4.2.3',
   needs: ['check-quorum'],
@@ -27,6 +29,8 @@ export const leaderHeedsCandidate = rule({
 export const followerHeedsCandidate = rule({
   property: 'no-disruption',
   code: 'follower-heeds-candidate',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'With check-quorum, a follower in contact with its leader ignores candidates, unless their campaign is forced.',
   source: 'thesis 4.2.3',
   needs: ['check-quorum'],

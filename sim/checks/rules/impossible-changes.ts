@@ -10,6 +10,7 @@ import { type Breach, rule } from '../rule.ts';
 export const noVotersLeft = rule({
   property: 'one-change-at-a-time',
   code: 'no-voters-left',
+  evidence: 'outcome',
   says: 'A leader rejects a membership change that leaves no voter.',
   source: 'thesis 4.1',
   // No node can be elected again.
@@ -32,6 +33,7 @@ export const noVotersLeft = rule({
 export const jointLeftUnasked = rule({
   property: 'one-change-at-a-time',
   code: 'joint-left-unasked',
+  evidence: 'convention',
   says: 'A configuration that is to stay joint does so until an operator asks to leave it.',
   source: 'thesis 4.3',
   waivers: ['recovery'],
@@ -58,6 +60,7 @@ export const jointLeftUnasked = rule({
 export const nothingToLeave = rule({
   property: 'one-change-at-a-time',
   code: 'nothing-to-leave',
+  evidence: 'convention',
   says: 'A leader rejects a request to leave a joint configuration if it has none.',
   source: 'thesis 4.3',
   needs: ['explicit-joint'],

@@ -11,6 +11,8 @@ import { type Check, rule } from '../rule.ts';
 export const jointStepMissing = rule({
   property: 'one-change-at-a-time',
   code: 'joint-step-missing',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
   source: 'paper 6, thesis 4.3',
   on: {
@@ -40,6 +42,7 @@ export const jointStepMissing = rule({
 export const jointLeftWrongly = rule({
   property: 'one-change-at-a-time',
   code: 'joint-left-wrongly',
+  evidence: 'act',
   says: 'A joint configuration is followed by its new voters, or, if an operator asked for that, by its old ones or another joint one.',
   source: 'paper 6, thesis 4.3',
   on: {

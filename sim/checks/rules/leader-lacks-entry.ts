@@ -7,6 +7,7 @@ import { type Check, rule } from '../rule.ts';
 export const leaderLacksEntry = rule({
   property: 'leader-completeness',
   code: 'leader-lacks-entry',
+  evidence: 'act',
   says: 'A leader has every entry that was committed in a lower term.',
   source: 'paper 5.4',
   on: {

@@ -7,6 +7,8 @@ import { type Breach, rule } from '../rule.ts';
 export const leaderReplacesEntries = rule({
   property: 'leader-append-only',
   code: 'leader-replaces-entries',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A leader only appends to its log.',
   source: 'paper Figure 3',
   on: {

@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const conflictKeptAfterSnapshot = rule({
   property: 'log-matching',
   code: 'conflict-kept-after-snapshot',
+  evidence: 'act',
   says: 'A node that installs a snapshot keeps the rest of its log only if that follows the snapshot.',
   source: 'paper Figure 13',
   needs: ['adapter'],
@@ -24,6 +25,7 @@ export const conflictKeptAfterSnapshot = rule({
 export const coveredEntryReplaced = rule({
   property: 'committed-never-changes',
   code: 'covered-entry-replaced',
+  evidence: 'act',
   says: 'A node may store entries again that its snapshot covers, but no others in their place.',
   source: 'paper 5.4, 7',
   needs: ['adapter'],
@@ -46,6 +48,7 @@ export const coveredEntryReplaced = rule({
 export const termFallsAlongLog = rule({
   property: 'log-matching',
   code: 'term-falls-along-log',
+  evidence: 'act',
   says: 'Terms never decrease along a log.',
   source: 'paper 5.3',
   needs: ['adapter'],
@@ -65,6 +68,7 @@ export const termFallsAlongLog = rule({
 export const compactedBeyondSnapshot = rule({
   property: 'snapshot-integrity',
   code: 'compacted-beyond-snapshot',
+  evidence: 'act',
   says: 'A node compacts only the entries that a stored snapshot covers.',
   source: 'paper 7',
   // An application notices only if the node crashes before the snapshot is stored.

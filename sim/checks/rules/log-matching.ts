@@ -9,6 +9,7 @@ import { type Breach, rule } from '../rule.ts';
 export const positionReused = rule({
   property: 'log-matching',
   code: 'position-reused',
+  evidence: 'act',
   says: 'An index and a term name one entry, once that was sent, stored or committed.',
   source: 'paper 5.3',
   on: {
@@ -22,6 +23,7 @@ export const positionReused = rule({
 export const earlierEntriesDiffer = rule({
   property: 'log-matching',
   code: 'earlier-entries-differ',
+  evidence: 'act',
   says: 'Two logs with the same index and term have the same entries before it.',
   source: 'paper 5.3',
   on: {

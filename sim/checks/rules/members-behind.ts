@@ -3,6 +3,7 @@ import { reportMissing, rule } from '../rule.ts';
 export const staysJoint = rule({
   property: 'convergence',
   code: 'stays-joint',
+  evidence: 'outcome',
   says: 'After all faults end, a leader finishes a joint configuration, unless that is to stay joint.',
   source: 'paper 6',
   parts: ['recover-alone'],
@@ -16,6 +17,7 @@ export const staysJoint = rule({
 export const memberBehind = rule({
   property: 'convergence',
   code: 'member-behind',
+  evidence: 'outcome',
   says: 'After all faults end, every running member follows the leader, and applies the new write.',
   source: 'paper 5.6',
   parts: ['recover-alone'],

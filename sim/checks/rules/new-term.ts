@@ -13,6 +13,7 @@ import { type Breach, rule } from '../rule.ts';
 export const termWithoutCampaign = rule({
   property: 'no-disruption',
   code: 'term-without-campaign',
+  evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node enters a term for which nobody has campaigned.',
   source: 'thesis 9.6',
   needs: ['pre-vote', 'check-quorum'],
@@ -31,6 +32,7 @@ export const termWithoutCampaign = rule({
 export const campaignWithoutPreVotes = rule({
   property: 'no-disruption',
   code: 'campaign-without-pre-votes',
+  evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node campaigns without asking for pre-votes.',
   source: 'thesis 9.6',
   needs: ['pre-vote', 'check-quorum'],
@@ -48,6 +50,7 @@ export const campaignWithoutPreVotes = rule({
 export const preVotesAgainstLeader = rule({
   property: 'no-disruption',
   code: 'pre-votes-against-leader',
+  evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node wins a pre-vote.',
   source: 'thesis 9.6',
   needs: ['pre-vote', 'check-quorum'],

@@ -7,6 +7,8 @@ import { type Breach, rule } from '../rule.ts';
 export const noLeaderCommitted = rule({
   property: 'commit-durability',
   code: 'no-leader-committed',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'Only a leader commits what no node has committed before.',
   source: 'paper 5.3',
   on: {

@@ -18,6 +18,7 @@ interface Chance {
 export const noPromotion = rule({
   property: 'convergence',
   code: 'no-promotion',
+  evidence: 'convention',
   says: 'A learner that waits for its promotion gets it once it keeps up.',
   source: 'thesis 4.2.1',
   level: 'expectation',

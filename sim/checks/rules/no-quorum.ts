@@ -9,6 +9,7 @@ import { type Check, rule } from '../rule.ts';
 export const noQuorum = rule({
   property: 'commit-durability',
   code: 'no-quorum',
+  evidence: 'act',
   says: 'When a leader commits an entry, a quorum has it on disk.',
   source: 'paper 5.3',
   on: {
@@ -22,6 +23,7 @@ export const noQuorum = rule({
 export const ownWriteCountedEarly = rule({
   property: 'commit-durability',
   code: 'own-write-counted-early',
+  evidence: 'act',
   says: 'A leader counts itself for a commit only once its own write is durable.',
   source: 'thesis 10.2.1',
   on: {

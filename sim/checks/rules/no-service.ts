@@ -3,6 +3,7 @@ import { reportMissing, rule } from '../rule.ts';
 export const noLeader = rule({
   property: 'convergence',
   code: 'no-leader',
+  evidence: 'outcome',
   says: 'After all faults end, the cluster elects a leader.',
   source: 'paper 5.6',
   parts: ['recover-alone'],
@@ -16,6 +17,7 @@ export const noLeader = rule({
 export const noWrite = rule({
   property: 'convergence',
   code: 'no-write',
+  evidence: 'outcome',
   says: 'After all faults end, a new write succeeds.',
   source: 'paper 5.6',
   parts: ['recover-alone'],

@@ -13,6 +13,8 @@ import { rule } from '../rule.ts';
 export const notAcknowledged = rule({
   property: 'commit-durability',
   code: 'not-acknowledged',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A leader commits an entry only once a quorum has acknowledged it.',
   source: 'paper 5.3',
   on: {
@@ -44,6 +46,7 @@ export const notAcknowledged = rule({
 export const earlierTermCounted = rule({
   property: 'leader-completeness',
   code: 'earlier-term-counted',
+  evidence: 'act',
   says: 'A leader commits an entry of an earlier term only with one of its own, unless all voters have that entry.',
   source: 'paper 5.4.2, Figure 8',
   on: {

@@ -4,6 +4,8 @@ import { rule } from '../rule.ts';
 export const oldLeaderObeyed = rule({
   property: 'term-and-vote-monotone',
   code: 'old-leader-obeyed',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'An AppendEntries or InstallSnapshot of an earlier term changes nothing.',
   source: 'paper 5.1',
   waivers: ['during-write'],

@@ -9,6 +9,7 @@ import { rule } from '../rule.ts';
 export const earlierChangeOpen = rule({
   property: 'one-change-at-a-time',
   code: 'earlier-change-open',
+  evidence: 'act',
   says: 'A leader appends a membership change only once the one before is committed.',
   source: 'thesis 4.1',
   on: {
@@ -29,6 +30,7 @@ export const earlierChangeOpen = rule({
 export const noCommitInTerm = rule({
   property: 'one-change-at-a-time',
   code: 'no-commit-in-term',
+  evidence: 'act',
   says: 'A leader with other voters commits an entry of its term before it appends a change of one voter that takes effect at once.',
   source: 'thesis 4.1, as corrected',
   on: {

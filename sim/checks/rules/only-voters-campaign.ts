@@ -8,6 +8,8 @@ import { type Check, rule } from '../rule.ts';
 export const learnerCampaigns = rule({
   property: 'only-voters-campaign',
   code: 'learner-campaigns',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A learner does not campaign, once its demotion is committed.',
   source: 'thesis 4.2.1',
   waivers: ['during-write'],
@@ -21,6 +23,7 @@ export const learnerCampaigns = rule({
 export const nonMemberCampaigns = rule({
   property: 'only-voters-campaign',
   code: 'non-member-campaigns',
+  evidence: 'convention',
   says: 'A node outside its own configuration does not campaign, once its removal is committed.',
   source: 'thesis 4.2.2',
   waivers: ['during-write'],

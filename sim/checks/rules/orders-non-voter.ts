@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const ordersNonVoter = rule({
   property: 'only-voters-campaign',
   code: 'orders-non-voter',
+  evidence: 'convention',
   says: 'A leader sends no TimeoutNow to a node that cannot be elected.',
   source: 'thesis 3.10',
   level: 'expectation',

@@ -8,6 +8,8 @@ import { type Breach, rule } from '../rule.ts';
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
   code: 'other-entry-committed',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'All nodes commit the same entry at an index.',
   source: 'paper 5.4',
   on: {

@@ -7,6 +7,7 @@ import { rule } from '../rule.ts';
 export const voteRestartsNoTimer = rule({
   property: 'no-disruption',
   code: 'vote-restarts-no-timer',
+  evidence: 'convention',
   says: 'A follower gives the candidate for which it has voted a whole election timeout.',
   source: 'paper Figure 2',
   // A library that takes no timeouts from its host may watch only its leader, and have no such timer.
@@ -30,6 +31,7 @@ export const voteRestartsNoTimer = rule({
 export const timesOutEarly = rule({
   property: 'no-disruption',
   code: 'times-out-early',
+  evidence: 'convention',
   says: 'A follower gives a leader that is a voter a whole election timeout.',
   source: 'paper 5.2',
   waivers: ['hurried'],

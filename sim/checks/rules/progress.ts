@@ -7,6 +7,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const matchFalls = rule({
   property: 'replication-progress',
   code: 'match-falls',
+  evidence: 'convention',
   says: 'Within a term, a leader’s matchIndex of a peer never decreases.',
   source: 'paper Figure 2',
   on: {
@@ -19,6 +20,7 @@ export const matchFalls = rule({
 export const nextNotAboveMatch = rule({
   property: 'replication-progress',
   code: 'next-not-above-match',
+  evidence: 'convention',
   says: 'A leader’s nextIndex of a peer is above its matchIndex.',
   source: 'thesis 3.5',
   on: {
@@ -32,6 +34,8 @@ export const nextNotAboveMatch = rule({
 export const matchNotAcknowledged = rule({
   property: 'replication-progress',
   code: 'match-not-acknowledged',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'Beyond what is committed, a leader’s matchIndex of a peer is no more than the peer has acknowledged.',
   source: 'paper Figure 2',
   on: {

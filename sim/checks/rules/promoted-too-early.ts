@@ -17,6 +17,7 @@ interface Mark {
 export const promotedTooEarly = rule({
   property: 'learner-catch-up',
   code: 'promoted-too-early',
+  evidence: 'convention',
   says: 'A learner is promoted only if it has what its leader had two election timeouts before.',
   source: 'thesis 4.2.1',
   // By leader, oldest first. A learner needs the first to be promoted.

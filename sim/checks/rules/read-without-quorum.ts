@@ -10,6 +10,7 @@ import { rule } from '../rule.ts';
 export const readWithoutQuorum = rule({
   property: 'confirmed-reads',
   code: 'read-without-quorum',
+  evidence: 'act',
   says: 'Except by a lease, a read is allowed only once a quorum has answered messages that left after it began.',
   source: 'thesis 6.4',
   needs: ['reads'],

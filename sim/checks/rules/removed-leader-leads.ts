@@ -13,6 +13,7 @@ const LINGERING_TIMEOUTS = 4;
 export const removedLeaderLeads = rule({
   property: 'only-voters-campaign',
   code: 'removed-leader-leads',
+  evidence: 'convention',
   says: 'A leader steps down when it commits its own removal, or within a bound if its design is `steps-down-later`.',
   source: 'thesis 4.2.2',
   waivers: ['left-to-host', 'during-write'],

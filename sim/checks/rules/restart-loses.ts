@@ -6,6 +6,8 @@ import { type Breach, rule } from '../rule.ts';
 export const restartLosesTerm = rule({
   property: 'term-and-vote-monotone',
   code: 'restart-loses-term',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A node restarts in the term that its disk had, or in a later one.',
   source: 'paper Figure 2',
   on: {
@@ -18,6 +20,8 @@ export const restartLosesTerm = rule({
 export const restartLosesVote = rule({
   property: 'term-and-vote-monotone',
   code: 'restart-loses-vote',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A node that restarts in the same term has the vote that its disk had.',
   source: 'paper Figure 2',
   on: {

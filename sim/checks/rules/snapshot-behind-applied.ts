@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const snapshotBehindApplied = rule({
   property: 'commit-and-applied-monotone',
   code: 'snapshot-behind-applied',
+  evidence: 'outcome',
   says: 'A snapshot never takes a state machine back.',
   source: 'paper Figure 13',
   on: {

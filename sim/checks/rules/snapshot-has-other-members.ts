@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const snapshotHasOtherMembers = rule({
   property: 'state-machine-safety',
   code: 'snapshot-has-other-members',
+  evidence: 'act',
   says: 'A snapshot has the configuration that held at its last index.',
   source: 'paper 7',
   waivers: ['unknown-configuration'],

@@ -10,6 +10,7 @@ import { rule } from '../rule.ts';
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
   code: 'steps-down-early',
+  evidence: 'convention',
   says: 'A leader that is being removed leads until that is committed, unless it has another reason to step down.',
   source: 'thesis 4.2.2',
   waivers: ['storage-error', 'not-promised'],

@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const stepsDownWithQuorum = rule({
   property: 'no-disruption',
   code: 'steps-down-with-quorum',
+  evidence: 'convention',
   says: 'A leader that a quorum answers goes on leading, unless it is removed, hands over, or its disk stalls.',
   source: 'thesis 6.2',
   waivers: ['storage-error'],

@@ -7,6 +7,7 @@ import { rule } from '../rule.ts';
 export const tooFewPreVotes = rule({
   property: 'no-disruption',
   code: 'too-few-pre-votes',
+  evidence: 'convention',
   says: 'A node that has asked for pre-votes raises its term only once those of a quorum have arrived.',
   source: 'thesis 9.6',
   waivers: ['hurried'],

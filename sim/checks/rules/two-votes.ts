@@ -4,6 +4,7 @@ import { rule } from '../rule.ts';
 export const twoVotes = rule({
   property: 'vote-uniqueness',
   code: 'two-votes',
+  evidence: 'act',
   says: 'A node votes for one candidate in a term. A vote for the winner decides nothing more, so it may follow.',
   source: 'paper 5.2',
   on: {

@@ -22,6 +22,7 @@ function unanswered<const Kind extends Ask['kind']>(
   return rule({
     property: 'responsiveness',
     code: `unanswered-${kind}`,
+    evidence: 'outcome',
     says: `A node answers or rejects ${what} within an election timeout, once it needs nothing more from other nodes or its disk.`,
     source: 'thesis 6.2, 6.4',
     needs,

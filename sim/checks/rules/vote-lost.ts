@@ -9,6 +9,8 @@ import { type Check, rule } from '../rule.ts';
 export const voteCleared = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-cleared',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A node keeps the vote that it gave until its term ends, or until it is no voter.',
   source: 'paper Figure 2',
   on: {
@@ -21,6 +23,8 @@ export const voteCleared = rule({
 export const voteChanged = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-changed',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'Within a term, a node replaces the vote that it gave only by the name of the winner.',
   source: 'paper Figure 2',
   on: {

@@ -7,6 +7,7 @@ import { type Check, rule } from '../rule.ts';
 export const voteNotDurable = rule({
   property: 'durable-promises',
   code: 'vote-not-durable',
+  evidence: 'act',
   says: 'A vote is on its sender’s disk when it leaves, unless it is for the winner.',
   source: 'paper Figure 2',
   on: {
@@ -20,6 +21,8 @@ export const voteNotDurable = rule({
 export const ownVoteNotDurable = rule({
   property: 'durable-promises',
   code: 'own-vote-not-durable',
+  evidence: 'convention',
+  guardsSafety: true,
   says: 'A leader that needed its own vote sends nothing before that is durable.',
   source: 'paper Figure 2',
   on: {

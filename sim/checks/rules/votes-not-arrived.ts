@@ -7,6 +7,7 @@ import { rule } from '../rule.ts';
 export const votesNotArrived = rule({
   property: 'elected-by-quorum',
   code: 'votes-not-arrived',
+  evidence: 'act',
   says: 'A candidate leads only once the votes of a quorum have reached it.',
   source: 'paper 5.2',
   on: {

@@ -325,6 +325,31 @@ public final class Protocol {
 
   public record SettingValue(String name, int value) {}
 
+  public record Waivers(String rule, String reason) {}
+
+  /**
+   * What the library is made to bear. It limits the faults of random runs, and never the rules.
+   */
+  public static final class Model {
+    /** Faults that the library's manual rules out. */
+    public List<one of "reordering" "duplication" "mixed-options"> excludes;
+
+    /** The numbers of voters with which a cluster may start. Default: all. */
+    public List<Integer> clusterSizes;
+
+    public Model() {}
+
+    public Model excludes(List<one of "reordering" "duplication" "mixed-options"> excludes) {
+      this.excludes = excludes;
+      return this;
+    }
+
+    public Model clusterSizes(List<Integer> clusterSizes) {
+      this.clusterSizes = clusterSizes;
+      return this;
+    }
+  }
+
   public enum Capability {
     @SerializedName("campaign") CAMPAIGN,
     @SerializedName("timeouts") TIMEOUTS,
@@ -648,6 +673,12 @@ public final class Protocol {
 
   /** The answer to {@code hello}. */
   public static final class About {
+    public enum FailOn {
+      @SerializedName("outcome") OUTCOME,
+      @SerializedName("act") ACT,
+      @SerializedName("convention") CONVENTION,
+    }
+
     public enum WriteOrder {
       @SerializedName("atomic") ATOMIC,
       @SerializedName("entries-first") ENTRIES_FIRST,
@@ -663,6 +694,26 @@ public final class Protocol {
 
     /** Its exact version. */
     public String version;
+
+    /**
+     * What it reports beyond a black box. {@code messages} and {@code writes} each need {@code
+     * status}. Default: all three.
+     */
+    public List<one of "status" "messages" "writes"> reports;
+
+    /**
+     * The weakest evidence that fails a test, unless {@code --fail-on} says otherwise. Default
+     * {@code act}.
+     */
+    public FailOn failOn;
+
+    /** Rules that do not apply to the library. Reports count their uses. */
+    public List<Waivers> waivers;
+
+    /**
+     * What the library is made to bear. It limits the faults of random runs, and never the rules.
+     */
+    public Model model;
 
     /** What it can do. Tests that need something else are skipped. */
     public List<Capability> can;
@@ -691,6 +742,26 @@ public final class Protocol {
       this.version = version;
       this.can = can;
       this.options = options;
+    }
+
+    public About reports(List<one of "status" "messages" "writes"> reports) {
+      this.reports = reports;
+      return this;
+    }
+
+    public About failOn(FailOn failOn) {
+      this.failOn = failOn;
+      return this;
+    }
+
+    public About waivers(List<Waivers> waivers) {
+      this.waivers = waivers;
+      return this;
+    }
+
+    public About model(Model model) {
+      this.model = model;
+      return this;
     }
 
     public About settings(List<SettingRange> settings) {
@@ -970,6 +1041,18 @@ public final class Protocol {
     /** To apply now, in order. Each entry once. */
     public List<Entry> committed;
 
+    /**
+     * Instead of {@code committed}, if {@code reports} lacks {@code writes}: the commands that the
+     * library applies now, in order.
+     */
+    public List<String> applied;
+
+    /**
+     * If {@code reports} lacks {@code writes}: the library has loaded a snapshot of its own, which
+     * holds these commands, from the first ever applied. {@code applied} follows them.
+     */
+    public List<String> restored;
+
     /** Reads that are confirmed. */
     public List<Read> reads;
 
@@ -1009,6 +1092,9 @@ public final class Protocol {
 
     /** The implementation panicked, with this message. Whitewater stops the node. */
     public String panic;
+
+    /** The adapter's own code failed, with this message and place. The library is not blamed. */
+    public String adapterError;
 
     public Output() {}
   }

@@ -1,0 +1,34 @@
+// How strong the evidence of a finding is, and which findings fail a run.
+
+import type { PropertyId } from './properties.ts';
+
+/**
+ * The strongest first. `outcome`: an application or operator sees it. `act`: a node sent, stored or applied
+ * something that is unsafe in every known design. `convention`: it is read from the status, is a timing
+ * bound, or is only the paper's way.
+ */
+export const EVIDENCE_KINDS = ['outcome', 'act', 'convention'] as const;
+
+export type EvidenceKind = (typeof EVIDENCE_KINDS)[number];
+
+/** Whether a finding fails a run. Otherwise it is a warning. */
+export function fails(evidence: EvidenceKind, failOn: EvidenceKind): boolean {
+  return EVIDENCE_KINDS.indexOf(evidence) <= EVIDENCE_KINDS.indexOf(failOn);
+}
+
+/** The first time in a run that a rule broke with evidence too weak to fail it. The run went on. */
+export interface RuleWarning {
+  readonly property: PropertyId;
+  readonly rule: string;
+  readonly evidence: EvidenceKind;
+  /** Whether data can be lost or a read be stale if the rule is really broken. */
+  readonly guardsSafety: boolean;
+  readonly tick: number;
+  readonly message: string;
+}
+
+/** A rule that does not apply to a library, and why that is safe. */
+export interface RuleWaiver {
+  readonly rule: string;
+  readonly reason: string;
+}
