@@ -49,6 +49,12 @@ export {
   type RandomStream,
 } from './run/random-port.ts';
 export { type Recording, recordingText, seedText, withValues } from './run/recording.ts';
+export {
+  joinedStrictness,
+  recordedStrictness,
+  strictnessLines,
+  waiverMistake,
+} from './run/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
 export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
 export type { FilePort } from './syntax/source.ts';

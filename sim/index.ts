@@ -30,6 +30,7 @@ export {
   fails,
   type RuleWaiver,
   type RuleWarning,
+  type Strictness,
 } from './common/strictness.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
 export { WAIVERS } from './checks/waivers.ts';

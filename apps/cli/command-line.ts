@@ -8,7 +8,7 @@ export function typedLine(command: string, options: object): string {
     const option = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     if (value === undefined) return [];
     if (typeof value === 'boolean') return [value ? `--${option}` : `--no-${option}`];
-    return [`--${option}`, ...[value].flat().map((word) => quoted(String(word)))];
+    return [value].flat().flatMap((word) => [`--${option}`, quoted(String(word))]);
   });
   return [command, ...words].join(' ');
 }

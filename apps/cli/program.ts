@@ -6,6 +6,7 @@ import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { checkEdition, nameAsStarted, newProgram, runProgram } from './commander.ts';
+import { checkWaivers } from './shared-options.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
 import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
 import { addHistory } from './commands/history.ts';
@@ -99,6 +100,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .helpCommand('help [command]', 'print help for a command')
     .hook('preAction', async () => void (await nameAsStarted(host)))
     .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
+    .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
   for (const add of COMMANDS) add({ program, host, onStatus });

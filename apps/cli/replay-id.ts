@@ -15,13 +15,13 @@ export function looksLikeReplayId(text: string): boolean {
 }
 
 /**
- * The run that a replay id names. If something else is tested than what made it, the warnings say so, and are also written
+ * The run that a replay id names, with the `--fail-on` and `--waive` that were typed. If something else is tested than what made it, the warnings say so, and are also written
  * to standard error. Errors: a `UsageError` when it is no replay id, or this version cannot make its run.
  */
 export function openReplayId(
   replayId: string,
   tested: Tested & { readonly anyway?: boolean | undefined },
-  { readTicket, raft, wordOf }: Modules,
+  { joinedStrictness, readTicket, raft, wordOf }: Modules,
   { err, folder }: Host,
 ): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
   const read = readTicket(replayId);
@@ -55,5 +55,6 @@ export function openReplayId(
     );
   }
   for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
-  return { spec, warnings };
+  const { failOn = 'convention', waive } = joinedStrictness(tested, spec);
+  return { spec: { ...spec, failOn, waive }, warnings };
 }

@@ -1,6 +1,8 @@
 // Options that several commands have.
 
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import type { EvidenceKind } from '../../sim/index.ts';
+import { UsageError } from '../system/exit.ts';
 import { nonEmpty, wholeNumber } from './commander.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
@@ -13,7 +15,40 @@ export function knownOption() {
 }
 
 export function updateKnownOption() {
-  return new Option('--update-known', 'write what fails into the file of --known');
+  const help = 'write what fails into the file of --known';
+  return new Option('--update-known', help).conflicts('waive');
+}
+
+export function failOnOption(usual = 'what the adapter asks for, or convention') {
+  const help = `the weakest evidence that fails: outcome, act or convention (default: ${usual})`;
+  return new Option('--fail-on <evidence>', help).argParser((typed): EvidenceKind => {
+    if (typed === 'outcome' || typed === 'act' || typed === 'convention') return typed;
+    throw new InvalidArgumentError(
+      'Use outcome (only what users see fails), act (also unsafe messages and writes) or convention (every rule).',
+    );
+  });
+}
+
+/** `checkWaivers` checks its values. */
+export function waiveOption() {
+  return new Option('--waive <rule>', 'do not apply this rule; can be repeated').argParser(
+    (typed, earlier: readonly string[] | undefined): readonly string[] => [
+      ...(earlier ?? []),
+      nonEmpty(typed),
+    ],
+  );
+}
+
+/** Runs before a command, because `--help` must not wait for the rules to load. */
+export async function checkWaivers(typed: unknown): Promise<void> {
+  if (!Array.isArray(typed)) return;
+  const { waiverMistake } = await import('../../dsl/index.ts');
+  for (const rule of typed as readonly string[]) {
+    const mistake = waiverMistake(rule);
+    if (mistake === undefined) continue;
+    const hint = rule.includes(',') ? 'give each rule its own --waive' : mistake.hint.text;
+    throw new UsageError(`--waive: ${mistake.message}`, hint);
+  }
 }
 
 export function stderrOption() {

@@ -18,9 +18,10 @@ import type { Implementation, RaftFactory, TraceEvent } from '../../sim/index.ts
 import type { Tested } from '../../sim/view/index.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
+import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
-import type { KnownPattern } from './known/match.ts';
-import { withKnown } from './known/modules.ts';
+import { isSpecific, type KnownPattern } from './known/match.ts';
+import { withOptions } from './with-options.ts';
 
 /** What is tested, and how. Plain data. */
 export interface EngineOptions extends Tested {
@@ -127,10 +128,21 @@ export async function loadModules(
   folder = '.',
   isStopped?: () => boolean,
 ): Promise<Modules> {
-  const modules = await knowing(await modulesOf(options, folder, isStopped), options, folder);
+  const { failOn, waive } = options;
+  let modules = await modulesOf(options, folder, isStopped);
+  if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
+  modules = await knowing(modules, options, folder);
+  // Only now, because a known finding is not fixed by a waiver.
+  if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
   const parseFile: Modules['parseFile'] = (...given) => {
     const file = modules.parseFile(...given);
-    const tests = file.tests.map((test) => ({ ...test, edition: test.edition ?? options.edition }));
+    // A failure that was saved without `fail on` was found with `convention`.
+    const saved = isSealed(file.text) && ({ failOn: 'convention' } as const);
+    const tests = file.tests.map((test) => ({
+      ...saved,
+      ...test,
+      edition: test.edition ?? options.edition,
+    }));
     return { ...file, tests };
   };
   return { ...modules, parseFile, skipsCause: options.cause === false };
@@ -151,6 +163,11 @@ async function knowing(modules: Modules, options: EngineOptions, folder: string)
     modules.raft?.end();
     throw error;
   }
+}
+
+/** Patterns that are added to the array count from the next run on. */
+function withKnown(modules: Modules, patterns: readonly KnownPattern[]): Modules {
+  return { ...withOptions(modules, () => ({ known: patterns.filter(isSpecific) })), patterns };
 }
 
 async function modulesOf(

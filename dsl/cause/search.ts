@@ -278,7 +278,8 @@ class Search {
   private *reference(): Work<Cause['reference']> {
     const { twin, raft } = this.options;
     if (twin === undefined && raft === undefined) return null;
-    const options = { ...this.options, raft: undefined, trace: twin !== undefined };
+    const failOn = this.options.failOn ?? this.test.failOn ?? raft?.about.failOn;
+    const options = { ...this.options, failOn, raft: undefined, trace: twin !== undefined };
     const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
     const result = yield* new Budget(TRACED_TICKS_MAX).finish(run);
     if (result === null) return null;

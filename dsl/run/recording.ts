@@ -1,14 +1,15 @@
 // A recording of a run: its statements in the order in which they were carried out, including generated ones, without variables
 // and blocks. Run as a plan, it comes to the same hash.
 
-import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
+import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
 import type { ClusterAction, Operand, Statement } from '../syntax/ast.ts';
 import { quoted, resolved } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
+import { strictnessLines } from './strictness.ts';
 
 /** The statements that a run carried out. */
-export interface Recording {
+export interface Recording extends Strictness {
   /** The seed of its random draws. */
   readonly seed: string;
   /** Default: that of its test. */
@@ -55,6 +56,7 @@ export function recordingText(
   const lines = [
     ...comments.map((comment) => `# ${comment}`.trimEnd()),
     `edition ${recording.edition ?? test.edition ?? DEFAULT_EDITION}`,
+    ...strictnessLines(recording),
     ...(withoutPlan ? [] : ['plan']),
     `seed ${seedText(recording.seed)}`,
     ...printStatements([{ action: cluster, span: clusterSpan }]),

@@ -22,6 +22,7 @@ import { lackForStatement, lacksFor, setupFor } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
 import { type Recording, withValues } from './recording.ts';
+import { joinedStrictness, recordedStrictness } from './strictness.ts';
 import type { Problem, TestResult } from './result.ts';
 import type { Invariant, RunOptions } from './run-options.ts';
 import type { RunState } from './run.ts';
@@ -163,7 +164,9 @@ export class TestRun {
 
   /** The statements carried out so far, if the run records them. */
   get recording(): Recording {
-    return { seed: this.seed, edition: this.state.world.edition.name, statements: this.recorded };
+    const { edition, setup, raft } = this.state.world;
+    const strictness = recordedStrictness(setup, raft.about);
+    return { seed: this.seed, edition: edition.name, ...strictness, statements: this.recorded };
   }
 
   /** The result of the test. Its verdict is final only after it has ended. */
@@ -475,8 +478,8 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
     // A test that expects a violation must see it.
     ...(expected === undefined || options.ignoreExpectedViolation
-      ? { known: options.known, failOn: options.failOn, waive: options.waive }
-      : { failOn: 'convention' }),
+      ? { known: options.known, ...joinedStrictness(options, test) }
+      : joinedStrictness(test, { failOn: 'convention' })),
     eventsPerTick: test.limits.eventsPerTick,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),

@@ -10,6 +10,7 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
+import { recordedStrictness, strictnessLines } from '../run/strictness.ts';
 import { TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import { type AnswerCounts, answerCounts, answersSince } from './answers.ts';
@@ -30,7 +31,15 @@ import { SessionWatches, type WatchChange } from './watches.ts';
 /** What a session begins with; also how its tests are run. */
 export interface SessionSettings extends Pick<
   RunOptions,
-  'seed' | 'edition' | 'random' | 'raft' | 'invariants' | 'stateMachine' | 'trace'
+  | 'seed'
+  | 'edition'
+  | 'random'
+  | 'raft'
+  | 'invariants'
+  | 'stateMachine'
+  | 'trace'
+  | 'failOn'
+  | 'waive'
 > {
   /** The path that errors and failures name. */
   readonly name: string;
@@ -349,7 +358,12 @@ export class Session {
     const next = this.entries.findIndex(({ begins }, other) => other > at && begins > 0);
     const own = this.entries.slice(at, next < 0 ? last : next);
     const needsPlan = own.some(({ standIn }) => standIn?.needsPlan === true);
+    const { failOn, waive } = recordedStrictness(this.settings, this.settings.raft?.about);
     return [
+      ...strictnessLines({
+        failOn: test?.failOn === undefined ? failOn : undefined,
+        waive: waive?.filter((rule) => test?.waive?.includes(rule) !== true),
+      }),
       ...(test?.seed === null ? [`seed ${seedText(this.settings.seed ?? '1')}`] : []),
       ...(test?.convergence === true ? ['no convergence'] : []),
       ...(needsPlan && test?.plan === false ? ['plan'] : []),
@@ -526,7 +540,7 @@ function countsForUndo({ statements }: Piece): boolean {
 
 /** Whether a statement describes the next `cluster of` and means nothing without it. */
 function isWaiting({ action }: Statement): boolean {
-  return ['edition', 'test', 'seed', 'for', 'plan'].includes(action.kind);
+  return ['edition', 'test', 'seed', 'for', 'plan', 'failOn', 'waive'].includes(action.kind);
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */

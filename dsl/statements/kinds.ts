@@ -96,11 +96,13 @@ const LATER_WORDS = [
   'aim',
   'edition',
   'elect',
+  'fail',
   'let',
   'mark',
   'nominate',
   'source',
   'time',
+  'waive',
 ];
 
 /** Whether a word, in lower case, cannot be the name of a definition. */

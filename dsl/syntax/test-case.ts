@@ -4,10 +4,11 @@ import { kinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
 import { type Accept, type Hint, lineAbove, type Span } from './diagnostics.ts';
-import { type EditionName, grouped } from '../../sim/index.ts';
+import { type EditionName, type EvidenceKind, grouped, type Strictness } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import type { Source } from './source.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
+import { joinedStrictness } from '../run/strictness.ts';
 import { operandText } from './operands.ts';
 import { printStatements } from './printer.ts';
 import { NOWHERE } from './tokens.ts';
@@ -16,7 +17,7 @@ import { NOWHERE } from './tokens.ts';
 export type Variables = ReadonlyMap<string, Operand>;
 
 /** A test before its `for` lines are expanded: what is between a `cluster of` and the next header. */
-export interface TestTemplate {
+export interface TestTemplate extends Strictness {
   /** Its place among the tests of the file before any is expanded, from 0. */
   readonly number: number;
   /** Its `test` line; null when it has none. */
@@ -74,6 +75,8 @@ class Header {
   convergence = true;
   expectedViolation: TestTemplate['expectedViolation'] = null;
   readonly needs: Name[] = [];
+  failOn: EvidenceKind | undefined;
+  readonly waive: string[] = [];
   /** The places of `test`, `seed` and `plan`, which say nothing inside a test. */
   readonly lines = new Map<string, Span>();
   /** What is defined here or comes from other files, in order. */
@@ -152,6 +155,7 @@ export class TestGrouper {
       expectedViolation,
       needs,
       source: this.header.source,
+      ...joinedStrictness(this.header),
     };
     this.takeDefinitions(this.open.number);
     this.header = new Header();

@@ -3,8 +3,10 @@
 
 import {
   gapsWithoutLacks,
+  joinedStrictness,
   parseFile,
   type RandomFault,
+  recordedStrictness,
   recordingText,
   type RunOptions,
   type TestCase,
@@ -18,6 +20,7 @@ import { drawProfile, profileLines } from '../generate/profile.ts';
 import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
 
 export class RandomRun {
+  /** With the `failOn` and `waive` that are in effect, so that its replay id has them. */
   readonly spec: RunSpec;
   readonly test: TestCase;
   /** The kinds of faults and operations so far. */
@@ -25,7 +28,9 @@ export class RandomRun {
   private readonly run: TestRun;
 
   constructor(given: GivenSpec, options: RunOptions = {}) {
-    const spec = currentSpec(given);
+    const strictness = recordedStrictness(joinedStrictness(options, given), options.raft?.about);
+    const { failOn: _failOn, waive: _waive, ...rest } = currentSpec(given);
+    const spec = { ...rest, ...strictness };
     this.spec = spec;
     const test = testOf(specText(spec, options.raft?.about));
     this.test = options.raft === undefined ? test : withoutLacks(test, options.raft.about);

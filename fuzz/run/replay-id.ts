@@ -1,8 +1,17 @@
 // A replay id names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
+// Without `fail-on=`, it means `convention`, whatever the adapter asks for.
 
-import { currentName, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, editionOfVersion, foldText, isEdition } from '../../sim/index.ts';
+import { currentName, joinedStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
+import {
+  DEFAULT_EDITION,
+  editionOfVersion,
+  type EvidenceKind,
+  failOnProblem,
+  foldText,
+  isEdition,
+  waiverProblem,
+} from '../../sim/index.ts';
 import {
   type Branch,
   currentSpec,
@@ -48,6 +57,9 @@ export function ticketOf(
   const { seed, profile, overrides, edition = DEFAULT_EDITION } = currentSpec(spec);
   const parts = [version, profile, seed, ...overrideParts(overrides)];
   if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
+  const { failOn = 'convention', waive = [] } = joinedStrictness(spec);
+  if (failOn !== 'convention') parts.push(`fail-on=${failOn}`);
+  parts.push(...waive.map((rule) => `waive=${rule}`));
   if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
   if (bug !== undefined) parts.push(`bug=${wordOf(bug)}`);
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
@@ -108,11 +120,16 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   const branches: Branch[] = [];
   const tested: { implementation?: string; bug?: string } = {};
   let edition = editionOfVersion(version);
+  let failOn: EvidenceKind | undefined;
+  const waive: string[] = [];
   for (const part of rest) {
     const [name, value = ''] = part.split('=');
     if (name === 'on') tested.implementation = value;
     else if (name === 'bug') tested.bug = value;
     else if (name === 'edition' && isEdition(value)) edition = value;
+    else if (name === 'fail-on' && failOnProblem(value) === undefined)
+      failOn = value as EvidenceKind;
+    else if (name === 'waive' && waiverProblem(value) === undefined) waive.push(value);
     else if (!takeOverride(part, overrides, branches)) {
       return refused(
         `the ticket contains ${quoted(part)}, which this version does not understand`,
@@ -122,7 +139,13 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   }
   if (branches.length > 0) overrides.branches = branches;
   const spec = { seed, profile, overrides, ...(edition !== DEFAULT_EDITION && { edition }) };
-  return { ok: true, version, spec, ...tested };
+  if (tested.implementation !== undefined) failOn ??= 'convention';
+  return {
+    ok: true,
+    version,
+    spec: { ...spec, ...joinedStrictness({ failOn, waive }) },
+    ...tested,
+  };
 }
 
 type MutableOverrides = { -readonly [Name in keyof Overrides]: Overrides[Name] };

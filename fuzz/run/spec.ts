@@ -2,12 +2,20 @@
 // determine a scenario of a few lines that ends in `run random`, and with it everything that
 // happens.
 
-import { currentName, RANDOM_PROFILES, type RandomProfile, seedText } from '../../dsl/index.ts';
+import {
+  currentName,
+  RANDOM_PROFILES,
+  type RandomProfile,
+  recordedStrictness,
+  seedText,
+  strictnessLines,
+} from '../../dsl/index.ts';
 import {
   DEFAULT_EDITION,
   type EditionName,
   EDITIONS,
   type Implementation,
+  type Strictness,
 } from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
@@ -33,7 +41,7 @@ export interface Branch {
 }
 
 /** One random run. */
-export interface RunSpec {
+export interface RunSpec extends Strictness {
   readonly seed: string;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
@@ -105,6 +113,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   ];
   const lines = [
     ...(edition === undefined ? [] : [`edition ${edition}`]),
+    ...strictnessLines(recordedStrictness(spec, about)),
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,

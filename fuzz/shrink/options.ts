@@ -3,13 +3,13 @@
 
 import type * as Dsl from '../../dsl/index.ts';
 import type { FilePort } from '../../dsl/index.ts';
-import type { FindingPattern, PropertyId, RaftFactory } from '../../sim/index.ts';
+import type { FindingPattern, PropertyId, RaftFactory, Strictness } from '../../sim/index.ts';
 
 /** The parts of `dsl/index.ts`, or of an engine built like it, that the shrinker uses. */
 export type Engine = Pick<typeof Dsl, 'parseFile' | 'printStatements' | 'TestRun'>;
 
 /** How a test is shrunk. */
-export interface ShrinkOptions {
+export interface ShrinkOptions extends Strictness {
   /**
    * The property that the test violates, itself or by violating a related one. The result may
    * violate either of the two. Without this option, the result fails in the same way as the test.

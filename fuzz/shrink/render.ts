@@ -1,8 +1,8 @@
 // Writes the result as a file: a comment that says what fails, the header lines that it needs, and
 // the test.
 
-import type { TestResult } from '../../dsl/index.ts';
-import type { EditionName } from '../../sim/index.ts';
+import { strictnessLines, type TestResult } from '../../dsl/index.ts';
+import type { EditionName, Strictness } from '../../sim/index.ts';
 import { type Draft, draftText, sizeOf } from './draft.ts';
 
 /** What the file says besides the test itself. */
@@ -19,15 +19,25 @@ export interface Rendering {
 const WIDTH = 96;
 
 /** The text of the file. */
-export function render(draft: Draft, rendering: Rendering, edition: EditionName): string {
-  const lines = [...comment(sentenceOf(rendering)), `edition ${edition}`, draftText(draft)];
+export function render(
+  draft: Draft,
+  rendering: Rendering,
+  edition: EditionName,
+  strictness: Strictness,
+): string {
+  const lines = [
+    ...comment(sentenceOf(rendering)),
+    `edition ${edition}`,
+    ...strictnessLines(strictness),
+    draftText(draft),
+  ];
   if (rendering.isPlan) lines.splice(-1, 0, 'plan');
   const expected = expectedLine(rendering);
   if (expected !== null) lines.push(expected);
   return `${lines.join('\n')}\n`;
 }
 
-/** How many lines of the file are neither comments nor blank, without its edition. */
+/** How many lines of the file are neither comments nor blank, without its edition, `fail on` and `waive`. */
 export function statementsIn(draft: Draft, rendering: Rendering): number {
   const extra = (rendering.isPlan ? 1 : 0) + (expectedLine(rendering) === null ? 0 : 1);
   return sizeOf(draft).statements + extra;

@@ -2,8 +2,8 @@
 // has the order of its passes. It uses neither the clock nor promises: the caller advances it, may
 // stop at any time, and then has the smallest test so far.
 
-import type { TestCase } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
+import { joinedStrictness, recordedStrictness, type TestCase } from '../../dsl/index.ts';
+import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
 import { Language } from '../language.ts';
 import { type Draft, isSmaller } from './draft.ts';
 import { flatten } from './flatten.ts';
@@ -50,6 +50,7 @@ const MUTATIONS_MAX = 20_000;
 export class Shrinker {
   private readonly original: string;
   private readonly edition: EditionName;
+  private readonly strictness: Strictness;
   private readonly options: ShrinkOptions;
   private readonly reproducer: Reproducer;
   private search: Search | null;
@@ -68,8 +69,10 @@ export class Shrinker {
       throw new RangeError(diagnostics[0]?.message ?? 'there is no such test in the text');
     }
     this.edition = test.edition ?? DEFAULT_EDITION;
+    this.strictness = recordedStrictness(joinedStrictness(options, test), options.raft?.about);
     const language = new Language(engine);
-    this.reproducer = new Reproducer(engine, test, options);
+    const { failOn, waive } = this.strictness;
+    this.reproducer = new Reproducer(engine, { ...test, failOn, waive }, options);
     const draft = flatten(test, language);
     this.search = draft === null ? null : this.start(draft, language, test);
     this.isDone = this.search === null;
@@ -122,7 +125,7 @@ export class Shrinker {
     const { best } = result;
     const rendering = this.renderingOf(result);
     return {
-      text: render(best, rendering, this.edition),
+      text: render(best, rendering, this.edition, this.strictness),
       statements: statementsIn(best, rendering),
     };
   }

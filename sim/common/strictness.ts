@@ -32,3 +32,11 @@ export interface RuleWaiver {
   readonly rule: string;
   readonly reason: string;
 }
+
+/** Which findings fail a run. */
+export interface Strictness {
+  /** The weakest evidence that fails. Weaker findings are warnings. Default: what the adapter asks for, or `convention`. */
+  readonly failOn?: EvidenceKind | undefined;
+  /** Codes of rules that do not apply. Outcomes cannot be waived. */
+  readonly waive?: readonly string[] | undefined;
+}

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openHistory } from '../../apps/cli/repl/history-file.ts';
-import { brokenSeal, sealed } from '../../apps/cli/run/seal.ts';
+import { brokenSeal, sealed } from '../../apps/system/files/seal.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { editSources } from '../../tools/planting/edits.ts';
 import { folderWith } from './surroundings.ts';

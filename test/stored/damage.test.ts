@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sealed } from '../../apps/cli/run/seal.ts';
+import { sealed } from '../../apps/system/files/seal.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { drawBetween, saltOf } from '../../sim/index.ts';
 import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/index.ts';

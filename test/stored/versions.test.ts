@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sealed } from '../../apps/cli/run/seal.ts';
+import { sealed } from '../../apps/system/files/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
 import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
 import { createCluster } from '../../index.ts';

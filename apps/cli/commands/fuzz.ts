@@ -13,6 +13,7 @@ import {
 import { FUZZ_REPORTERS } from '../run/options.ts';
 import {
   causeOption,
+  failOnOption,
   htmlOption,
   knownOption,
   queueOption,
@@ -20,6 +21,7 @@ import {
   RUNS_MAX,
   stderrOption,
   updateKnownOption,
+  waiveOption,
 } from '../shared-options.ts';
 
 const FUZZ_HELP = `
@@ -93,6 +95,8 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
     .addOption(causeOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(updateKnownOption())
     .addOption(stderrOption())
@@ -125,6 +129,8 @@ export function addMerge({ program, host, onStatus }: Setting): void {
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
     .addOption(causeOption())
+    .addOption(failOnOption('that of the shards'))
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(updateKnownOption())
     .addHelpText('after', MERGE_HELP)

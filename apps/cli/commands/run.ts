@@ -13,11 +13,13 @@ import { REPORTERS, type SeedRange, TRACE_FORMS } from '../run/options.ts';
 import {
   callsOption,
   causeOption,
+  failOnOption,
   htmlOption,
   knownOption,
   stderrOption,
   traceFile,
   updateKnownOption,
+  waiveOption,
 } from '../shared-options.ts';
 
 const RUN_HELP = `
@@ -126,6 +128,8 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(causeOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
     .addOption(stderrOption())

@@ -16,11 +16,13 @@ import { TRACE_FORMS } from '../run/options.ts';
 import {
   callsOption,
   causeOption,
+  failOnOption,
   htmlOption,
   knownOption,
   RUNS_MAX,
   stderrOption,
   traceFile,
+  waiveOption,
 } from '../shared-options.ts';
 
 const REPLAY_HELP = `
@@ -49,6 +51,8 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
+    .addOption(failOnOption('that of the ticket'))
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(stderrOption())
     .addOption(callsOption())
@@ -82,6 +86,8 @@ export function addShrink({ program, host, onStatus }: Setting): void {
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
@@ -119,6 +125,8 @@ export function addExplore({ program, host, onStatus }: Setting): void {
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {
       const { exploreCommand } = await import('../explore.ts');

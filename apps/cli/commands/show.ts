@@ -11,7 +11,13 @@ import {
   wholeNumber,
 } from '../commander.ts';
 import { DIAGRAM_FORMATS } from '../diagram/options.ts';
-import { causeOption, htmlFile, knownOption } from '../shared-options.ts';
+import {
+  causeOption,
+  failOnOption,
+  htmlFile,
+  knownOption,
+  waiveOption,
+} from '../shared-options.ts';
 
 const ticks = wholeNumber(0, 999_999_999);
 
@@ -45,6 +51,8 @@ export function addView({ program, host, onStatus }: Setting): void {
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
@@ -133,6 +141,8 @@ export function addDiagram({ program, host, onStatus }: Setting): void {
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addHelpText('after', DIAGRAM_HELP)
     .action(async (file, options) => {

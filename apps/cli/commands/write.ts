@@ -2,7 +2,7 @@
 
 import { bugOption } from '../../system/clone.ts';
 import { adapterOption, adapterTimeoutOption, editionOption, type Setting } from '../commander.ts';
-import { knownOption } from '../shared-options.ts';
+import { failOnOption, knownOption, waiveOption } from '../shared-options.ts';
 
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
@@ -26,6 +26,8 @@ export function addRepl({ program, host, onStatus }: Setting): void {
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
+    .addOption(failOnOption())
+    .addOption(waiveOption())
     .addOption(knownOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {

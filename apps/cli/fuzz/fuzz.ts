@@ -1,6 +1,7 @@
 // `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
 
 import { randomUUID } from 'node:crypto';
+import { joinedStrictness } from '../../../dsl/index.ts';
 import { engineOf } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
@@ -31,7 +32,12 @@ export async function fuzzCommand(
   const audit = options.checkDeterminism ?? false;
   const subject = await loadSubject(options, host, setup);
   const { modules, tested } = subject;
-  const settings = { seed, profile, overrides, coverage, audit, ...subject.names };
+  const { failOn = modules.raft?.about.failOn, waive } = options;
+  const strictness = joinedStrictness({
+    failOn: failOn === 'convention' ? undefined : failOn,
+    waive,
+  });
+  const settings = { seed, profile, overrides, coverage, audit, ...subject.names, ...strictness };
   const share = shard && { ...shard, runs: options.runs };
   const folder = new FuzzSessionFolder(options.out, host.folder, settings, share);
   const loaded = await folder.load({ edition, fresh: options.fresh });

@@ -9,7 +9,15 @@ import {
   type Verdict,
 } from '../../../dsl/index.ts';
 import { NUMBER_OVERRIDES, type Overrides } from '../../../fuzz/index.ts';
-import { type CoverageData, EDITION_NAMES, type Finding, type Level } from '../../../sim/index.ts';
+import {
+  type CoverageData,
+  EDITION_NAMES,
+  EVIDENCE_KINDS,
+  type Finding,
+  type Level,
+  RULES,
+  waiverProblem,
+} from '../../../sim/index.ts';
 import type { CountedGap } from '../report/account.ts';
 import type { Difference } from '../report/reporter.ts';
 import {
@@ -28,6 +36,9 @@ const Checksum = Type.String({ pattern: '^[0-9a-f]{8}$' });
 const Version = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
 const Half = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
 const Counts = Type.Record(Text, Count);
+const WAIVABLE = RULES.map(({ code }): string => code).filter(
+  (code) => waiverProblem(code) === undefined,
+);
 
 export const IdentitySchema = closed({
   /** That of Whitewater. */
@@ -69,6 +80,10 @@ const FuzzSessionSchema = closed({
   implementation: Type.Optional(Text),
   /** A checksum of the known findings that count, if there is a list. */
   known: Type.Optional(Checksum),
+  /** Absent for `convention`, whatever the adapter asks for. */
+  failOn: optional(oneOf(EVIDENCE_KINDS)),
+  /** The rules of `--waive`, sorted. */
+  waive: optional(Type.Array(oneOf(WAIVABLE))),
 });
 
 /** What decides the runs of a fuzz session and what is known of them; how many there are does not. */

@@ -9,7 +9,7 @@ import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { decoded } from '../../system/files/read.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { sealed } from '../run/seal.ts';
+import { sealed } from '../../system/files/seal.ts';
 import type { Shard } from '../shards/share.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
@@ -18,8 +18,9 @@ import type { FailedRun, FuzzSession, Progress } from './schemas.ts';
 import { NOTHING } from './totals.ts';
 
 /** The run of a fuzz session with a number, from 0. */
-export function specOf({ seed, profile, overrides, edition }: FuzzSession, index: number): RunSpec {
-  return { seed: `${seed}.${index}`, profile, overrides, edition };
+export function specOf(session: FuzzSession, index: number): RunSpec {
+  const { seed, profile, overrides, edition, failOn = 'convention', waive } = session;
+  return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive };
 }
 
 /** The replay id of that run. */
@@ -66,7 +67,11 @@ export class FuzzSessionFolder {
     // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-    const key = { seed, profile, overrides, coverage, audit, bug, implementation, known, share };
+    const { failOn, waive } = settings;
+    const key = {
+      ...{ seed, profile, overrides, coverage, audit, bug, implementation, known, share },
+      ...{ failOn, waive },
+    };
     const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
     const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
       (each) => `${profile}-${seed}${part}-${checksumOf(each)}`,

@@ -202,7 +202,9 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
   };
 }
 
-/** Lines of a scenario that are neither comment nor blank, nor mark it as a plan or name its edition. */
+/** Lines of a scenario that are neither comment nor blank, nor say how it is run: as a plan, in which edition, and what fails. */
 export function statementsIn(text: string): number {
-  return text.split('\n').filter((line) => !/^\s*(#|$|plan$|edition \d+\.)/.test(line)).length;
+  return text
+    .split('\n')
+    .filter((line) => !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line)).length;
 }

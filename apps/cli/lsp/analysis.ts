@@ -13,7 +13,7 @@ import {
 } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import { portFor } from '../../system/files/port.ts';
-import { brokenSeal } from '../run/seal.ts';
+import { brokenSeal } from '../../system/files/seal.ts';
 import type { Job, Reading } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 

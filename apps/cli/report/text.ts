@@ -123,6 +123,10 @@ export class TextReporter implements Reporter {
     for (const note of outcome.result.notes) {
       details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
     }
+    for (const { rule, tick, message } of outcome.result.warnings ?? []) {
+      const text = `warning (${rule}) at tick ${tick}: ${printable(message)}`;
+      details.push(...hanging(text, columns - 4).map(style.remark));
+    }
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
     const isKnown = isAccepted(outcome);
     const known = isKnown

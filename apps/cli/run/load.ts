@@ -6,10 +6,10 @@ import { noTests, UsageError } from '../../system/exit.ts';
 import { filesOrInput, type FoundFile, theFile } from '../../system/files/collect.ts';
 import { portFor } from '../../system/files/port.ts';
 import { type FileText, readText } from '../../system/files/read.ts';
+import { brokenSeal } from '../../system/files/seal.ts';
 import type { Host } from '../../system/host.ts';
 import { quoted } from '../../../sim/view/index.ts';
 import { reporterOn } from '../report/create.ts';
-import { brokenSeal } from './seal.ts';
 
 /** A file that was read and parsed; it may still have errors. */
 export interface LoadedFile {

@@ -123,6 +123,8 @@ class Run {
       bug: folder,
       adapter,
       adapterTimeout,
+      failOn: options.failOn,
+      waive: options.waive,
     };
     this.settings = { seed, trace: isTraced, tested };
   }

@@ -58,10 +58,13 @@ export async function gatherShards(paths: readonly string[], host: Host): Promis
 
 /** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
 export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) {
-  const { profile, seed, overrides, edition, coverage, audit } = session;
+  const { profile, seed, overrides, edition, coverage, audit, failOn, waive } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   return {
     ...{ profile, seed, runs, edition, pace, unrestricted },
+    // Without the option, an adapter decides.
+    failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
+    waive,
     ...Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, String(value)])),
     ...(coverage && { coverage }),
     ...(audit && { checkDeterminism: true }),
@@ -92,8 +95,8 @@ function refuseOtherSession(first: Read, other: Read): void {
 
 /** Each setting in words, by its name. */
 function factsOf(whole: Whole): Map<string, string> {
-  const { known } = whole.campaign;
-  const options = Object.entries(optionsOf(whole))
+  const { known, failOn = 'convention' } = whole.campaign;
+  const options = Object.entries({ ...optionsOf(whole), failOn })
     .map(([name, value]) => typedLine('', { [name]: value }).trim())
     .filter((words) => words !== '')
     .map((words) => [words.split(' ')[0], words] as const);

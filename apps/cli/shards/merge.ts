@@ -1,5 +1,6 @@
 // `whitewater merge`: runs a fuzz session whose runs and shrinking the shards have done already.
 
+import { joinedStrictness } from '../../../dsl/index.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
@@ -31,6 +32,7 @@ export async function mergeCommand(
 ): Promise<ExitStatus> {
   const gathered = await gatherShards(paths, host);
   const { whole, shards, all, warnings } = gathered;
+  refuseOtherStrictness(whole, typed);
   const subject = await loadSubject(typed, host, setup);
   const lacking = await lackingFor(whole, subject, typed);
   const { edition, ...options } = readFuzzOptions({
@@ -89,6 +91,18 @@ async function lackingFor(
   if (!isSame)
     throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
   throw new UsageError('the shards had other known findings than this command', hint);
+}
+
+/** The runs are made, so `--fail-on` and `--waive` can only repeat what the shards had. */
+function refuseOtherStrictness({ campaign: session }: Whole, typed: TypedMergeOptions): void {
+  const { failOn = 'convention', waive } = session;
+  const given = joinedStrictness({ failOn: typed.failOn ?? failOn, waive: typed.waive ?? waive });
+  const [ours, theirs] = [given, { failOn, waive }].map((one) => typedLine('', one).trim());
+  if (ours === theirs) return;
+  throw new UsageError(
+    `the shards had ${theirs}, but this command has ${ours}`,
+    'leave out --fail-on and --waive, or repeat the shards with them',
+  );
 }
 
 function smallOf(shards: readonly ShardFile[], run: number): Small | undefined {

@@ -57,10 +57,13 @@ export async function carriedRun(
   const implementation = testedName(replay.tested, engine.implementation);
   // The page limits its time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
-  // The page takes the edition from the text alone.
+  // The page takes the edition, and what fails, from the text alone.
+  const { failOn = test.failOn, waive = [] } = replay.tested ?? {};
   const isComputable =
     implementation === null &&
     replay.tested?.edition === undefined &&
+    (failOn ?? 'convention') === (test.failOn ?? 'convention') &&
+    waive.every((rule) => test.waive?.includes(rule)) &&
     failure?.doubt === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const isPreview = isComputable && window.count > PREVIEW_EVENTS;

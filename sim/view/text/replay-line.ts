@@ -1,6 +1,6 @@
 // The commands that repeat a test.
 
-import { type EditionName, type Implementation, nameOf } from '../../index.ts';
+import { type EditionName, type Implementation, nameOf, type Strictness } from '../../index.ts';
 import { commandName, commandShell } from './command-name.ts';
 import { PLAIN } from './style.ts';
 
@@ -8,7 +8,7 @@ import { PLAIN } from './style.ts';
 export const STANDARD_INPUT = '<stdin>';
 
 /** What is tested, if not the built-in Raft. */
-export interface Tested {
+export interface Tested extends Strictness {
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
   /** The command that starts an adapter. */
@@ -98,8 +98,9 @@ function runLine(replay: Replay, command = 'run'): string {
 }
 
 /** What is tested, without other options. */
-export function testedIn({ bug, adapter, adapterTimeout, edition, known }: Tested): Tested {
-  return { bug, adapter, adapterTimeout, edition, known };
+export function testedIn(tested: Tested): Tested {
+  const { bug, adapter, adapterTimeout, edition, known, failOn, waive } = tested;
+  return { bug, adapter, adapterTimeout, edition, known, failOn, waive };
 }
 
 /** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
@@ -115,6 +116,8 @@ export function testedOptions({
   adapterTimeout,
   edition,
   known,
+  failOn,
+  waive = [],
 }: Tested = {}): string {
   return [
     ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
@@ -122,6 +125,8 @@ export function testedOptions({
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
     ...(known === undefined ? [] : [` --known ${quoted(known)}`]),
+    ...(failOn === undefined ? [] : [` --fail-on ${failOn}`]),
+    ...waive.map((rule) => ` --waive ${rule}`),
   ].join('');
 }
 

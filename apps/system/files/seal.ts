@@ -3,7 +3,7 @@
 
 import type { Diagnostic } from '../../../dsl/index.ts';
 import { foldText } from '../../../sim/index.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../version.ts';
 
 const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 
@@ -11,6 +11,10 @@ const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 export function sealed(text: string): string {
   const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOf(text)}`;
   return text.replace(/^edition [\d.]+$/m, `$&  ${comment}`);
+}
+
+export function isSealed(text: string): boolean {
+  return SEAL.test(text);
 }
 
 /** A warning if a text has the comment, but other statements than when it was saved. */

@@ -1,0 +1,45 @@
+// Modules whose runs all have some options, such as the known findings. Every command gets its runs from here, so none
+// can forget them.
+
+import type { RunOptions } from '../../dsl/index.ts';
+import type { Modules } from './engine-loader.ts';
+
+type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
+  ConstructorParameters<Modules[Name]>;
+
+/** `shared` is asked at the start of each run. */
+export function withOptions(
+  modules: Modules,
+  shared: () => Pick<RunOptions, 'known' | 'failOn' | 'waive'>,
+): Modules {
+  const completed = <Options>(options: Options): Options & ReturnType<typeof shared> => ({
+    ...shared(),
+    ...options,
+  });
+  return {
+    ...modules,
+    TestRun: class extends modules.TestRun {
+      constructor(...[test, options, copied]: Arguments<'TestRun'>) {
+        super(test, completed(options), copied);
+      }
+    },
+    RandomRun: class extends modules.RandomRun {
+      constructor(...[spec, options]: Arguments<'RandomRun'>) {
+        super(spec, completed(options));
+      }
+    },
+    Shrinker: class extends modules.Shrinker {
+      constructor(...[engine, text, options]: Arguments<'Shrinker'>) {
+        super(engine, text, completed(options));
+      }
+    },
+    Session: class extends modules.Session {
+      constructor(...[settings]: Arguments<'Session'>) {
+        super(completed(settings));
+      }
+    },
+    findCause: (test, result, options) => modules.findCause(test, result, completed(options)),
+    strictResult: (test, all, result, options) =>
+      modules.strictResult(test, all, result, completed(options)),
+  };
+}

@@ -1,0 +1,56 @@
+// Which findings fail a test. Options, the lines above the test and the adapter can each say so.
+
+import {
+  findRule,
+  type Implementation,
+  RULES,
+  type Strictness,
+  waiverProblem,
+} from '../../sim/index.ts';
+import { type Hint, nearestHint } from '../syntax/diagnostics.ts';
+
+/** The `failOn` of the first that has one, and the waivers of both. Has no field without a value. */
+export function joinedStrictness(first: Strictness, second: Strictness = {}): Strictness {
+  const failOn = first.failOn ?? second.failOn;
+  const waive = [...new Set([...(first.waive ?? []), ...(second.waive ?? [])])].sort();
+  return { ...(failOn !== undefined && { failOn }), ...(waive.length > 0 && { waive }) };
+}
+
+/** What a saved run must say to end the same way again. It leaves out `convention` where that is the default. */
+export function recordedStrictness(given: Strictness, about?: Implementation): Strictness {
+  const usual = about?.failOn ?? 'convention';
+  const { failOn = usual, waive } = given;
+  const isPlain = failOn === 'convention' && usual === 'convention';
+  return joinedStrictness({ failOn: isPlain ? undefined : failOn, waive });
+}
+
+/** The lines above a `cluster of` that say the same. */
+export function strictnessLines({ failOn, waive = [] }: Strictness): string[] {
+  return [
+    ...(failOn === undefined ? [] : [`fail on ${failOn}`]),
+    ...waive.map((rule) => `waive ${rule}`),
+  ];
+}
+
+/** Why a rule cannot be waived, and what to do instead. Undefined if it can. */
+export function waiverMistake(code: string): { message: string; hint: Hint } | undefined {
+  const message = waiverProblem(code);
+  if (message === undefined) return undefined;
+  if (findRule(code) !== undefined) {
+    const text = 'to accept the failure until it is fixed, list it as a known finding (--known)';
+    return { message, hint: { text, replacements: [] } };
+  }
+  const codes = RULES.map((rule) => rule.code);
+  const ofProperty = RULES.filter(
+    (rule) => rule.property === code && waiverProblem(rule.code) === undefined,
+  ).map((rule) => rule.code);
+  if (ofProperty.length > 0) {
+    const text = `that is a property; name one of its rules: ${ofProperty.join(', ')}`;
+    return { message, hint: { text, replacements: [] } };
+  }
+  const text = 'a failure names its rule, and `run --coverage` lists all rules';
+  return {
+    message,
+    hint: nearestHint(code.replace(/.*\//, ''), codes) ?? { text, replacements: [] },
+  };
+}
