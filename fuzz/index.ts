@@ -20,4 +20,4 @@ export {
   ticketOf,
   wordOf,
 } from './run/replay-id.ts';
-export { canDoFault, isDrawnIn } from './generate/fault-kinds.ts';
+export { canDoFault, isDrawnIn, isInModel } from './generate/fault-kinds.ts';

@@ -7,7 +7,8 @@ import { type Endpoint, isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/packet-hash.ts';
 import type { OtherMessage, Packet } from './common/packet.ts';
 import { takeRequest, takeResponse } from './fast-path.ts';
-import { linkKey, type LossReason } from './network/network.ts';
+import { noteDeparture } from './faults/outside-model.ts';
+import { isSelective, linkKey, type LossReason } from './network/network.ts';
 import { reportLoss, reportSnapshot } from './server/host-duties.ts';
 import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
@@ -59,6 +60,7 @@ function isStopped(world: World, packet: Packet, cause: number): boolean {
     if (rule.action === 'drop') lose(world, packet, 'dropped');
     else {
       network.held.push({ packet, cause });
+      if (isSelective(rule.filter)) network.order?.loosen(packet);
       for (const listener of world.on.held) listener.held(packet, 'rule');
     }
   }
@@ -85,11 +87,23 @@ export function handOver(world: World, packet: Packet, cause: number): void {
       return;
     }
     if (!isClient(from) && isOfAnotherCluster(world, server, packet)) return;
+    if (world.network.order !== null && isStale(world, packet)) return;
     noteDelivery(world, packet);
     if (kind === 'other') takeOther(world, server, core, packet);
     else if (kind !== 'client-response') take(world, server, core, packet);
   }
   world.afterEvent?.();
+}
+
+/**
+ * Whether a packet has fallen behind on a link that keeps its order, although no line asked for that:
+ * it waited in one queue, and later ones in another. It is lost then, as when a connection breaks.
+ */
+function isStale(world: World, packet: Packet): boolean {
+  const turn = world.network.order?.arrive(packet);
+  if (turn === 'overtaken') noteDeparture(world, 'reordering');
+  else if (turn === 'stale') lose(world, packet, 'lost');
+  return turn === 'stale';
 }
 
 function takeOther(world: World, server: Server, core: Node, { body }: OtherMessage): void {

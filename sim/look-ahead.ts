@@ -38,7 +38,8 @@ export function lookAtDue(world: World, tick: number, precedesClocks: boolean): 
   if (count === 0) return 0;
   // Without latency, what nodes send now still arrives in this tick.
   const isAllKnown = network.latencyMin > 0;
-  if (shuffle !== null && (!isAllKnown || count > PACKETS_MAX)) return count;
+  if (shuffle !== null && (!isAllKnown || count > PACKETS_MAX || network.order !== null))
+    return count;
   const listed = network.wheel.dueIn(tick);
   const due = shuffle === null ? listed : inDrawnOrder(world, listed, shuffle.deliveries);
   const ticking = precedesClocks && isAllKnown && due.length === count ? nodes : [];

@@ -74,6 +74,8 @@ export interface WorldSetup {
    * once.
    */
   readonly eventsPerTick?: number;
+  /** A fault outside the library's model throws `Unsupported`, instead of being carried out. */
+  readonly staysInModel?: boolean | undefined;
   /** Properties that are not checked. */
   readonly off?: readonly PropertyId[];
   /** Rules and expectations that are known to break, and do not halt the world. Harm always does. */

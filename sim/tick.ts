@@ -96,11 +96,14 @@ function deliverDue(world: World, tick: number, precedesClocks = false): void {
 
 /** Lets any of the packets that are due be the next. */
 function drawNext(
-  { network: { wheel }, now, eventOrdinal }: World,
+  { network: { wheel, order }, now, eventOrdinal }: World,
   tick: number,
   salt: Salt,
 ): void {
   const last = wheel.countDue(tick) - 1;
+  if (last <= 0) return;
   // Every delivery counts an event, so each has an ordinal of its own.
-  if (last > 0) wheel.bringForward(tick, drawBetween(salt, now, eventOrdinal, 0, last));
+  const places = drawBetween(salt, now, eventOrdinal, 0, last);
+  if (order === null) wheel.bringForward(tick, places);
+  else wheel.bringLinkForward(tick, places);
 }

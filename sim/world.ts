@@ -27,6 +27,7 @@ import type { Tolerated } from './common/finding.ts';
 import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
+import { type Departure, isOutside } from './common/model.ts';
 import type { Packet } from './common/packet.ts';
 import { derivedOptions, ImplementationFailure, Unsupported } from './common/implementation.ts';
 import { IS_PLANTED } from './common/planted.ts';
@@ -40,8 +41,10 @@ import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
 import type { Evidence } from './checks/facts/evidence.ts';
 import { noteSetting } from './faults/hosts.ts';
+import { noteDeparture } from './faults/outside-model.ts';
 import { guarded } from './guard.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
+import { LinkOrder } from './network/link-order.ts';
 import { Network } from './network/network.ts';
 import type { SafetyChecker } from './checks/facts/checker.ts';
 import { Before } from './server/before.ts';
@@ -126,6 +129,8 @@ export class World implements WorldView {
   hostTraits: readonly string[] = [];
   /** What the run has left untested so far. Replaced, never changed. */
   gaps: readonly Gap[] = [];
+  /** @internal How the test has left the library's model. Replaced, never changed. */
+  departures: readonly Departure[] = [];
   /** The properties of a node that the scenario has remembered, by name. Replaced, never changed. */
   marked: ReadonlyMap<string, unknown> | null = null;
   /** The last tick in which the scenario or a lost message interfered. */
@@ -198,7 +203,9 @@ export class World implements WorldView {
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
     for (const [name, value] of this.setup.ownSettings ?? []) noteSetting(this, name, value);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
+    if (isOutside(this.raft.about, 'reordering')) this.network.order = new LinkOrder();
     try {
+      noteDeparture(this, 'cluster-size');
       this.guarded(() => {
         for (const server of this.nodes) startNode(this, server);
       });
@@ -410,6 +417,7 @@ export class World implements WorldView {
     copy.warnings = this.warnings;
     copy.passedOver = this.passedOver.slice();
     copy.gaps = this.gaps;
+    copy.departures = this.departures;
     copy.hostTraits = this.hostTraits;
     copy.marked = this.marked;
     copy.notes = this.notes.slice();

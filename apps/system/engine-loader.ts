@@ -42,6 +42,8 @@ export interface RunSettings {
   /** For tests without a `seed` line. */
   readonly seed: string;
   readonly trace: boolean;
+  /** See `RunOptions.staysInModel`. */
+  readonly staysInModel?: boolean | undefined;
   /** What to test in other threads. The engine knows it already. */
   readonly tested?: EngineOptions | undefined;
 }

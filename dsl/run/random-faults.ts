@@ -1,7 +1,7 @@
 // Every kind of fault and operation in random runs, each as one record. They are here because the language names
 // them; `fuzz/` has the function that chooses the steps of each.
 
-import type { Capability, Implementation, World } from '../../sim/index.ts';
+import type { Capability, ExcludableFault, Implementation, World } from '../../sim/index.ts';
 
 /** Faults and operations of one family are chosen together. */
 export type FaultFamily = 'network' | 'nodes' | 'disks' | 'clocks' | 'operators' | 'clients';
@@ -17,6 +17,8 @@ export interface FaultRecord {
   readonly isSequence?: boolean;
   /** What an implementation must be able to do for it to have its effect. */
   readonly needs?: readonly Capability[] | ((about: Implementation) => boolean);
+  /** What it does that a library's model may exclude. It is not drawn then, unless a test names it. */
+  readonly causes?: readonly ExcludableFault[];
   /** Only editions with this switch draw it, unless a test names it. */
   readonly drawnIf?: keyof World['edition'];
 }
@@ -41,18 +43,21 @@ const RECORDS = {
   },
   duplicates: {
     help: 'Delivers some of the messages twice.',
+    causes: ['duplication'],
     family: 'network',
     likelihood: 25,
     weight: 2,
   },
   reorderings: {
     help: 'Lets later messages overtake some of the messages.',
+    causes: ['reordering'],
     family: 'network',
     likelihood: 25,
     weight: 2,
   },
   replays: {
     help: 'Delivers some of the messages again, much later.',
+    causes: ['duplication', 'reordering'],
     family: 'network',
     likelihood: 15,
     weight: 2,
@@ -509,6 +514,7 @@ const RECORDS = {
   },
   'other-options': {
     help: 'A node restarts with other options or settings.',
+    causes: ['mixed-options'],
     family: 'nodes',
     likelihood: 12,
     weight: 2,

@@ -46,6 +46,8 @@ export interface RunOptions {
   readonly plan?: boolean;
   /** Go on without a statement that the implementation turns out to refuse, as a random run does. */
   readonly skipsLacks?: boolean;
+  /** Skip the test if it names a fault or a cluster size outside the library's model, as the suite does. */
+  readonly staysInModel?: boolean | undefined;
   /** Statements of the test, or of the definitions that it calls, to leave out. No other random draw changes. */
   readonly without?: ReadonlySet<Statement>;
   /** Called before each statement that is carried out, except generated ones. */

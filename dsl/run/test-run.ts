@@ -481,6 +481,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
       ? { known: options.known, ...joinedStrictness(options, test) }
       : joinedStrictness(test, { failOn: 'convention' })),
     eventsPerTick: test.limits.eventsPerTick,
+    staysInModel: options.staysInModel,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),

@@ -89,6 +89,7 @@ function setNodeProperty(
       observed: /\((got .*)\)$/.exec(problem)?.[1] ?? problem,
     };
   }
+  faults.noteMixedOptions(world);
   return undefined;
 }
 

@@ -8,8 +8,11 @@ export const setting = statement({
   syntax: ['setting', { name: ownName }, 'is', { value: ownValue }, 'on', { nodes }],
   help: 'Changes one of a library’s own settings, from the next start of these nodes on.',
   example: 'setting asyncWrites is 1 on 2',
-  act: ({ name, value, nodes }, run) =>
-    always(nodes, run, (id) =>
+  act: ({ name, value, nodes }, run) => {
+    const problem = always(nodes, run, (id) =>
       faults.chooseSetting(run.world, id, name.text, ownValueOf(value, run)),
-    ),
+    );
+    faults.noteMixedOptions(run.world);
+    return problem;
+  },
 });

@@ -8,7 +8,7 @@ import {
   type RandomFault,
   type RandomProfile,
 } from '../../dsl/index.ts';
-import { type Implementation, lacking, type World } from '../../sim/index.ts';
+import { type Implementation, isOutside, lacking, type World } from '../../sim/index.ts';
 import { cas, commands, reads, retriedReads, retries, writes } from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
@@ -120,6 +120,11 @@ export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolea
 export function canDoFault(about: Implementation, fault: RandomFault): boolean {
   const { needs = [] } = FAULT_RECORDS[fault];
   return typeof needs === 'function' ? needs(about) : lacking(needs, about) === undefined;
+}
+
+/** Whether the model of an implementation has room for a kind of fault. */
+export function isInModel(about: Implementation, fault: RandomFault): boolean {
+  return !(FAULT_RECORDS[fault].causes ?? []).some((caused) => isOutside(about, caused));
 }
 
 /** All kinds. */

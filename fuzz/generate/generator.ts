@@ -7,6 +7,7 @@ import {
   CAPABILITIES,
   checkGap,
   drawIsolatedQuorum,
+  modelGap,
   saltOf,
   SITUATIONS,
   type World,
@@ -19,6 +20,7 @@ import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
+import { keepingOrder, profileWithin } from './within-model.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const TRIES = 4;
@@ -42,7 +44,10 @@ export function createRandomPort(
       const pace = order.until === null ? 'steady' : overrides.pace;
       const { length } = world.nodes;
       const profile = drawProfile(seed, order.words, length, { ...overrides, pace }, world.edition);
-      return new Generator(order, seed, profile, onFault);
+      const { about } = world.raft;
+      const gap = modelGap(about);
+      if (gap !== undefined) world.noteGap(gap);
+      return new Generator(order, seed, profileWithin(about, profile, order.words), onFault);
     },
   };
 }
@@ -93,7 +98,8 @@ export class Generator implements RandomStream {
         this.decide(world);
       } else if (typeof step === 'string' || typeof step === 'number') {
         this.statements += 1;
-        return typeof step === 'string' ? statementOf(step) : tickTo(step);
+        if (typeof step === 'number') return tickTo(step);
+        return this.profile.keepsOrder ? keepingOrder(statementOf(step)) : statementOf(step);
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;
         this.queue.unshift(step(this.context(world, this.laterSteps.at(this.laterDecisions))));

@@ -42,6 +42,8 @@ export interface Profile {
   readonly faults: readonly (readonly [FaultKind, number])[];
   /** Whether so much data may be lost that the cluster cannot recover. */
   readonly unrestricted: boolean;
+  /** Whether no message may overtake another on its link. */
+  readonly keepsOrder?: boolean;
 }
 
 /** Settings that are given instead of drawn. */

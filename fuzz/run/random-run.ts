@@ -17,6 +17,7 @@ import {
 import type { TraceEvent } from '../../sim/index.ts';
 import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
+import { profileWithin } from '../generate/within-model.ts';
 import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
 
 export class RandomRun {
@@ -79,9 +80,9 @@ export class RandomRun {
    */
   planText(comments: readonly string[] = []): string {
     const { seed, profile, overrides } = this.spec;
-    const lines = profileLines(
-      drawProfile(seed, [profile], 1, overrides, this.run.scope.world.edition),
-    );
+    const { edition, raft } = this.run.scope.world;
+    const drawn = drawProfile(seed, [profile], 1, overrides, edition);
+    const lines = profileLines(profileWithin(raft.about, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }
 }

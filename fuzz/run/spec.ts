@@ -15,6 +15,7 @@ import {
   type EditionName,
   EDITIONS,
   type Implementation,
+  isOutside,
   type Strictness,
 } from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
@@ -98,7 +99,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
-  const size = overrides.nodes ?? dice('nodes').weighted(SIZES);
+  const size = overrides.nodes ?? dice('nodes').weighted(sizesFor(about));
   const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const { fitsClusters, variesHosts } = EDITIONS[edition ?? DEFAULT_EDITION];
@@ -117,7 +118,8 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,
-    ...settings(dice, size, timing.heartbeat),
+    ...(about && isOutside(about, 'mixed-options') ? [] : oddOptions(dice, size, timing.heartbeat)),
+    ...settings(dice),
     ...randomLines(
       profile,
       overrides.ticks ?? dice('ticks').weighted(ticks),
@@ -125,6 +127,12 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+/** A size that only the library's model lists is as rare as the rarest of ours. */
+function sizesFor(about: Implementation | undefined): Weights {
+  const weights = new Map(SIZES);
+  return about?.model?.clusterSizes?.map((size) => [size, weights.get(size) ?? 3]) ?? SIZES;
 }
 
 function randomLines(profile: RandomProfile, ticks: number, branches: readonly Branch[]): string[] {
@@ -241,7 +249,7 @@ function drawLatency(
   return { least, most: least + dice(`${name} spread`).pick(spreads) };
 }
 
-function settings(dice: Streams, size: number, heartbeat: number): string[] {
+function oddOptions(dice: Streams, size: number, heartbeat: number): string[] {
   const lines: string[] = [];
   // One node has another option than the rest, as during an upgrade.
   if (dice('mixed options').chance(16)) {
@@ -256,6 +264,11 @@ function settings(dice: Streams, size: number, heartbeat: number): string[] {
     const most = least + dice('impatient spread').pick([0, 3, 9]);
     lines.push(`set ${node}.electionTimeout to ${least}..${most}`);
   }
+  return lines;
+}
+
+function settings(dice: Streams): string[] {
+  const lines: string[] = [];
   if (dice('snapshots').chance(30)) {
     lines.push(`set snapshot.every to ${dice('snapshot distance').pick([2, 4, 8, 15])}`);
     if (dice('keep').chance(50)) lines.push(`set snapshot.keep to ${dice('kept').between(1, 4)}`);

@@ -19,6 +19,8 @@ export interface Ending {
   readonly result: TestResult;
   /** The place of the line that failed; the number of lines when it failed after the last one. */
   readonly at: number;
+  /** How the run left the library's model. */
+  readonly departures: World['departures'];
 }
 
 /** What must fail: a property, or a statement with this message. */
@@ -48,6 +50,8 @@ export class Reproducer {
   private failure: Failure | null = null;
   /** With known findings: what must stay, so that a new finding does not shrink into a known one. */
   private finding: Finding | undefined;
+  /** A candidate may leave the library's model only as the original test does. */
+  private departures: World['departures'] = [];
   private ticksMax = Infinity;
   /** The implementation, which may answer from memory. */
   private raft: RaftFactory | undefined;
@@ -83,6 +87,7 @@ export class Reproducer {
   learn(draft: Draft): boolean {
     const ending = this.run(draft);
     this.failure = this.failureOf(draft, ending);
+    this.departures = ending.departures;
     const { failure } = ending.result;
     if (this.options.known && failure?.property) this.finding = failure.finding;
     // The reason of a failed check is in the trace.
@@ -125,6 +130,7 @@ export class Reproducer {
     const { failure } = this;
     const { result, at } = ending;
     if (failure === null || result.failure === undefined) return false;
+    if (ending.departures.some((one) => !this.departures.includes(one))) return false;
     const { finding } = result.failure;
     if (this.finding && !(finding && matchesFinding(finding, this.finding))) return false;
     if (failure.kind === 'property') {
@@ -140,9 +146,11 @@ export class Reproducer {
   /** Runs a draft once. */
   run(draft: Draft, trace = false): Ending {
     const { lenient = false } = this.options;
-    const result = this.finish(this.engine, draft, this.ticksMax, { lenient, trace }).result();
+    const run = this.finish(this.engine, draft, this.ticksMax, { lenient, trace });
+    const result = run.result();
+    const { departures } = run.scope.world;
     const line = result.failure?.span.line ?? 0;
-    return { result, at: line === 0 ? draft.lines.length : line - 1 };
+    return { result, at: line === 0 ? draft.lines.length : line - 1, departures };
   }
 
   /** The world after the last line of a draft; null when a line fails. */

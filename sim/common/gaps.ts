@@ -7,6 +7,7 @@ import {
   lacking,
   type Unsupported,
 } from './implementation.ts';
+import { OutsideModel } from './model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
 
 /** Something that a run did not test. */
@@ -117,7 +118,9 @@ export function lackOf(needs: readonly Capability[], about: Implementation): Lac
 }
 
 /** What an implementation turned out to lack while it ran. */
-export function lackIn({ message: reason, capability }: Unsupported): Lack {
+export function lackIn(error: Unsupported): Lack {
+  const { message: reason, capability } = error;
+  if (error instanceof OutsideModel) return { code: `model-${error.departure}`, reason };
   if (capability !== undefined) return { code: `needs-${capability}`, reason };
   return { code: 'refused', reason, general: 'it refused to do what was asked' };
 }
@@ -131,6 +134,16 @@ export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack):
     text: `${subject}: ${general}`,
   } as const;
   return general === reason ? gap : { ...gap, detail: reason };
+}
+
+/** What random runs leave out because of a library's model; undefined if nothing. */
+export function modelGap({ model = {} }: Implementation): Gap | undefined {
+  const { excludes = [], clusterSizes } = model;
+  const sizes = clusterSizes ? [`cluster sizes other than ${clusterSizes.join(' or ')}`] : [];
+  const left = [...new Set(excludes), ...sizes];
+  if (left.length === 0) return undefined;
+  const text = `faults outside the library’s model: ${left.join(', ')}`;
+  return { kind: 'skipped', code: 'faults/outside-model', text };
 }
 
 /** The properties that cannot be checked on an implementation. */

@@ -3,9 +3,19 @@
 
 import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
+import type { ExcludableFault } from '../common/model.ts';
 import { type Chance, type Connection, directionsOf, linkKey } from '../network/network.ts';
 import { Shuffle } from '../common/shuffle.ts';
 import type { World } from '../world.ts';
+import { noteDeparture } from './outside-model.ts';
+
+/** What a chance does that a library's model may exclude. */
+const CAUSED: Readonly<Record<Chance, readonly ExcludableFault[]>> = {
+  lose: [],
+  duplicate: ['duplication'],
+  reorder: ['reordering'],
+  replay: ['duplication', 'reordering'],
+};
 
 /**
  * Sets a chance for every packet between nodes, or for those of one direction. `percent` from 0 to
@@ -17,6 +27,7 @@ export function setChance(
   percent: number,
   link: Connection | null = null,
 ): void {
+  if (percent > 0) for (const fault of CAUSED[chance]) noteDeparture(world, fault);
   world.network.setChance(link && directionsOf(link), chance, percent);
   const where = link === null ? '' : ` on ${endpointName(link.from)} -> ${endpointName(link.to)}`;
   const text = `${chance} ${percent} %${where}`;

@@ -3,7 +3,13 @@
 
 import { handOver, lose } from '../deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
-import { filterText, matches, type PacketFilter, type Rule } from '../network/network.ts';
+import {
+  filterText,
+  isSelective,
+  matches,
+  type PacketFilter,
+  type Rule,
+} from '../network/network.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 import type { World } from '../world.ts';
 
@@ -33,8 +39,7 @@ export function endRule(world: World, filter: PacketFilter): void {
   network.rules = network.rules.filter((other) => other !== rule);
   const isFreed = ({ packet }: Travelling): boolean =>
     rule.action === 'hold' && matches(filter, packet);
-  for (const { packet, cause } of network.held.filter(isFreed))
-    network.wheel.put(packet, cause, now + 1, now);
+  network.putBack(network.held.filter(isFreed), now);
   network.held = network.held.filter((held) => !isFreed(held));
   world.noteFault(
     WORLD,
@@ -47,9 +52,7 @@ export function endRule(world: World, filter: PacketFilter): void {
 export function release(world: World): void {
   const { network } = world;
   network.rules = network.rules.filter(({ action }) => action !== 'hold');
-  for (const { packet, cause } of network.held) {
-    network.wheel.put(packet, cause, world.now + 1, world.now);
-  }
+  network.putBack(network.held, world.now);
   network.held = [];
   world.noteFault(WORLD, 'release', 'held messages go on');
 }
@@ -61,6 +64,7 @@ export function release(world: World): void {
 export function deliverByHand(world: World, filter: PacketFilter): boolean {
   const travelling = takeByHand(world, filter);
   if (travelling === undefined) return false;
+  if (isSelective(filter)) world.network.order?.loosen(travelling.packet);
   world.guarded(() => {
     world.eventOrdinal += 1;
     handOver(world, travelling.packet, travelling.cause);

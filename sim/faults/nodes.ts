@@ -78,9 +78,7 @@ export function resume(world: World, id: NodeId): boolean {
   if (server.pausedSince < 0) return false;
   world.noteFault(id, 'resume', 'resumes');
   server.pausedSince = -1;
-  for (const { packet, cause } of server.backlog) {
-    world.network.wheel.put(packet, cause, world.now + 1, world.now);
-  }
+  world.network.putBack(server.backlog, world.now);
   server.backlog = [];
   catchUp(world, server);
   return true;
@@ -100,7 +98,8 @@ export function resumeInAnyOrder(world: World, id: NodeId): boolean {
   if (server.pausedSince < 0) return false;
   world.noteFault(id, 'resume in any order', 'resumes, and reads its connections in any order');
   server.pausedSince = -1;
-  world.network.wheel.putFirst(readInAnyOrder(world, server), world.now + 1);
+  const { network, now } = world;
+  network.wheel.putFirst(readInAnyOrder(world, server), network.order === null ? now + 1 : now);
   server.backlog = [];
   catchUp(world, server);
   return true;

@@ -6,6 +6,7 @@ import { type Endpoint, endpointNames, isClient } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
 import { withLatest } from '../common/latest.ts';
 import { Clogs } from './clogs.ts';
+import type { LinkOrder } from './link-order.ts';
 import { drawLatency, type Latency, type Range } from '../common/latency.ts';
 import { drawBetween, drawChance, saltOf, type Salt } from '../common/random.ts';
 import { Wheel } from './timing-wheel.ts';
@@ -112,6 +113,11 @@ export function matches(filter: PacketFilter, packet: Packet): boolean {
   );
 }
 
+/** Whether a filter may match only some of the packets of a link. */
+export function isSelective({ kind, term, entries }: PacketFilter): boolean {
+  return (kind ?? term ?? entries) !== undefined;
+}
+
 function isIn({ min, max }: Range, value: number): boolean {
   return value >= min && value <= max;
 }
@@ -177,6 +183,8 @@ export class Network {
   queue = 0;
   /** Links on which everything waits for a while. */
   clogs = new Clogs();
+  /** @internal Keeps each link between nodes in order; null if packets may overtake each other. */
+  order: LinkOrder | null = null;
   /** Latency of single links, by key. */
   private delays = new Map<number, Latency>();
   /** Chances of single links, by key. */
@@ -243,7 +251,7 @@ export class Network {
   /** Sends a packet over the link `key` in tick `now`: once, more often, or not at all. Returns which. */
   send(packet: Packet, key: number, cause: number, now: number): Sending {
     if (this.cuts.size > 0 && this.cuts.has(key)) return this.lose(packet, key, 'cut', now);
-    if (this.plainLatency >= 0) {
+    if (this.plainLatency >= 0 && this.order === null) {
       this.wheel.put(packet, cause, now + this.plainLatency, now);
       return 'once';
     }
@@ -256,17 +264,35 @@ export class Network {
     const base = link.ordinal++ * DRAWS_PER_PACKET;
     if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
     let due = now + drawLatency(salt, now, base, latency);
-    if (drawChance(salt, now, base + 2, reorder)) due += drawReordering(salt, now, base + 3);
+    this.order?.enter(packet, key);
+    if (drawChance(salt, now, base + 2, reorder)) {
+      due += drawReordering(salt, now, base + 3);
+      this.order?.loosen(packet);
+    } else due = this.inTurn(packet, due, now);
     if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, key, 'overflow', now);
     let sending: Sending = 'once';
     if (drawChance(salt, now, base + 4, duplicate)) {
       const travel = drawLatency(salt, now, base + 5, latency);
-      const second = now + travel + drawReordering(salt, now, base + 6);
+      const second = this.inTurn(packet, now + travel + drawReordering(salt, now, base + 6), now);
       if (this.enqueue(packet, cause, second, now)) sending = 'twice';
     }
     const later = replayAfter(salt, now, base + 7, replay);
     if (later > 0 && this.enqueue(packet, cause, due + later, now)) sending = 'replayed';
+    if (sending === 'replayed') this.order?.loosen(packet);
     return sending;
+  }
+
+  /** On a link that keeps its order, a packet is due no earlier than the one before it. */
+  private inTurn(packet: Packet, due: number, now: number): number {
+    if (this.order === null) return due;
+    const { from, to } = packet;
+    return this.order.dueOf(packet, due, () => this.wheel.countBetween(from, to, now) === 0);
+  }
+
+  /** Lets packets that have waited arrive in the next tick. On links that keep their order, they go first. */
+  putBack(list: readonly Travelling[], now: number): void {
+    if (this.order !== null) this.wheel.putFirst(list, now);
+    else for (const { packet, cause } of list) this.wheel.put(packet, cause, now + 1, now);
   }
 
   /** Puts a packet on the way unless its link is full. Links of clients never are. */
@@ -513,6 +539,7 @@ export class Network {
     copy.delay = this.delay;
     copy.queue = this.queue;
     copy.clogs = this.clogs.copy();
+    copy.order = this.order?.copy() ?? null;
     copy.delays = new Map(this.delays);
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);

@@ -158,6 +158,15 @@ export class Wheel {
     slot.bringForward(slot.head + places);
   }
 
+  /** Like `bringForward`, but for the first packet on the link of that one. The others keep their order. */
+  bringLinkForward(now: number, places: number): void {
+    const slot = this.slots[now & LAST_SLOT];
+    const { from, to } = slot.packets[slot.head + places];
+    const first = slot.find((packet) => packet.from === from && packet.to === to);
+    // Each exchange with the head moves one more packet back by one place.
+    for (let offset = slot.head + 1; offset <= first; offset++) slot.bringForward(offset);
+  }
+
   /** Puts packets on the way that arrive before anything else of tick `due`, which is near. */
   putFirst(list: readonly Travelling[], due: number): void {
     if (list.length === 0) return;

@@ -1,7 +1,7 @@
 // Whether a fuzz session came across everything it should have.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
-import { canDoFault, isDrawnIn } from '../../../fuzz/index.ts';
+import { canDoFault, isDrawnIn, isInModel } from '../../../fuzz/index.ts';
 import {
   CORE,
   Coverage,
@@ -40,7 +40,7 @@ export interface Reach {
 export function reachOf(about = CORE.about): Reach {
   return {
     situations: situationsOn(about),
-    faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault)),
+    faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault) && isInModel(about, fault)),
     rulesOff: rulesOff(about),
   };
 }

@@ -126,7 +126,7 @@ class Run {
       failOn: options.failOn,
       waive: options.waive,
     };
-    this.settings = { seed, trace: isTraced, tested };
+    this.settings = { seed, trace: isTraced, staysInModel: options.isSuite, tested };
   }
 
   async go(): Promise<RunEnd> {

@@ -1,0 +1,27 @@
+// A test can name a fault that is outside the library's model. It is carried out, and the result says so.
+
+import { type Departure, departureText, isOutside, OutsideModel } from '../common/model.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** Notes a fault if the model rules it out. Errors: throws then, in a world that must stay in the model. */
+export function noteDeparture(world: World, departure: Departure): void {
+  const { raft, setup, departures } = world;
+  if (!isOutside(raft.about, departure, setup.nodes) || departures.includes(departure)) return;
+  if (setup.staysInModel === true) throw new OutsideModel(raft.about, departure);
+  world.departures = [...departures, departure];
+  world.note('outside the library’s model', departureText(raft.about, departure));
+}
+
+/** After a line that has changed options or settings. */
+export function noteMixedOptions(world: World): void {
+  if (!isOutside(world.raft.about, 'mixed-options')) return;
+  const [first, ...others] = world.nodes.filter(({ condition }) => condition !== 'absent');
+  if (others.some((other) => optionsText(other) !== optionsText(first)))
+    noteDeparture(world, 'mixed-options');
+}
+
+function optionsText({ options, ownSettings }: Server): string {
+  // `memberAfterIndex` says which node this is, and is not chosen.
+  return [...Object.entries({ ...options, memberAfterIndex: 0 }), ...ownSettings].sort().join();
+}

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
+import { RandomRun, specText } from '../../fuzz/index.ts';
+import type { FaultModel, TraceEvent } from '../../sim/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { createAdapter } from '../../tools/designs/raft/index.ts';
+import { sweep } from '../setup/sweep.ts';
+
+const TCP: FaultModel = { excludes: ['reordering', 'duplication', 'mixed-options'] };
+
+function libraryWith(model: FaultModel): Adapter {
+  return new Adapter(() =>
+    connectionTo(() => {
+      const answer = createAdapter(['other-messages'], '1');
+      return (call) =>
+        call.call === 'hello' ? { ...answer(call), protocol: 3, model } : answer(call);
+    }),
+  );
+}
+
+function run(lines: string, model: FaultModel, options: RunOptions = {}): TestResult {
+  const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
+  expect(diagnostics).toEqual([]);
+  return runTest(tests[0], { raft: libraryWith(model), trace: true, edition: '0.7', ...options });
+}
+
+/** How many messages between nodes arrived a second time, or after one that was sent later. */
+function countOutOfTurn(trace: readonly TraceEvent[] = []): number {
+  const newest = new Map<string, number>();
+  return trace.filter(({ kind, cause, message }) => {
+    if (kind !== 'deliver' || message === null || message.kind.startsWith('client')) return false;
+    const link = `${message.from} ${message.to}`;
+    const before = newest.get(link) ?? -1;
+    newest.set(link, Math.max(before, cause));
+    return cause <= before;
+  }).length;
+}
+
+const LED = 'no convergence; cluster of 3; campaign 0; settle';
+
+test.each([
+  'delay 1..9; tick 20',
+  'shuffle; client 1 sends a; client 2 sends b; client 3 sends c; tick 6',
+  'hold from 0 to 1; tick 4; release; tick 3',
+  'pause 1; tick 4; resume 1; tick 3',
+])('a link that does not reorder keeps its order, and loses nothing: %s', (lines) => {
+  expect(countOutOfTurn(run(`${LED}; ${lines}`, {}).trace)).toBeGreaterThan(0);
+  const { verdict, trace = [], notes } = run(`${LED}; ${lines}`, TCP);
+  expect([verdict, countOutOfTurn(trace), notes]).toEqual(['passed', 0, []]);
+  expect(trace.filter(({ kind }) => kind === 'lose')).toEqual([]);
+});
+
+test.each([
+  ['duplicate 100%; tick 8', 'duplication'],
+  ['reorder 50%; client a b; tick 20', 'reordering'],
+  ['hold append-request with entries; client a; tick 8; release; tick 2', 'reordering'],
+])('a test can name a fault outside the model, but the suite skips it: %s', (lines, fault) => {
+  const named = run(`${LED}; ${lines}`, TCP);
+  expect(countOutOfTurn(named.trace)).toBeGreaterThan(0);
+  expect(named.notes.join()).toContain('outside the library’s model');
+  const { verdict, gaps = [] } = run(`${LED}; ${lines}`, TCP, { staysInModel: true });
+  expect([verdict, gaps.at(-1)?.code]).toEqual(['skipped', `test/model-${fault}`]);
+});
+
+test.each([
+  ['cluster of 2', 'skipped'],
+  ['cluster of 3; crash 0; set 0.prevote to off', 'skipped'],
+  ['cluster of 3; crash all; set all.prevote to off', 'passed'],
+])('in the suite, `%s` is %s', (lines, verdict) => {
+  const model = { ...TCP, clusterSizes: [3] };
+  expect(run(`no convergence; ${lines}`, model, { staysInModel: true }).verdict).toBe(verdict);
+});
+
+test('random clusters have a listed size and equal options', () => {
+  const { about } = libraryWith({ ...TCP, clusterSizes: [5, 9] });
+  const texts = Array.from({ length: 100 }, (_, seed) =>
+    specText({ seed: `${seed}`, profile: 'everything', overrides: {}, edition: '0.7' }, about),
+  ).join('');
+  expect(new Set(texts.match(/cluster of \d+/g))).toEqual(
+    new Set(['cluster of 5', 'cluster of 9']),
+  );
+  expect(texts).not.toMatch(/^set \d/m);
+});
+
+test('random runs stay within the model, say so, and replay', () => {
+  const raft = libraryWith(TCP);
+  for (let seed = 1; seed <= sweep(60, 2); seed++) {
+    const overrides = { ticks: 60, nodes: 3 };
+    const spec = { seed: `${seed}`, profile: 'network', overrides, edition: '0.7' } as const;
+    const random = new RandomRun(spec, { raft, trace: true });
+    while (!random.advance(1000));
+    const { verdict, trace, notes, gaps = [], hash } = random.result();
+    expect([seed, verdict, countOutOfTurn(trace)]).toEqual([seed, 'passed', 0]);
+    expect(notes.join()).not.toContain('model');
+    expect(gaps.map(({ code }) => code)).toContain('faults/outside-model');
+    expect(runTest(parseFile('plan.raft', random.planText()).tests[0], { raft }).hash).toBe(hash);
+  }
+});
