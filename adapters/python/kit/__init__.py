@@ -1,5 +1,6 @@
 """Everything of an adapter that is the same for all libraries.
 
-`kit.plain` is for a library that leaves time, messages and storage to its host, and `kit.tasks` for
-one that uses asyncio. `kit.messages` has the types of the protocol.
+`kit.blocking` is for a library that waits for its storage, `kit.plain` for one that goes on while
+its host writes, and `kit.tasks` for one that uses asyncio. `kit.messages` has the types of the
+protocol.
 """

@@ -3,44 +3,48 @@
 from __future__ import annotations
 
 import asyncio
-import json
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
-from .messages import Entry, Message, Output, StartCall, Write
+from .errors import Misuse
+from .messages import Message, StartCall, Write
+from .outbox import REPORTS, Outbox, Packet, copied
 
 
 class NoResponse(ConnectionError):
     """A request has timed out, or was reported as lost."""
 
 
-class Host:
-    def __init__(self, start: StartCall) -> None:
-        # The node's number in the cluster.
-        self.id = start["id"]
-        # The next answer. Add to it at any time.
-        self.out: Output = {}
+class Host(Outbox):
+    def __init__(self, start: StartCall, reports: Collection[str] = REPORTS) -> None:
+        super().__init__(start, reports)
         # How far a tick moves the clock. Set it as the node starts, if the library's times are fixed.
         self.tick_seconds = 0.1
-        self.start = start
         # The first one is under way.
         self.writes: list[tuple[Callable[[], Write], asyncio.Future[None]]] = []
         self.waiting: dict[str, asyncio.Future[Any]] = {}
         self.requests = 0
+        self.stores_by: str | None = None
 
     async def store(self, begin: Callable[[], Write]) -> None:
         """Waits until the disk is free, asks `begin` what to write, and waits until it is durable."""
+        self.refuse_both_stores("store")
         durable = asyncio.get_running_loop().create_future()
         self.writes.append((begin, durable))
         if len(self.writes) == 1:
             self.out["write"] = begin()
         await asyncio.shield(durable)
 
-    def send(self, message: Message) -> None:
+    def store_sync(self, write: Write) -> None:
+        """For storage that blocks the event loop. It is `store` of `kit.blocking`."""
+        self.refuse_both_stores("store_sync")
+        self.hold(write)
+
+    def send(self, message: Message | Packet) -> None:
         """Sends a message that has no response. The receiver gets its body in `receive`."""
         self.post(message)
 
-    async def request(self, message: Message, timeout: float | None = None) -> Any:
+    async def request(self, message: Message | Packet, timeout: float | None = None) -> Any:
         """Sends a request to the receiver's `serve`. Returns the response, or raises NoResponse."""
         self.requests += 1
         name = f"{self.id}.{self.start['seed']}.{self.requests}"
@@ -53,22 +57,15 @@ class Host:
         finally:
             del self.waiting[name]
 
-    def apply(self, entry: Entry) -> None:
-        """Hands a committed entry to the state machine."""
-        self.out.setdefault("committed", []).append(entry)
-
-    def log(self, line: str) -> None:
-        """Shows a line beside the events, if the run is traced."""
-        if self.start.get("verbose"):
-            self.out.setdefault("log", []).append(line)
-
     # The rest is for the kit.
 
-    def post(self, message: Message, **names: str) -> None:
-        sent = message.copy()
-        # It is copied now, because the library may change its objects before the answer is written.
-        sent["body"] = {"from": self.id, **names, "body": json.loads(json.dumps(message["body"]))}
-        self.out.setdefault("messages", []).append(sent)
+    def refuse_both_stores(self, method: str) -> None:
+        if self.stores_by not in (None, method):
+            raise Misuse("the adapter calls both `store` and `store_sync`: use only one of them")
+        self.stores_by = method
+
+    def post(self, message: Message | Packet, **names: str) -> None:
+        self.enclose(message, {"from": self.id, **names, "body": copied(message["body"])})
 
     def respond(self, request: str, response: Any) -> None:
         future = self.waiting.get(request)

@@ -1,26 +1,23 @@
 """The kit for a library that leaves time, messages and storage to its host."""
 
+from __future__ import annotations
+
 import json
 import os
 import sys
-import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
 from . import surroundings
+from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
 from .messages import About, Output, StartCall
+
+__all__ = ["Adapter", "Json", "Node", "Refusal", "StorageError", "method_of", "serve"]
 
 Json = dict[str, Any]
 
 NAMES = {"stepDown": "step_down", "forgetLeader": "forget_leader", "failStorage": "fail_storage"}
-
-
-class Refusal(Exception):
-    """Raise it if the library refuses a call, or cannot start. It must have changed nothing."""
-
-
-class StorageError(OSError):
-    """For your storage to raise after the call `failStorage`. The library may give up then."""
+REQUIRED = ("tick", "step", "written", "receive", "serve", "propose")
 
 
 class Node(Protocol):
@@ -30,8 +27,18 @@ class Node(Protocol):
         """What the library wants done. It follows every call."""
 
 
-def serve(about: About, start: Callable[[StartCall], Node]) -> None:
-    """Answers calls until the input ends. What the library prints goes to standard error."""
+def serve(
+    about: About,
+    start: Callable[[StartCall], Node],
+    *,
+    tick_seconds: float = surroundings.TICK_SECONDS,
+    adapter_files: Collection[str] | None = None,
+) -> None:
+    """Answers calls until the input ends. What the library prints goes to standard error.
+
+    A tick moves the clock of a node by `tick_seconds`. `adapter_files` has the `__file__` of each
+    module whose exceptions are not the library's. The default is the module that defines `start`.
+    """
     if "PYTHONHASHSEED" not in os.environ:
         # Otherwise the order of a set of strings would differ from process to process.
         words = getattr(sys, "orig_argv", [sys.executable, *sys.argv])[1:]
@@ -39,9 +46,15 @@ def serve(about: About, start: Callable[[StartCall], Node]) -> None:
     answers = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)
     sys.stdout = sys.stderr
-    adapter = Adapter(about, start)
-    for line in sys.stdin.buffer:
-        print(json.dumps(adapter.answer(json.loads(line))), file=answers, flush=True)
+    adapter = Adapter(about, start, tick_seconds, adapter_files)
+    rest = b""
+    while arrived := os.read(0, 1 << 16):
+        *lines, rest = (rest + arrived).split(b"\n")
+        for line in lines:
+            answers.write(json.dumps(adapter.answer(json.loads(line.decode()))) + "\n")
+        answers.flush()
+    if rest.strip():
+        print(json.dumps(adapter.answer(json.loads(rest))), file=answers, flush=True)
     for node in list(adapter.nodes):
         adapter.answer({"call": "stop", "node": node})
 
@@ -49,22 +62,33 @@ def serve(about: About, start: Callable[[StartCall], Node]) -> None:
 class Adapter:
     """Runs the nodes of a cluster."""
 
-    def __init__(self, about: About, start: Callable[[StartCall], Node]) -> None:
+    def __init__(
+        self,
+        about: About,
+        start: Callable[[StartCall], Node],
+        tick_seconds: float = surroundings.TICK_SECONDS,
+        adapter_files: Collection[str] | None = None,
+    ) -> None:
         self.about = about
         self.start = start
+        self.tick_seconds = tick_seconds
+        files = file_that_defines(start) if adapter_files is None else adapter_files
+        # Older versions of the protocol have no `adapterError`.
+        self.files = files if about.get("protocol", 1) >= 3 else None
         self.nodes: dict[int, Running] = {}
 
     def answer(self, call: Any) -> Any:
-        if call["call"] == "hello":
+        name = call["call"]
+        if name == "hello":
             return self.about
-        if call["call"] == "tick":
+        if name == "tick":
             return self.tick(call)
-        if call["call"] == "stop":
+        if name == "stop":
             if call["node"] in self.nodes:
                 self.nodes.pop(call["node"]).stop()
             return {}
-        if call["call"] == "start":
-            self.nodes[call["node"]] = Running(self.start, call["seed"])
+        if name == "start":
+            self.nodes[call["node"]] = Running(self, call["seed"])
         return self.nodes[call["node"]].answer(call)
 
     def tick(self, call: Json) -> Json:
@@ -73,73 +97,69 @@ class Adapter:
         outputs: list[Json] = []
         while ticks < call["count"] and not outputs:
             ticks += 1
-            answers = [(node, self.nodes[node].answer(call)) for node in call["nodes"]]
-            outputs = [{"node": node, **answer} for node, answer in answers if answer]
+            for number in call["nodes"]:
+                node = self.nodes[number]
+                node.surroundings.ticks += 1
+                if answer := node.answer(call):
+                    outputs.append({"node": number, **answer})
         return {"ticks": ticks, "outputs": outputs}
 
 
 class Running:
-    """A node, with its random numbers and what it has reported last."""
+    """A node, with its clock, its random numbers and what it has reported last."""
 
     node: Node
 
-    def __init__(self, start: Callable[[StartCall], Node], seed: int) -> None:
-        self.start = start
-        self.surroundings = surroundings.Surroundings(seed)
+    def __init__(self, adapter: Adapter, seed: int) -> None:
+        self.adapter = adapter
+        self.surroundings = surroundings.Surroundings(seed, adapter.tick_seconds)
         self.reported: Json = {}
 
     def answer(self, call: Any) -> Json:
         surroundings.current = self.surroundings
         try:
             if call["call"] == "start":
-                self.node = self.start(call)
+                self.node = self.adapter.start(call)
             else:
                 method_of(self.node, call["call"])(call)
-            return self.news(dict(self.node.output()))
+            return self.news(self.node.output())
         except Refusal as refusal:
             return {"refused": str(refusal)}
         except Exception as error:  # noqa: BLE001
-            if is_from_storage(error):
-                return {"stopped": panic_of(error)}
-            traceback.print_exc()
-            return {"panic": panic_of(error)}
+            return answer_to(error, self.adapter.files)
 
     def stop(self) -> None:
         surroundings.current = self.surroundings
         if hasattr(self, "node") and hasattr(self.node, "release"):
             self.node.release()
 
-    def news(self, output: Json) -> Json:
+    def news(self, output: Any) -> Json:
         """Leaves out empty lists, and the status, progress and view if they have not changed."""
-        news = {name: part for name, part in output.items() if part != []}
-        for name in ("status", "progress", "view"):
-            if name not in news:
-                continue
-            text = repr(news[name])
-            if self.reported.get(name) == text:
-                del news[name]
-            elif name == "status":  # A new leader may begin with the numbers of its last term.
-                self.reported.pop("progress", None)
-            self.reported[name] = text
+        reported = self.reported
+        # `restored: []` is news: the snapshot holds no command.
+        news = {name: part for name, part in output.items() if part != [] or name == "restored"}
+        if "status" in news:
+            if news["status"] == reported.get("status"):
+                del news["status"]
+            else:
+                # A new leader may begin with the numbers of its last term.
+                reported.pop("progress", None)
+                reported["status"] = dict(news["status"])
+        for name in ("progress", "view"):
+            if name in news:
+                text = repr(news[name])
+                if reported.get(name) == text:
+                    del news[name]
+                reported[name] = text
         if "statusAfterWrite" in news:  # Which of the two counts now depends on the disk.
-            self.reported.pop("status", None)
+            reported.pop("status", None)
         return news
 
 
 def method_of(node: object, call: str) -> Any:
     name = NAMES.get(call, call)
-    if not hasattr(node, name):
-        raise TypeError(f"the adapter has no method `{name}`: write it, or list less in `can`")
-    return getattr(node, name)
-
-
-def is_from_storage(error: BaseException) -> bool:
-    cause = error.__cause__
-    return isinstance(error, StorageError) or (cause is not None and is_from_storage(cause))
-
-
-def panic_of(error: BaseException) -> str:
-    """The error, and where it happened."""
-    frames = traceback.extract_tb(error.__traceback__)[-1:]
-    places = [f"at {os.path.basename(frame.filename)}:{frame.lineno}" for frame in frames]
-    return " ".join([f"{type(error).__name__}: {error}", *places])
+    method = getattr(node, name, None)
+    if method is None:
+        hint = "" if name in REQUIRED else ", or list less in `can` or `reports`"
+        raise Misuse(f"the adapter has no method `{name}`: write it{hint}")
+    return method

@@ -1,4 +1,4 @@
-"""Gives each node its own `random` and, if it has a clock, its own `time`.
+"""Gives each node its own `random` and its own `time`.
 
 The functions are replaced on import, because libraries keep those that they find.
 """
@@ -13,13 +13,22 @@ from typing import Any
 
 # The time at which every node starts: 1 January 2030.
 START = 1_893_456_000
+# What the other clocks show then. A library may take 0 for "long ago".
+UPTIME = 1000
+TICK_SECONDS = 0.1
+WALL_CLOCKS = ("CLOCK_REALTIME", "CLOCK_TAI")
 
 
 class Surroundings:
-    def __init__(self, seed: int) -> None:
+    def __init__(self, seed: int, tick_seconds: float = TICK_SECONDS) -> None:
         self.random = random.Random(seed)
-        # Returns the seconds since the node started.
+        self.ticks = 0
+        self.tick_seconds = tick_seconds
+        # Returns the seconds since the node started, if they do not follow from its ticks.
         self.clock: Callable[[], float] | None = None
+
+    def seconds(self) -> float:
+        return self.clock() if self.clock else self.ticks * self.tick_seconds
 
 
 # Of the node that is running.
@@ -36,15 +45,18 @@ def replace_random(module: object, name: str, method: str) -> None:
 
 
 def replace_clock(name: str, start: int) -> None:
+    """`clock_gettime` is told which clock to read, and the others take no argument."""
     seconds, nanoseconds = getattr(time, name), getattr(time, name + "_ns")
+    starts: dict[tuple[int, ...], int]
+    starts = {(getattr(time, one),): START for one in WALL_CLOCKS if hasattr(time, one)}
 
-    def in_seconds() -> Any:
-        return start + current.clock() if current and current.clock else seconds()
+    def in_seconds(*clock: int) -> Any:
+        return starts.get(clock, start) + current.seconds() if current else seconds(*clock)
 
-    def in_nanoseconds() -> Any:
-        if current and current.clock:
-            return start * 10**9 + round(current.clock() * 1e9)
-        return nanoseconds()
+    def in_nanoseconds(*clock: int) -> Any:
+        if current:
+            return starts.get(clock, start) * 10**9 + round(current.seconds() * 1e9)
+        return nanoseconds(*clock)
 
     setattr(time, name, in_seconds)
     setattr(time, name + "_ns", in_nanoseconds)
@@ -55,5 +67,6 @@ for function in random.__all__:
         replace_random(random, function, function)
 replace_random(os, "urandom", "randbytes")
 replace_clock("time", START)
-replace_clock("monotonic", 1000)
-replace_clock("perf_counter", 1000)
+for function in ("monotonic", "perf_counter", "process_time", "thread_time", "clock_gettime"):
+    if hasattr(time, function):
+        replace_clock(function, UPTIME)

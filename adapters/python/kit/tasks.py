@@ -6,14 +6,16 @@ Each node has its own event loop, and a call is answered once all its tasks wait
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
 from . import plain, surroundings
+from .errors import Misuse, Refusal, StorageError, file_that_defines
 from .host import Host, NoResponse
 from .loop import Loop
 from .messages import About, Output, StartCall
-from .plain import Refusal, StorageError
+from .outbox import REPORTS
+from .turns import Turns
 
 __all__ = ["Host", "Library", "NoResponse", "Refusal", "StorageError", "serve"]
 
@@ -27,23 +29,42 @@ class Library(Protocol):
     """
 
     def report(self, out: Output) -> None:
-        """Adds the status. It follows every call."""
+        """Adds the status. It follows every call. A black box need not have it."""
 
 
-def serve(about: About, start: Callable[[Host, StartCall], Any]) -> None:
+def serve(
+    about: About,
+    start: Callable[[Host, StartCall], Any],
+    *,
+    adapter_files: Collection[str] | None = None,
+) -> None:
     """Answers calls until the input ends.
 
     `start` makes a `Library` from its disk. It may be `async`, but must not wait for time, the disk
-    or a peer.
+    or a peer. `adapter_files` is that of `plain.serve`.
     """
-    plain.serve(about, lambda call: Node(start, call))
+    files = file_that_defines(start) if adapter_files is None else adapter_files
+    plain.serve(about, starter(about, start), adapter_files=files)
+
+
+def starter(about: About, start: Callable[[Host, StartCall], Any]) -> Callable[[StartCall], Turns]:
+    def start_node(call: StartCall) -> Turns:
+        node = Node(start, call, about.get("reports", REPORTS))
+        return Turns(node.host, node)
+
+    return start_node
 
 
 class Node:
     """Carries the calls of Whitewater to the tasks of one node."""
 
-    def __init__(self, start: Callable[[Host, StartCall], Any], call: StartCall) -> None:
-        self.host = Host(call)
+    def __init__(
+        self,
+        start: Callable[[Host, StartCall], Any],
+        call: StartCall,
+        reports: Collection[str] = REPORTS,
+    ) -> None:
+        self.host = Host(call, reports)
         self.loop = Loop()
         self.library: Library | None = None
         # The call whose answer can still refuse it.
@@ -59,7 +80,7 @@ class Node:
         try:
             self.run(begin())
             if self.library is None:
-                raise TypeError("`start` waits for time, the disk or a peer: make that part a task")
+                raise Misuse("`start` waits for time, the disk or a peer: make that part a task")
         except Exception:
             self.release()
             raise
@@ -70,10 +91,9 @@ class Node:
 
     def output(self) -> Output:
         self.call = None
-        if self.library is not None:
-            self.library.report(self.host.out)
-        out, self.host.out = self.host.out, {}
-        return out
+        if "status" in self.host.reports or hasattr(self.library, "report"):
+            plain.method_of(self.library, "report")(self.host.out)
+        return self.host.take()
 
     def release(self) -> None:
         self.loop.crash()
@@ -107,14 +127,10 @@ class Node:
         try:
             await result_of(plain.method_of(self.library, call["call"])(call))
         except Refusal as refusal:
-            out, why = self.host.out, str(refusal)
             if call is self.call:
-                out["refused"] = why
-            elif call["call"] in ("propose", "read", "change"):
-                request = call.get("request", call.get("data"))
-                out.setdefault("failed", []).append(
-                    {"call": call["call"], "request": request, "why": why}
-                )
+                self.host.out["refused"] = str(refusal)
+            else:
+                self.host.fail(call, str(refusal))
 
     async def receive(self, envelope: Any) -> None:
         body, sender, request = envelope["body"], envelope["from"], envelope.get("request")

@@ -1,0 +1,97 @@
+"""What an exception means: a refusal, a storage error, a panic, or a bug in the adapter."""
+
+from __future__ import annotations
+
+import dis
+import os
+import sys
+import traceback
+from collections.abc import Collection
+from types import TracebackType
+
+KIT = os.path.dirname(__file__) + os.sep
+STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
+# What Python raises at a mistake in a line. Other errors may come from a library in native code,
+# which leaves no frame.
+MISTAKES = (AttributeError, LookupError, NameError, TypeError, ValueError, ZeroDivisionError)
+
+
+class Refusal(Exception):
+    """Raise it if the library refuses a call, or cannot start. It must have changed nothing."""
+
+
+class StorageError(OSError):
+    """For your storage to raise after the call `failStorage`. The library may give up then."""
+
+
+class Misuse(TypeError):
+    """The adapter lacks something that the kit needs."""
+
+
+def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> dict[str, str]:
+    """The answer to a call that raised. `adapter_files` is None before protocol 3."""
+    causes = [error]
+    while causes[-1].__cause__ is not None and causes[-1].__cause__ not in causes:
+        causes.append(causes[-1].__cause__)
+    if any(isinstance(cause, StorageError) for cause in causes):
+        return {"stopped": described(error, frames_of(error))}
+    traceback.print_exception(type(error), error, error.__traceback__)
+    root = causes[-1]
+    if adapter_files is not None and isinstance(root, Misuse):
+        return {"adapterError": str(root)}
+    if adapter_files is not None and is_of_adapter(causes, adapter_files):
+        return {"adapterError": described(root, foreign_frames_of(root))}
+    return {"panic": described(error, frames_of(error))}
+
+
+def is_of_adapter(causes: list[BaseException], files: Collection[str]) -> bool:
+    """Whether the root cause is the adapter's. In doubt it is the library's."""
+    root = causes[-1]
+    frames = foreign_frames_of(root)
+    if not frames or file_of(frames[-1]) not in files:
+        return False
+    handled = foreign_frames_of(root.__context__) if root.__context__ else []
+    if handled and file_of(handled[-1]) not in files:
+        return False  # It failed while it handled an exception of the library.
+    last = frames[-1]
+    if last.tb_frame.f_code.co_code[last.tb_lasti] == dis.opmap["RAISE_VARARGS"]:
+        # A callback that raises on purpose tells the library something, such as "no such entry".
+        return all(file_of(one) in files for cause in causes for one in foreign_frames_of(cause))
+    return last.tb_next is not None or isinstance(root, MISTAKES)
+
+
+def file_that_defines(start: object) -> list[str]:
+    module = sys.modules.get(getattr(start, "__module__", ""))
+    file = getattr(module, "__file__", None)
+    return [] if file is None else [file]
+
+
+def frames_of(error: BaseException) -> list[TracebackType]:
+    frames, frame = [], error.__traceback__
+    while frame is not None:
+        frames.append(frame)
+        frame = frame.tb_next
+    return frames
+
+
+def foreign_frames_of(error: BaseException) -> list[TracebackType]:
+    """Those of the adapter and the library."""
+
+    def is_foreign(file: str) -> bool:
+        is_standard = file.startswith(STANDARD_LIBRARY) and "-packages" + os.sep not in file
+        return not is_standard and not file.startswith(KIT)
+
+    return [frame for frame in frames_of(error) if is_foreign(file_of(frame))]
+
+
+def file_of(frame: TracebackType) -> str:
+    return str(frame.tb_frame.f_globals.get("__file__"))
+
+
+def described(error: BaseException, frames: list[TracebackType]) -> str:
+    """The error, and the last of these places."""
+    places = [
+        f"at {os.path.basename(frame.tb_frame.f_code.co_filename)}:{frame.tb_lineno}"
+        for frame in frames[-1:]
+    ]
+    return " ".join([f"{type(error).__name__}: {error}", *places])

@@ -1,0 +1,93 @@
+"""Collects what a library does, in its order, and in the form that the adapter reports."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable
+from typing import Any, TypedDict
+
+from .errors import Misuse
+from .messages import Entry, Message, Output, StartCall, Write
+
+REPORTS = ("status", "messages", "writes")
+
+
+class Packet(TypedDict):
+    """A message of an adapter that does not report what messages say."""
+
+    to: int
+    body: Any
+
+
+class Outbox:
+    def __init__(self, start: StartCall, reports: Collection[str]) -> None:
+        # The node's number in the cluster.
+        self.id = start["id"]
+        # What the node has done since its last blocking write. Add to it at any time.
+        self.out: Output = {}
+        # What the present call did before that. Each part ends with a blocking write.
+        self.held: list[Output] = []
+        self.start = start
+        self.reports = reports
+        self.stored: Write = {"term": start.get("term", 0), "vote": start.get("vote", -1)}
+
+    def apply(self, entry: Entry | str) -> None:
+        """Hands a committed entry to the state machine. Without `writes`, its command is enough."""
+        if "writes" in self.reports:
+            if isinstance(entry, str):
+                raise Misuse("`reports` has `writes`, so give `apply` the entry, not its command")
+            self.out.setdefault("committed", []).append(entry.copy())
+        elif isinstance(entry, str):
+            self.out.setdefault("applied", []).append(entry)
+        elif "kind" not in entry:
+            self.out.setdefault("applied", []).append(entry["data"])
+
+    def restore(self, commands: Iterable[str]) -> None:
+        """Without `writes`: the library has loaded a snapshot that holds these commands."""
+        self.out.pop("applied", None)
+        self.out["restored"] = list(commands)
+
+    def fail(self, call: Any, why: str) -> None:
+        """The library has refused this earlier call, which will never take effect."""
+        if call["call"] in ("propose", "read", "change"):
+            request = call.get("request", call.get("data"))
+            self.out.setdefault("failed", []).append(
+                {"call": call["call"], "request": request, "why": why}
+            )
+
+    def log(self, line: str) -> None:
+        """Shows a line beside the events, if the run is traced."""
+        if self.start.get("verbose"):
+            self.out.setdefault("log", []).append(line)
+
+    # The rest is for the kit.
+
+    def hold(self, write: Write) -> None:
+        """Ends a part with a blocking write."""
+        write = copied(write)
+        if "writes" in self.reports:
+            # Whitewater would take them from the status, and so cover for a library that forgets
+            # to store them.
+            write = {**self.stored, **write}
+            self.stored = {"term": write["term"], "vote": write["vote"]}
+        self.out["write"] = write
+        self.held.append(self.out)
+        self.out = {}
+
+    def enclose(self, message: Message | Packet, body: Any) -> None:
+        sent: Any = {**message, "body": body}
+        if "messages" not in self.reports:
+            name = {"name": sent["name"]} if "name" in sent else {}
+            sent = {"kind": "other", "to": message["to"], "term": 0, "body": body, **name}
+        self.out.setdefault("messages", []).append(sent)
+
+    def take(self) -> Output:
+        out, self.out = self.out, {}
+        if "status" in out and "writes" not in self.reports:
+            out["status"] = {**out["status"], "vote": -1, "commit": 0}
+        return out
+
+
+def copied(value: Any) -> Any:
+    """The library may change its objects before the answer is written."""
+    return value if isinstance(value, str) else json.loads(json.dumps(value))
