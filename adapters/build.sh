@@ -40,6 +40,15 @@ if has node 'https://nodejs.org, 20.19 or newer' coaty; then
   npm ci --prefix coaty --ignore-scripts --omit=peer --no-audit --no-fund --loglevel=error
   ln -sf ../coaty/main.mjs bin/coaty-1.0.0
 fi
+if has python3 'https://www.python.org, 3.9 or newer' PySyncObj &&
+  has pip3 'https://pip.pypa.io' PySyncObj; then
+  if [[ ! pysyncobj/target -nt pysyncobj/requirements.txt ]]; then
+    rm -rf pysyncobj/target
+    PIP_ROOT_USER_ACTION=ignore pip3 install --quiet --disable-pip-version-check --require-hashes \
+      --target pysyncobj/target -r pysyncobj/requirements.txt
+  fi
+  cp pysyncobj/launcher.sh bin/pysyncobj-0.3.17
+fi
 printf 'adapters/bin has:'
 printf ' %s' $(ls bin)
 echo

@@ -50,9 +50,10 @@ lint_python() {
   local tools=../.whitewater/python
   [[ -x $tools/bin/pip ]] || python3 -m venv "$tools"
   "$tools/bin/pip" install --quiet --disable-pip-version-check -r python/lint-requirements.txt
-  "$tools/bin/ruff" format --check --no-cache python
-  "$tools/bin/ruff" check --no-cache python
+  "$tools/bin/ruff" format --check --no-cache python pysyncobj
+  "$tools/bin/ruff" check --no-cache python pysyncobj
   "$tools/bin/mypy" --strict --cache-dir "$tools/cache" python
+  "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py
 }
 
 lint_javascript() {

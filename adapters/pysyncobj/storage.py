@@ -1,0 +1,161 @@
+"""The library's own journal and serializer, with Whitewater's disk in the place of their files.
+
+A write is reported wherever the library changes what a restart would find: when it moves the end of
+the journal, and when it renames the file of the term and vote or that of a dump.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+from typing import Any
+
+from kit.blocking import Host
+from kit.messages import Entry, Snapshot, StartCall, Write
+
+# isort: split
+from pysyncobj import journal
+from pysyncobj.serializer import Serializer
+
+from entries import FIRST_RECORD, Record, to_entry, to_record, voters_after
+
+
+class MemoryFile:
+    """In the place of the journal's mapped file."""
+
+    def __init__(self, _: str, defaultContent: bytes) -> None:
+        self.content = bytearray(defaultContent)
+
+    def write(self, offset: int, values: bytes) -> None:
+        self.content[offset : offset + len(values)] = values
+
+    def read(self, offset: int, size: int) -> bytearray:
+        return self.content[offset : offset + size]
+
+
+class Disk:
+    """The files of one node. To the journal, it is the file of the term, vote and commit index."""
+
+    def __init__(self, host: Host, call: StartCall) -> None:
+        self.host = host
+        # `follows_dump`: the journal begins with the dump's two entries. At a start, the library
+        # keeps no other journal beside a dump.
+        commit, follows_dump = json.loads(call.get("state", "[1, false]"))
+        vote = None if call["vote"] < 0 else str(call["vote"])
+        self.meta = {"currentTerm": call["term"], "votedForNodeId": vote, "raftCommitIndex": commit}
+        # The last two entries that the dump covers, and the voters after them.
+        self.covered = [FIRST_RECORD]
+        self.voters = call["members"]["voters"]
+        self.dumps = Dumps(self)
+        if "snapshot" in call:
+            self.dumps.content = base64.b64decode(call["snapshot"]["extra"])
+            self.read_dump()
+        records = [to_record(entry) for entry in call["entries"]]
+        if follows_dump:
+            records = self.covered + [one for one in records if one[1] > self.covered[-1][1]]
+        else:
+            records.insert(0, FIRST_RECORD)
+        self.journal = Journal(self, records)
+
+    def store(self, write: Write) -> None:
+        write["state"] = json.dumps([self.meta["raftCommitIndex"], self.follows_dump()])
+        self.host.store(write)
+
+    def follows_dump(self) -> bool:
+        return len(self.covered) == 2 and bool(self.journal[:2] == self.covered)
+
+    def read_dump(self) -> Snapshot:
+        """The dump with the library's index and members, whatever Whitewater offered."""
+        state, last, before, cluster = self.dumps.deserialize()
+        self.covered = [before, last]
+        self.voters = state["snapshot"]["members"]["voters"]
+        return {
+            "index": last[1] - 1,
+            "term": last[2],
+            "members": {"voters": sorted(int(node.id) for node in cluster)},
+            "data": state["snapshot"]["data"],
+            "extra": base64.b64encode(self.dumps.content).decode(),
+        }
+
+    def entry_of(self, record: Record) -> Entry:
+        entry = to_entry(record)
+        if entry.get("kind") == "configuration":
+            entry["members"] = {"voters": sorted(self.voters_at(record[1]))}
+        return entry
+
+    def voters_at(self, index: int) -> set[int]:
+        records = (one for one in self.journal[:] if self.covered[-1][1] < one[1] <= index)
+        return voters_after(self.voters, records)
+
+    def getMeta(self) -> dict[str, Any]:
+        return dict(self.meta)
+
+    def storeMeta(self, meta: dict[str, Any]) -> None:
+        self.meta = dict(meta)
+        self.store({"term": meta["currentTerm"], "vote": int(meta["votedForNodeId"] or -1)})
+
+
+class Journal(journal.FileJournal):
+    """It compacts by calling its own `clear`, and then `add` for each entry that stays."""
+
+    def __init__(self, disk: Disk, records: list[Record]) -> None:
+        journal.ResizableFile, journal.MetaStorer = MemoryFile, lambda _: disk
+        super().__init__("journal")
+        self.disk = disk
+        for record in records:
+            super().add(*record)
+        # Whitewater has already replaced the log by a dump that the node has received.
+        self.is_replaced = False
+
+    def add(self, command: bytes, index: int, term: int) -> None:
+        super().add(command, index, term)
+        # A restart takes the entries that the dump covers from the dump.
+        if index > self.disk.covered[-1][1]:
+            self.disk.store({"entries": [self.disk.entry_of((command, index, term))]})
+
+    def deleteEntriesFrom(self, position: int) -> None:
+        index = self[position][1]
+        super().deleteEntriesFrom(position)
+        self.disk.store({"truncate": index - 1})
+
+    def clear(self) -> None:
+        covered = self.disk.covered[-1][1]
+        write: Write = {"compact": covered - 1}
+        if self[-1][1] > covered:
+            write["truncate"] = covered
+        super().clear()
+        if not self.is_replaced:
+            self.disk.store(write)
+        self.is_replaced = False
+
+
+class Dumps(Serializer):
+    """The serializer keeps its dump in memory if it has no file."""
+
+    def __init__(self, disk: Disk) -> None:
+        super().__init__(None, 2**16, False, None, None, None)
+        self.disk = disk
+
+    @property
+    def content(self) -> bytes:
+        return self._Serializer__inMemorySerializedData
+
+    @content.setter
+    def content(self, content: bytes) -> None:
+        self._Serializer__inMemorySerializedData = content
+
+    def serialize(self, data: Any, id: int) -> None:
+        super().serialize(data, id)
+        self.disk.store({"taken": self.disk.read_dump()})
+
+    def setTransmissionData(self, data: Any) -> bool:
+        if not super().setTransmissionData(data):
+            return False
+        write: Write = {"snapshot": self.disk.read_dump()}
+        # The library clears the journal next. So would a restart, unless the journal fits the dump.
+        if self.disk.follows_dump():
+            write["keepsLog"] = True
+        else:
+            self.disk.journal.is_replaced = True
+        self.disk.store(write)
+        return True
