@@ -28,10 +28,13 @@ const NAMES: Readonly<Record<string, string>> = {
   outputs: 'NodeOutput',
   'About.settings': 'SettingRange',
   settings: 'SettingValue',
+  waivers: 'Waiver',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {
   'About.can': 'Capability',
   'About.options': 'Setting',
+  'About.reports': 'Report',
+  'Model.excludes': 'ExcludableFault',
   'Message.kind': 'MessageKind',
   'Status.role': 'Role',
 };

@@ -329,19 +329,23 @@ export interface FailStorageCall {
   access: 'write' | 'read';
 }
 
-export interface Waivers {
+export type Report = 'status' | 'messages' | 'writes';
+
+export interface Waiver {
   /** The code of a rule that is no outcome. */
   rule: string;
   /** Why the library is safe although it breaks the rule. */
   reason: string;
 }
 
+export type ExcludableFault = 'reordering' | 'duplication' | 'mixed-options';
+
 /**
  * What the library is made to bear. It limits the faults of random runs, and never the rules.
  */
 export interface Model {
   /** Faults that the library’s manual rules out. */
-  excludes?: ('reordering' | 'duplication' | 'mixed-options')[];
+  excludes?: ExcludableFault[];
   /** The numbers of voters with which a cluster may start. Default: all. */
   clusterSizes?: number[];
 }
@@ -492,11 +496,11 @@ export interface About {
    * What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
    * three.
    */
-  reports?: ('status' | 'messages' | 'writes')[];
+  reports?: Report[];
   /** The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`. */
   failOn?: 'outcome' | 'act' | 'convention';
   /** Rules that do not apply to the library. Reports count their uses. */
-  waivers?: Waivers[];
+  waivers?: Waiver[];
   /**
    * What the library is made to bear. It limits the faults of random runs, and never the rules.
    */

@@ -308,16 +308,30 @@ class FailStorageCall(TypedDict):
     access: Literal["write", "read"]
 
 
-class Waivers(TypedDict):
+Report = Literal[
+    "status",
+    "messages",
+    "writes",
+]
+
+
+class Waiver(TypedDict):
     # The code of a rule that is no outcome.
     rule: str
     # Why the library is safe although it breaks the rule.
     reason: str
 
 
+ExcludableFault = Literal[
+    "reordering",
+    "duplication",
+    "mixed-options",
+]
+
+
 class Model(TypedDict, total=False):
     # Faults that the library’s manual rules out.
-    excludes: list[Literal["reordering", "duplication", "mixed-options"]]
+    excludes: list[ExcludableFault]
     # The numbers of voters with which a cluster may start. Default: all.
     clusterSizes: list[int]
 
@@ -455,11 +469,11 @@ class _About(TypedDict):
 class About(_About, total=False):
     # What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
     # three.
-    reports: list[Literal["status", "messages", "writes"]]
+    reports: list[Report]
     # The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`.
     failOn: Literal["outcome", "act", "convention"]
     # Rules that do not apply to the library. Reports count their uses.
-    waivers: list[Waivers]
+    waivers: list[Waiver]
     # What the library is made to bear. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.

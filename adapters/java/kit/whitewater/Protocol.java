@@ -325,21 +325,33 @@ public final class Protocol {
 
   public record SettingValue(String name, int value) {}
 
-  public record Waivers(String rule, String reason) {}
+  public enum Report {
+    @SerializedName("status") STATUS,
+    @SerializedName("messages") MESSAGES,
+    @SerializedName("writes") WRITES,
+  }
+
+  public record Waiver(String rule, String reason) {}
+
+  public enum ExcludableFault {
+    @SerializedName("reordering") REORDERING,
+    @SerializedName("duplication") DUPLICATION,
+    @SerializedName("mixed-options") MIXED_OPTIONS,
+  }
 
   /**
    * What the library is made to bear. It limits the faults of random runs, and never the rules.
    */
   public static final class Model {
     /** Faults that the library's manual rules out. */
-    public List<one of "reordering" "duplication" "mixed-options"> excludes;
+    public List<ExcludableFault> excludes;
 
     /** The numbers of voters with which a cluster may start. Default: all. */
     public List<Integer> clusterSizes;
 
     public Model() {}
 
-    public Model excludes(List<one of "reordering" "duplication" "mixed-options"> excludes) {
+    public Model excludes(List<ExcludableFault> excludes) {
       this.excludes = excludes;
       return this;
     }
@@ -699,7 +711,7 @@ public final class Protocol {
      * What it reports beyond a black box. {@code messages} and {@code writes} each need {@code
      * status}. Default: all three.
      */
-    public List<one of "status" "messages" "writes"> reports;
+    public List<Report> reports;
 
     /**
      * The weakest evidence that fails a test, unless {@code --fail-on} says otherwise. Default
@@ -708,7 +720,7 @@ public final class Protocol {
     public FailOn failOn;
 
     /** Rules that do not apply to the library. Reports count their uses. */
-    public List<Waivers> waivers;
+    public List<Waiver> waivers;
 
     /**
      * What the library is made to bear. It limits the faults of random runs, and never the rules.
@@ -744,7 +756,7 @@ public final class Protocol {
       this.options = options;
     }
 
-    public About reports(List<one of "status" "messages" "writes"> reports) {
+    public About reports(List<Report> reports) {
       this.reports = reports;
       return this;
     }
@@ -754,7 +766,7 @@ public final class Protocol {
       return this;
     }
 
-    public About waivers(List<Waivers> waivers) {
+    public About waivers(List<Waiver> waivers) {
       this.waivers = waivers;
       return this;
     }
