@@ -72,6 +72,11 @@
             <manifest>
               <mainClass>raft.Main</mainClass>
             </manifest>
+            <!-- With these, the kit gives Set.of and Map.of the same order in every process. -->
+            <manifestEntries>
+              <Launcher-Agent-Class>whitewater.ImmutableOrder</Launcher-Agent-Class>
+              <Can-Retransform-Classes>true</Can-Retransform-Classes>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -29,11 +29,16 @@ import whitewater.Protocol.TickAnswer;
 
 /** Reads the calls of Whitewater, hands them to your nodes, and writes their answers. */
 public final class Adapter {
+  static {
+    ImmutableOrder.fix();
+  }
+
   /** Turns the protocol's types, and records of your own, into JSON and back. */
   public static final Gson JSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private final About about;
   private final BiFunction<Host, Call, Node> starter;
+  private final Blame blame;
   private final BufferedReader input;
   private final Writer output;
   private final Threads threads = new Threads(this::nextTask);
@@ -47,8 +52,10 @@ public final class Adapter {
   /** Of the active node in {@code call.nodes}. */
   private int position;
 
-  private Adapter(About about, BiFunction<Host, Call, Node> starter, Reader input, Writer output) {
+  private Adapter(
+      About about, BiFunction<Host, Call, Node> starter, Blame blame, Reader input, Writer output) {
     this.about = about;
+    this.blame = blame;
     this.starter = starter;
     this.input = new BufferedReader(input, 1 << 16);
     this.output = new BufferedWriter(output, 1 << 16);
@@ -57,8 +64,11 @@ public final class Adapter {
   /**
    * Answers calls until standard input ends, and then exits. The starter makes a node from what its
    * disk holds. If it throws a {@link Refusal}, the test is skipped.
+   *
+   * <p>An exception is reported as an error of the adapter if the adapter's code has thrown it.
+   * That is the class that calls this method, and the packages in {@code own}.
    */
-  public static void run(About about, BiFunction<Host, Call, Node> starter) {
+  public static void run(About about, BiFunction<Host, Call, Node> starter, Package... own) {
     // What a library prints must not get between the answers.
     System.setOut(System.err);
     Logs.install();
@@ -67,7 +77,8 @@ public final class Adapter {
           about,
           starter,
           new InputStreamReader(System.in, StandardCharsets.UTF_8),
-          new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
+          new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8),
+          own);
     } catch (CompletionException e) {
       System.err.println(e.getCause());
       System.exit(1);
@@ -87,8 +98,12 @@ public final class Adapter {
 
   /** Answers the calls of any input, and returns at its end. */
   public static void serve(
-      About about, BiFunction<Host, Call, Node> starter, Reader input, Writer output) {
-    new Adapter(about, starter, input, output).threads.run();
+      About about,
+      BiFunction<Host, Call, Node> starter,
+      Reader input,
+      Writer output,
+      Package... own) {
+    new Adapter(about, starter, new Blame(own), input, output).threads.run();
   }
 
   /** Null when the input has ended. */
@@ -123,7 +138,7 @@ public final class Adapter {
     switch (call.call) {
       case HELLO -> write(about);
       case START -> {
-        nodes.put(call.node, new Running(new Host(call, threads), starter));
+        nodes.put(call.node, new Running(new Host(about, call, threads), starter, blame));
         activate(call.node);
       }
       case TICK -> {

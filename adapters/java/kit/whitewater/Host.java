@@ -18,10 +18,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
+import whitewater.Protocol.About;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Entry;
 import whitewater.Protocol.Message;
+import whitewater.Protocol.MessageKind;
 import whitewater.Protocol.Output;
+import whitewater.Protocol.Report;
 import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Write;
 
@@ -35,10 +39,20 @@ public final class Host {
 
   final Scheduler scheduler;
   final Rpc rpc;
+  final boolean isProtocol3;
+  private final List<Report> reports;
   private final Random random;
   private final boolean isVerbose;
   private final Queue<CompletableFuture<Void>> writes = new ArrayDeque<>();
   private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
+  private final List<Runnable> cleanUps = new ArrayList<>();
+  private long storedTerm;
+  private int storedVote;
+
+  /** How many tasks are in {@link #store}. */
+  private int storing;
+
+  private long lastApplied;
   private CompletableFuture<Snapshot> wantedSnapshot;
   private final Set<Call.Access> failing = EnumSet.noneOf(Call.Access.class);
   private boolean hasFailed;
@@ -47,11 +61,16 @@ public final class Host {
   private Duration tick;
   private Output out;
   private List<String> log;
+  private Predicate<String> isShown = line -> true;
 
   /** The last answer of a node that has ended. */
   private Output end;
 
-  Host(Call start, Threads threads) {
+  Host(About about, Call start, Threads threads) {
+    isProtocol3 = about.protocol >= 3;
+    reports = about.reports == null ? List.of(Report.values()) : about.reports;
+    storedTerm = start.term == null ? 0 : start.term;
+    storedVote = start.vote == null ? -1 : start.vote;
     scheduler = new Scheduler(threads);
     rpc = new Rpc(start.id, start.seed, scheduler, this::send);
     // The first numbers of a Random hardly differ between neighbouring seeds.
@@ -100,14 +119,44 @@ public final class Host {
     await(end);
   }
 
+  /**
+   * Blocks this task until the write is durable, as a library's synchronous storage does. What the
+   * task has sent or applied before leaves first. The term and the vote stay as they were last
+   * stored, unless the write has them.
+   */
+  public void store(Write write) {
+    if (!isProtocol3) {
+      throw new IllegalStateException("Host.store needs protocol 3: change the number in About");
+    }
+    storing++;
+    try {
+      // An answer has room for one write.
+      while (hasOutput() && out.write != null) {
+        flush();
+      }
+      if (isReported(Report.WRITES)) {
+        write.term = write.term == null ? storedTerm : write.term;
+        write.vote = write.vote == null ? storedVote : write.vote;
+      }
+      begin(write);
+      flush();
+    } finally {
+      storing--;
+    }
+  }
+
   /** Begins a write, for you to fill in. Until the call is answered, it is the same one. */
   public Write write() {
     if (out().write == null) {
-      out.write = new Write();
-      lastWrite = new CompletableFuture<>();
-      writes.add(lastWrite);
+      begin(new Write());
     }
     return out.write;
+  }
+
+  private void begin(Write write) {
+    out().write = write;
+    lastWrite = new CompletableFuture<>();
+    writes.add(lastWrite);
   }
 
   /** Adds entries to {@link #write}. They replace the log from the first one's index on. */
@@ -149,6 +198,11 @@ public final class Host {
     out().messages = with(out.messages, message);
   }
 
+  /** Sends a message without saying what it means, as a black box does. */
+  public void send(int to, JsonElement body) {
+    send(new Message(MessageKind.OTHER, to, 0, body));
+  }
+
   /** Sends a message once all writes so far are durable. */
   public void sendAfterWrite(Message message) {
     out().messagesAfterWrite = with(out.messagesAfterWrite, message);
@@ -170,7 +224,26 @@ public final class Host {
     while (entry.index > applyLimit) {
       await(nextLimit);
     }
-    out().committed = with(out.committed, entry);
+    if (isReported(Report.WRITES)) {
+      lastApplied = entry.index;
+      out().committed = with(out.committed, entry);
+    } else if (entry.kind == null) {
+      applyCommand(entry.data);
+    }
+  }
+
+  /** Hands a command to the state machine, if {@code reports} lacks {@code writes}. */
+  public void applyCommand(String command) {
+    out().applied = with(out.applied, command);
+  }
+
+  /**
+   * If {@code reports} lacks {@code writes}: the library has loaded a snapshot of its own, which
+   * holds these commands, from the first ever applied.
+   */
+  public void restore(List<String> commands) {
+    out().restored = List.copyOf(commands);
+    out.applied = null;
   }
 
   /** Blocks this task until it has the state at this index, which must be the last one applied. */
@@ -195,19 +268,42 @@ public final class Host {
 
   /** Shows a line beside the events of a trace. What is logged with SLF4J arrives here too. */
   public void log(String line) {
-    if (isVerbose && (log == null || log.size() < LOG_LINES_MAX)) {
+    if (isVerbose && (log == null || log.size() < LOG_LINES_MAX) && isShown.test(line)) {
       log = with(log, line);
     }
   }
 
+  /** Keeps only these lines, for instance to leave out those that differ from run to run. */
+  public void filterLog(Predicate<String> filter) {
+    isShown = filter;
+  }
+
   /** Ends the node with a failure. Use it where the library would swallow an exception. */
   public void panic(String why) {
+    fail(why, false);
+  }
+
+  /** Frees real files and the like when the node crashes. What is added last runs first. */
+  public void onStop(Runnable cleanUp) {
+    cleanUps.add(0, cleanUp);
+  }
+
+  void cleanUp() {
+    cleanUps.forEach(Runnable::run);
+  }
+
+  void fail(String why, boolean isByAdapter) {
     if (!scheduler.isStopped()) {
       // An identity hash differs from run to run.
       String text = why.replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
       end = new Output();
-      end.panic = hasFailed ? null : text;
-      end.stopped = hasFailed ? text : null;
+      if (hasFailed) {
+        end.stopped = text;
+      } else if (isByAdapter && isProtocol3) {
+        end.adapterError = text;
+      } else {
+        end.panic = text;
+      }
       scheduler.stop();
     }
   }
@@ -221,6 +317,18 @@ public final class Host {
     return out;
   }
 
+  boolean isReported(Report report) {
+    return reports.contains(report);
+  }
+
+  boolean isStoring() {
+    return storing > 0;
+  }
+
+  long lastApplied() {
+    return lastApplied;
+  }
+
   boolean hasOutput() {
     return out != null;
   }
@@ -231,11 +339,16 @@ public final class Host {
       out = new Output();
       out.panic = end.panic;
       out.stopped = end.stopped;
+      out.adapterError = end.adapterError;
     }
     if (log != null) {
       out().log = log;
     }
     Output taken = out;
+    if (taken != null && taken.write != null) {
+      storedTerm = taken.write.term == null ? storedTerm : taken.write.term;
+      storedVote = taken.write.vote == null ? storedVote : taken.write.vote;
+    }
     out = null;
     log = null;
     return taken;

@@ -11,16 +11,21 @@ import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Status;
 
 /**
- * One node of your library. Implement {@link #status}, {@link #propose}, either {@link #step} or
- * {@link #serve}, and the methods for what your adapter lists in {@code can}.
+ * One node of your library. Implement {@link #propose}, either {@link #step} or {@link #serve}, and
+ * the methods for what your adapter lists in {@code reports} and {@code can}.
  *
  * <p>Each call is a task of its own, so it may wait with the methods of {@link Host}. To refuse a
  * call, throw a {@link Refusal}, or fail the returned future with one at any later time. If the
  * outcome is unknown, complete the future normally.
  */
 public interface Node {
-  /** What the node is and knows. Asked after each call, also while a task waits. */
-  Status status();
+  /**
+   * What the node is and knows, if {@code reports} has {@code status}. Asked between tasks, but
+   * never while one is in {@link Host#store}.
+   */
+  default Status status() {
+    throw new Blame.MissingMethod(getClass(), "status", "reports");
+  }
 
   /** Of a leader, if {@code can} has {@code progress}: all peers. Otherwise null. */
   default List<Progress> progress() {
@@ -113,7 +118,6 @@ public interface Node {
   }
 
   private RuntimeException missing(String method) {
-    return new UnsupportedOperationException(
-        getClass().getName() + " lacks `" + method + "`: implement it, or correct `can`");
+    return new Blame.MissingMethod(getClass(), method, "can");
   }
 }

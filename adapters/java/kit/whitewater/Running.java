@@ -2,6 +2,7 @@ package whitewater;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +12,7 @@ import whitewater.Protocol.Failed;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.Progress;
 import whitewater.Protocol.Read;
+import whitewater.Protocol.Report;
 import whitewater.Protocol.Status;
 
 /** A node from its start to its crash. Turns calls into tasks, and what follows into answers. */
@@ -19,6 +21,7 @@ final class Running {
 
   final Host host;
   private final BiFunction<Host, Call, Node> starter;
+  private final Blame blame;
   private final Set<String> reading = new HashSet<>();
   private Node node;
 
@@ -28,13 +31,17 @@ final class Running {
   private String refusal;
   private int taskCount;
 
+  /** The status before the task that is running, or that is in {@link Host#store}. */
+  private Status betweenTasks;
+
   // What was last reported.
   private Status status;
   private List<Progress> progress;
   private String view;
 
-  Running(Host host, BiFunction<Host, Call, Node> starter) {
+  Running(Host host, BiFunction<Host, Call, Node> starter, Blame blame) {
     this.host = host;
+    this.blame = blame;
     this.starter = starter;
   }
 
@@ -55,17 +62,29 @@ final class Running {
       host.panic("its tasks start each other without end, although no time passes");
     }
     Runnable task = host.scheduler.next();
+    if (task != null && canAskStatus()) {
+      guard(() -> betweenTasks = statusOfNode());
+    }
     return task == null ? null : () -> guard(task);
+  }
+
+  /** An older adapter expects the question only at the end of a call. */
+  private boolean canAskStatus() {
+    return host.isProtocol3 && node != null && !host.isStoring() && !host.scheduler.isStopped();
   }
 
   /** Null if the node wants nothing. */
   Output answer() {
+    if (current.call == Call.Name.STOP) {
+      host.cleanUp();
+    }
     if (node != null && !host.scheduler.isStopped()) {
       guard(this::report);
     } else if (refusal != null) {
       host.out().refused = refusal;
     } else if (current.call == Call.Name.START) {
-      host.panic("the function that starts it waits: move that part into a task of an executor");
+      host.fail(
+          "the function that starts it waits: move that part into a task of an executor", true);
     }
     return host.takeOutput();
   }
@@ -168,16 +187,16 @@ final class Running {
   }
 
   private void report() {
-    Status newStatus = node.status();
+    Status newStatus = host.isStoring() ? statusBeforeStore() : statusOfNode();
     if (host.hasOutput() && host.out().statusAfterWrite != null) {
       status = host.out().statusAfterWrite;
-    } else if (!newStatus.equals(status)) {
+    } else if (newStatus != null && !newStatus.equals(status)) {
       status = newStatus;
       host.out().status = status;
       // A new leader may begin with the numbers of its last term.
       progress = null;
     }
-    List<Progress> newProgress = node.progress();
+    List<Progress> newProgress = host.isStoring() ? null : node.progress();
     if (newProgress != null && !newProgress.equals(progress)) {
       progress = List.copyOf(newProgress);
       host.out().progress = progress;
@@ -188,11 +207,31 @@ final class Running {
     } else if (refusal != null) {
       host.out().refused = refusal;
     }
-    String newView = host.isVerbose() ? node.view() : null;
+    String newView = host.isVerbose() && !host.isStoring() ? node.view() : null;
     if (newView != null && !newView.equals(view)) {
       view = newView;
       host.out().view = view;
     }
+  }
+
+  /** Null if the adapter reports none. */
+  private Status statusOfNode() {
+    if (!host.isReported(Report.STATUS)) {
+      return null;
+    }
+    Status now = node.status();
+    return host.isReported(Report.WRITES)
+        ? now
+        : new Status(now.role(), now.term(), -1, now.leader(), 0);
+  }
+
+  /** The library is in the middle of a call, where its fields need not agree with each other. */
+  private Status statusBeforeStore() {
+    Status old = betweenTasks;
+    if (old == null || old.commit() >= host.lastApplied()) {
+      return old;
+    }
+    return new Status(old.role(), old.term(), old.vote(), old.leader(), host.lastApplied());
   }
 
   private void guard(Runnable task) {
@@ -206,7 +245,8 @@ final class Running {
   private void panic(Throwable failure) {
     if (!host.scheduler.isStopped()) {
       failure.printStackTrace();
-      host.panic(failure.toString());
+      Optional<String> own = host.isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
+      host.fail(own.orElse(failure.toString()), own.isPresent());
     }
   }
 }

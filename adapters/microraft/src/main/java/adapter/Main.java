@@ -55,12 +55,14 @@ public final class Main {
             .demotions(Contract.Demotions.IMPOSSIBLE)
             .snapshots(Contract.Snapshots.LIBRARY);
     Adapter.run(
-        new About(2, "MicroRaft", "0.9", can, options)
+        new About(3, "MicroRaft", "0.9", can, options)
+            .failOn(About.FailOn.CONVENTION)
             .fixed(new Fixed().preVote(true).checkQuorum(true))
             .settings(List.of(SNAPSHOT_EVERY, PENDING_MAX, FROM_FOLLOWERS))
             .writeOrder(About.WriteOrder.ENTRIES_FIRST)
             .contract(contract),
-        (host, start) -> new Server(host, start, configOf(host, start)));
+        (host, start) -> new Server(host, start, configOf(host, start)),
+        Main.class.getPackage());
   }
 
   /** Keeps the library's defaults where it can. README.md gives the reason for each change. */
