@@ -30,11 +30,13 @@ if has cargo 'https://rustup.rs, 1.95 or newer' 'raft-rs and openraft'; then
   cp target/release/openraft-0-9-adapter bin/openraft-0.9.26
   cp target/release/openraft-0-10-adapter bin/openraft-0.10.0-alpha.37
 fi
-if has javac 'https://adoptium.net, JDK 17 or newer' MicroRaft &&
-  has mvn 'https://maven.apache.org, 3.8 or newer' MicroRaft; then
-  mvn -q -B -f microraft -Dmaven.test.skip package
-  cat microraft/launcher.sh microraft/target/adapter.jar >bin/microraft-0.9
-  chmod +x bin/microraft-0.9
+if has javac 'https://adoptium.net, JDK 17 or newer' 'MicroRaft and KRaft' &&
+  has mvn 'https://maven.apache.org, 3.8 or newer' 'MicroRaft and KRaft'; then
+  for name in microraft-0.9 kraft-4.4.0; do
+    MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -q -B -f "${name%-*}" -Dmaven.test.skip package
+    cat microraft/launcher.sh "${name%-*}/target/adapter.jar" >"bin/$name"
+    chmod +x "bin/$name"
+  done
 fi
 if has node 'https://nodejs.org, 20.19 or newer' coaty; then
   npm ci --prefix coaty --ignore-scripts --omit=peer --no-audit --no-fund --loglevel=error

@@ -31,7 +31,7 @@ lint_rust() {
 
 lint_java() {
   local tools=$PWD/../.whitewater/java config=java/src/test/lint quick=-XX:TieredStopAtLevel=1 files
-  mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*' -not -name Protocol.java)
+  mapfile -t files < <(find java kraft microraft -name '*.java' -not -path '*/target/*' -not -name Protocol.java)
   if [[ ! $tools -nt $config/pom.xml ]]; then
     rm -rf "$tools"
     mvn -q -B -f $config org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
@@ -43,7 +43,7 @@ lint_java() {
   fi
   java $quick -cp "$tools/*" com.puppycrawl.tools.checkstyle.Main -c $config/checkstyle.xml "${files[@]}"
   javac -J$quick -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes" \
-    -cp "microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
+    -cp "kraft/target/adapter.jar:microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
 }
 
 lint_python() {

@@ -1,0 +1,96 @@
+package adapter;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.Internals;
+import org.apache.kafka.raft.LeaderState;
+import org.apache.kafka.raft.LeaderState.ReplicaState;
+import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.RaftUtil;
+import org.apache.kafka.raft.ReplicaKey;
+import whitewater.Host;
+import whitewater.Protocol.Members;
+import whitewater.Refusal;
+
+/** Changes the voters as Kafka's manual tells an operator to. */
+record Operator(
+    Host host,
+    QuorumState quorum,
+    int timeoutMs,
+    Function<ApiMessage, CompletionStage<ApiMessage>> library) {
+  /** How long a new node may take to find the leader and catch up, in timeouts. */
+  private static final int PATIENCE = 3;
+
+  CompletionStage<?> change(Members members) {
+    LeaderState<?> leader =
+        quorum.maybeLeaderState().orElseThrow(() -> new Refusal("not the leader"));
+    List<ReplicaKey> voters =
+        Internals.votersOf(leader).stream().map(ReplicaState::replicaKey).toList();
+    List<Integer> added =
+        members.voters.stream()
+            .filter(id -> voters.stream().noneMatch(voter -> voter.id() == id))
+            .toList();
+    List<ReplicaKey> removed =
+        voters.stream().filter(voter -> !members.voters.contains(voter.id())).toList();
+    if (added.size() + removed.size() != 1) {
+      throw new Refusal("a change adds or removes exactly one voter");
+    }
+    ApiMessage request =
+        added.isEmpty()
+            ? RaftUtil.removeVoterRequest(Cluster.ID, removed.get(0))
+            : RaftUtil.addVoterRequest(
+                Cluster.ID,
+                timeoutMs,
+                awaitObserver(leader, added.get(0)),
+                Cluster.endpointsOf(added.get(0)),
+                true);
+    return library.apply(request).thenAccept(Operator::requireNoRefusal);
+  }
+
+  /** Its fetches tell the leader the directory id that the node has now. */
+  private ReplicaKey awaitObserver(LeaderState<?> leader, int id) {
+    long began = host.clock().millis();
+    while (quorum.maybeLeaderState().orElse(null) == leader) {
+      long now = host.clock().millis();
+      Optional<ReplicaState> observer =
+          Internals.observersOf(leader, now).stream()
+              .filter(state -> state.replicaKey().id() == id)
+              .max(Comparator.comparingLong(ReplicaState::lastFetchTimestamp))
+              .filter(state -> state.lastFetchTimestamp() >= began)
+              .filter(state -> leader.isReplicaCaughtUp(state.replicaKey(), now));
+      if (observer.isPresent()) {
+        return observer.get().replicaKey();
+      }
+      if (now - began >= (long) PATIENCE * timeoutMs) {
+        throw new Refusal("n" + id + " has not caught up as an observer");
+      }
+      host.sleep(host.ticks(1));
+    }
+    throw new Refusal("no longer the leader");
+  }
+
+  private static void requireNoRefusal(ApiMessage response) {
+    if (response instanceof AddRaftVoterResponseData added) {
+      requireNoRefusal(Errors.forCode(added.errorCode()), added.errorMessage());
+    } else if (response instanceof RemoveRaftVoterResponseData removed) {
+      requireNoRefusal(Errors.forCode(removed.errorCode()), removed.errorMessage());
+    }
+  }
+
+  /** After a change of leader, or a timeout without a reason, the change may still take effect. */
+  private static void requireNoRefusal(Errors error, String why) {
+    boolean isUnknown =
+        error == Errors.NOT_LEADER_OR_FOLLOWER
+            || error == Errors.REQUEST_TIMED_OUT && (why == null || why.equals(error.message()));
+    if (error != Errors.NONE && !isUnknown) {
+      throw new Refusal(error + ": " + why);
+    }
+  }
+}
