@@ -46,6 +46,8 @@ export interface RunSettings {
   readonly staysInModel?: boolean | undefined;
   /** What to test in other threads. The engine knows it already. */
   readonly tested?: EngineOptions | undefined;
+  /** Takes the place of the engine's implementation. */
+  readonly raft?: RaftFactory;
 }
 
 /** A test while it runs. See `TestRun` of the language. */
@@ -112,7 +114,7 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
     parseFile,
     renderDiagnostic,
     formatSource,
-    start: (test, settings) => new TestRun(test, { ...settings, random, raft }),
+    start: (test, settings) => new TestRun(test, { raft, ...settings, random }),
     findCause: modules.skipsCause
       ? undefined
       : (test, result) => findCause(test, result, { random, raft, twin }),

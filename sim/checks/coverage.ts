@@ -9,6 +9,7 @@ import { type WaiverName, WAIVERS } from './waivers.ts';
 export interface RuleCoverage {
   readonly rule: string;
   readonly property: PropertyId;
+  readonly evidence: Rule['evidence'];
   /** `checked`: on in every run, and never waived. `waived`: on, but some runs let something pass. */
   readonly status: 'checked' | 'waived' | 'off';
   /** Why it is off. */
@@ -45,7 +46,7 @@ export function rulesOff(about: Implementation): RuleCounts['off'] {
 /** In the order of the rules. */
 export function ruleCoverage(counts: RuleCounts): readonly RuleCoverage[] {
   return RULES.map((rule) => {
-    const names = { rule: rule.code, property: rule.property };
+    const names = { rule: rule.code, property: rule.property, evidence: rule.evidence };
     const waivers = waiversOf(rule, counts);
     const never = waivers.find(
       ({ waiver, runs }) => waiver === 'turned-off' && runs === counts.runs,

@@ -5,7 +5,7 @@ import { GAP_REASONS } from '../common/gaps.ts';
 export const WAIVERS = {
   ...GAP_REASONS,
   'by-adapter': 'the adapter waives it',
-  'by-user': '`--waive` names it',
+  'by-user': '`--waive` or a `waive` line names it',
   'during-write': 'a write was under way, and a library may show only later what it did meanwhile',
   'storage-error': 'the test gave the library a storage error, which it may meet at any time',
   hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',

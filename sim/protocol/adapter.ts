@@ -18,7 +18,8 @@ const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
 export class Adapter implements RaftFactory {
   readonly about: Implementation;
   readonly hello: HelloAnswer;
-  private readonly open: () => Connection;
+  /** Starts another process of it. */
+  readonly open: () => Connection;
   private connection: Connection | null;
   private readonly isProcess: boolean;
   /** `Connection.received` of those that have ended. */
@@ -31,12 +32,12 @@ export class Adapter implements RaftFactory {
   /** Whether the present run has not been repeated yet. */
   private isFirstAttempt = true;
 
-  /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. */
-  constructor(open: () => Connection) {
+  /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. `amend` changes its answer. */
+  constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
     this.open = open;
     this.connection = open();
     this.isProcess = this.connection.received !== undefined;
-    this.hello = this.attempt(greet);
+    this.hello = amend(this.attempt(greet));
     this.about = this.attempt(() => implementationOf(this.hello));
   }
 

@@ -49,3 +49,4 @@ export {
   visible,
   wrapped,
 } from './text/words.ts';
+export { ruleNotes, type UsedWaiver, usedWaivers, waiverText } from './text/rule-notes.ts';

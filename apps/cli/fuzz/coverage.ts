@@ -10,6 +10,7 @@ import {
   type RuleCoverage,
   ruleCoverage,
   rulesOff,
+  type RuleWaiver,
   situationsOn,
   type SituationId,
 } from '../../../sim/index.ts';
@@ -35,6 +36,8 @@ export interface Reach {
   readonly faults: readonly RandomFault[];
   /** Shards of 0.6.0 do not say. */
   readonly rulesOff?: RuleCounts['off'] | undefined;
+  /** The adapter's, if it has any. */
+  readonly waivers?: readonly RuleWaiver[] | undefined;
 }
 
 export function reachOf(about = CORE.about): Reach {
@@ -42,6 +45,7 @@ export function reachOf(about = CORE.about): Reach {
     situations: situationsOn(about),
     faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault) && isInModel(about, fault)),
     rulesOff: rulesOff(about),
+    ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
   };
 }
 

@@ -1,6 +1,7 @@
 // What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
 
-import { engineOf } from '../../system/engine-loader.ts';
+import type { RaftFactory } from '../../../sim/index.ts';
+import { type Engine, engineOf } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
@@ -16,6 +17,10 @@ import type { Workers } from './workers.ts';
 
 export interface Examiner {
   readonly reach: Reach;
+  /** Absent if scenarios cannot run on this machine. */
+  readonly engine?: Engine;
+  /** The adapter of that engine. */
+  readonly raft?: RaftFactory | undefined;
   run(file: string): Promise<SavedRun>;
   /** How the saved scenario of a bug fails. */
   examine(file: string, bug: Bug): Promise<{ outcome: SavedOutcome | null; signature: string }>;
@@ -38,6 +43,8 @@ export async function localExaminer(
     runSaved(file, { modules, workers, host, tested: options });
   return {
     reach: reachOf(raft?.about),
+    engine: engineOf(modules),
+    raft,
     run,
     async examine(file, bug) {
       const ran = await run(file);

@@ -2,18 +2,21 @@
 
 import { basename } from 'node:path';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import type { Bug, Small } from './schemas.ts';
+import { commonCauseOfRuns } from '../causes/runs.ts';
+import type { CommonCause } from '../report/common-cause.ts';
+import type { Bug, Small, Totals } from './schemas.ts';
 import { filesOf } from './session.ts';
 import type { Tools } from './run-session.ts';
 import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
 import { failingIn, type SavedOutcome } from './saved.ts';
-import { statementsIn } from './tasks.ts';
+import { statementLines, statementsIn } from './tasks.ts';
 
 export class Findings {
   /** The scenario of each failure that is not known; null if it has none. */
   readonly failures: (SavedOutcome | null)[] = [];
   readonly smalls: Small[] = [];
+  commonCause: CommonCause | undefined;
   savedFailing = 0;
   savedUnreadable = 0;
   private readonly tools: Tools;
@@ -47,9 +50,11 @@ export class Findings {
   }
 
   /** Saves, shrinks and shows every bug, and removes no `earlier` file. Returns how many bugs there are. */
-  async show(bugs: readonly Bug[], earlier: readonly string[]): Promise<number> {
+  async show(totals: Totals, earlier: readonly string[]): Promise<number> {
     const { examiner, folder, reporter } = this.tools;
-    await this.saveAll(bugs.filter(({ signature }) => !this.savedAs.has(signature)));
+    const { bugs } = totals;
+    const first = await this.showCommonCause(totals);
+    await this.saveAll(bugs.filter((bug) => bug !== first && !this.savedAs.has(bug.signature)));
     const reports: BugReport[] = [];
     for (const bug of bugs) reports.push(await this.reportOf(bug));
     this.smalls.push(
@@ -72,6 +77,28 @@ export class Findings {
       else reporter.bug({ ...report, outcome: outcome && (await examiner.withPage(outcome)) });
     }
     return kept.length;
+  }
+
+  /** Comes before the other bugs are shrunk, which can take long. Returns the bug that it has saved. */
+  private async showCommonCause(totals: Totals): Promise<Bug | undefined> {
+    const { session, folder, host, reporter } = this.tools;
+    const found = host.interrupted.aborted
+      ? undefined
+      : await commonCauseOfRuns(totals, this.tools);
+    if (found === undefined) return undefined;
+    const [{ bug }] = found.cases;
+    const earlier = this.savedAs.get(bug.signature);
+    if (earlier === undefined) await this.saveAll([bug]);
+    const { shrunk, plan } = filesOf(bug.smallest, session);
+    const name = [shrunk, plan].find((one) => folder.has(one));
+    const file = earlier ?? (name === undefined ? null : folder.shownFile(name));
+    const statements = statementLines(folder.textOf(file) ?? '');
+    this.commonCause = {
+      ...found.cause,
+      smallest: { place: file ?? bug.smallest.ticket, statements },
+    };
+    reporter.commonCause?.(this.commonCause);
+    return bug;
   }
 
   private async saveAll(bugs: readonly Bug[]): Promise<void> {

@@ -6,7 +6,7 @@ import { engineOf } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
-import { commandName, counted, grouped, printable } from '../../../sim/view/index.ts';
+import { commandName, counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { Fleet } from '../fleet/attach.ts';
 import type { FuzzSession, Progress } from './schemas.ts';
@@ -47,14 +47,17 @@ export async function fuzzCommand(
   const warnings = options.fresh ? [] : folder.warnings();
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   refuseFewer(before, options);
-  const command = typedLine(`${commandName()} fuzz`, {
-    ...typed,
-    seed,
-    queue: queue?.again,
-    fresh: undefined,
-    cause: typed.cause === false ? false : undefined,
-    shrink: typed.shrink === false ? false : undefined,
-  });
+  const commandWith = (changed: object): string =>
+    typedLine(`${commandName()} fuzz`, {
+      ...typed,
+      seed,
+      queue: queue?.again,
+      fresh: undefined,
+      cause: typed.cause === false ? false : undefined,
+      shrink: typed.shrink === false ? false : undefined,
+      ...changed,
+    });
+  const command = commandWith({});
   const reporter = fuzzReporter(options, engineOf(modules), host);
   const signal = host.interrupted;
   const workers = queue
@@ -64,7 +67,16 @@ export async function fuzzCommand(
   let fleet: Fleet | undefined;
   try {
     const examiner = await localExaminer(subject, { session, options, workers, host });
-    const tools = { session, options, host, folder, reporter, examiner, command };
+    const tools = {
+      session,
+      options,
+      host,
+      folder,
+      reporter,
+      examiner,
+      command,
+      commandWith: ({ waive }: Tested) => commandWith({ waive, updateKnown: undefined }),
+    };
     // Loaded only now, so that a plain fuzz session starts without them.
     fleet =
       queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));

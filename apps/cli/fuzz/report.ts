@@ -19,6 +19,7 @@ import {
   renderCoverage,
   renderRuleCoverage,
   renderTable,
+  ruleNotes,
   type Style,
   type Tested,
   testedOptions,
@@ -26,7 +27,14 @@ import {
 } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import { type Account, accountLines } from '../report/account.ts';
+import {
+  type CommonCause,
+  commonCauseLines,
+  commonCauseReminder,
+  waivableRuleOf,
+} from '../report/common-cause.ts';
 import { reporterOn } from '../report/create.ts';
+import { warningLines } from '../report/warnings.ts';
 import { shardText } from '../shards/share.ts';
 import { type MissingCoverage, isMissing } from './coverage.ts';
 import { OLD_FIELDS } from './old-fields.ts';
@@ -91,6 +99,8 @@ export interface FuzzReporter {
   /** A worker of the queue came or went. People read that on standard error. */
   worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
   shrinking(count: number): void;
+  /** Before the bugs. The summary has it, too. */
+  commonCause?(cause: CommonCause): void;
   bug(report: BugReport): void;
   coverage(totals: Totals, uncovered: MissingCoverage): void;
   end(summary: FuzzSessionSummary): void;
@@ -132,6 +142,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
       line({
         type: 'bug',
         level: smallest.level ?? outcome?.result.failure?.level,
+        evidence: smallest.evidence ?? outcome?.result.failure?.evidence,
         ...rest,
         smallest: withoutPlan(smallest),
       });
@@ -178,12 +189,15 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
   const width = lineWidth(out);
   const print = (...lines: readonly string[]): void => out.write(`${lines.join('\n')}\n`);
   let tested: Tested = {};
+  /** A rule that breaks in many words must not fill the first screen. */
+  const announced = new Set<string>();
   return {
     begin: (head) => {
       const { session, isDrawn, resumed } = head;
       tested = head;
       const seed = `seed ${session.seed}${isDrawn ? ', drawn for this campaign' : ''}`;
-      const facts = `profile ${session.profile}, ${seed}, ${placeText(head)}`;
+      const fails = session.failOn === undefined ? '' : `, --fail-on ${session.failOn}`;
+      const facts = `profile ${session.profile}, ${seed}${fails}, ${placeText(head)}`;
       const what = `${budgetText(head)}${whatIsTested(session)}`;
       print(...wrapped(printable(`${what}: ${facts}; what fails is saved in ${head.out}`), width));
       if (resumed > 0)
@@ -212,10 +226,15 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
         if (replay.page !== undefined) print(`  view ${quoted(replay.page)}`);
       }
     },
-    failed: ({ ticket, property, message, level }) =>
+    failed: ({ ticket, property, message, level, finding, signature }) => {
+      const cause = waivableRuleOf(finding) ?? signature;
+      if (announced.has(cause)) return;
+      announced.add(cause);
       print(
         `${style.bad('✗')} ${ticket}  ${style.strong(property)}: ${printable(message)}${levelText(level)}`,
-      ),
+      );
+    },
+    commonCause: (cause) => print('', ...commonCauseLines(cause, style, width), ''),
     differed: (ticket, { difference: { message, first, second } }) =>
       print(
         `${style.bad('!')} ${ticket}  ${printable(message)}`,
@@ -259,7 +278,12 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
         print('', ...renderRuleCoverage(summary.rules, { width, style }));
       const account = accountLines(summary).flatMap((line) => hanging(printable(line), width));
       if (account.length > 0) print('', ...account);
-      print('', summaryLine(summary, style));
+      print(
+        '',
+        ...warningLines(summary.ruleWarnings, style, width),
+        ...commonCauseReminder(summary.commonCause, style, width),
+        summaryLine(summary, style),
+      );
       if (summary.shardFile !== undefined) {
         const merge = `${commandName()} merge ${quoted(dirname(summary.shardFile))} OTHER_FOLDERS`;
         print(
@@ -281,6 +305,8 @@ function stateOf(outcomes: readonly SavedOutcome[]): string | null {
   for (const { result, known } of outcomes) {
     if (result.skipped !== undefined) return `is skipped: ${result.skipped.reason}`;
     if (known !== undefined && known.reasons.length > 0) return 'shows a known finding';
+    const note = ruleNotes(result).at(0);
+    if (note !== undefined) return `no longer fails, but breaks a rule; ${note}`;
   }
   return null;
 }
@@ -294,6 +320,8 @@ function summaryLine(summary: FuzzSessionSummary, style: Style): string {
   if (accepted > 0) parts.push(style.remark(`${grouped(accepted)} ended by known findings`));
   if (continued > 0) parts.push(style.remark(`${grouped(continued)} went on past known findings`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
+  const warned = summary.ruleWarnings?.length ?? 0;
+  if (warned > 0) parts.push(style.remark(`${counted(warned, 'rule')} warned`));
   if (savedFailing > 0) {
     parts.push(style.bad(`${counted(savedFailing, 'saved file')} still failing`));
   }

@@ -2,7 +2,7 @@
 
 import type { Engine } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
-import { annotate, annotator } from '../report/annotations.ts';
+import { annotate, annotateAccount, annotator } from '../report/annotations.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from './options.ts';
 import { type FuzzReporter, jsonReporter, textReporter } from './report.ts';
@@ -36,6 +36,10 @@ function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
       const { property, message, ticket: replayId } = report.smallest;
       if (report.outcome !== null) tests.tested(report.outcome);
       else annotate(host, { title: property, lines: [message, replayId] });
+    },
+    end(summary) {
+      reporter.end(summary);
+      annotateAccount(host, summary);
     },
   };
 }

@@ -4,7 +4,15 @@ import { SILENCE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress, speedText } from '../../system/progress.ts';
-import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  counted,
+  grouped,
+  quoted,
+  type Tested,
+  usedWaivers,
+} from '../../../sim/view/index.ts';
+import { type ShownWarning, shownWarning } from '../report/warnings.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
 import { isMissing, missingIn, rulesIn } from './coverage.ts';
@@ -28,6 +36,8 @@ export interface Tools {
   readonly journal: Pick<FuzzSessionFolder, 'save' | 'forget'>;
   /** The command that goes on with it. */
   readonly command: string;
+  /** The command that makes its runs with other options. */
+  readonly commandWith: (tested: Tested) => string;
   /** For a shard: saves what it came to, and returns the name of the file. */
   readonly saveShard?: ((ending: Ending) => string) | undefined;
 }
@@ -44,7 +54,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const { summary, elapsedMs } = await search(tools, before);
   const milliseconds = Math.round(runner.milliseconds ?? host.now() - started);
   const { totals, different } = summary;
-  const bugs = await findings.show(totals.bugs, before.earlier);
+  const bugs = await findings.show(totals, before.earlier);
   const { savedFailing, savedUnreadable, failures, smalls } = findings;
   const missing = missingIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
@@ -71,6 +81,10 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     runsHere: totals.runs - before.totals.runs,
     gaps: totals.gaps,
     rules: rulesIn(totals, examiner.reach),
+    failOn: session.failOn ?? 'convention',
+    ruleWarnings: warningsIn(totals, tools),
+    waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
+    commonCause: findings.commonCause,
     knownFindings: examiner.knownSummary(totals),
     shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
   });
@@ -120,6 +134,13 @@ async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'sma
   await makeRuns(order, count).finally(() => bar.hide());
   if (summary.isSilent) host.err.write(`${SILENCE}\n`);
   return { summary, elapsedMs: elapsed() };
+}
+
+function warningsIn({ warnings = [] }: Totals, { session, options }: Tools): ShownWarning[] {
+  const replay = { file: '', seed: null, line: null, name: null, tested: options };
+  return warnings.map((one) =>
+    shownWarning(one, { ...replay, ticket: replayIdIn(session, one.index) }),
+  );
 }
 
 /** The first status that applies. */

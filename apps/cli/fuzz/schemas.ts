@@ -15,11 +15,13 @@ import {
   EVIDENCE_KINDS,
   type Finding,
   type Level,
+  PROPERTIES,
   RULES,
   waiverProblem,
 } from '../../../sim/index.ts';
 import type { CountedGap } from '../report/account.ts';
 import type { Difference } from '../report/reporter.ts';
+import type { CountedWarning } from '../report/warnings.ts';
 import {
   closed,
   Count,
@@ -129,6 +131,8 @@ const FailedRunSchema = closed({
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
   /** See `Failure`. Absent in progress that version 0.5.0 saved. */
   level: optional(oneOf<Level>(['harm', 'rule', 'expectation'])),
+  /** Absent if no rule broke, and before version 0.7.0. */
+  evidence: optional(oneOf(EVIDENCE_KINDS)),
   finding: optional(FindingSchema),
   /** What went wrong, in one sentence. */
   message: Text,
@@ -156,6 +160,17 @@ const BugSchema = closed({
 /** Runs that fail by what looks like one bug. */
 export type Bug = Data<typeof BugSchema>;
 
+const WarningSchema = closed({
+  property: oneOf(PROPERTIES.map(({ id }) => id)),
+  rule: oneOf(RULES.map(({ code }): string => code)),
+  evidence: oneOf(EVIDENCE_KINDS),
+  guardsSafety: Type.Boolean(),
+  message: Text,
+  runs: Count,
+  index: Count,
+  after: Type.Array(oneOf(WAIVABLE)),
+} satisfies FieldsOf<CountedWarning>);
+
 const TotalsSchema = closed({
   runs: Count,
   ticks: Count,
@@ -180,6 +195,8 @@ const TotalsSchema = closed({
   ),
   /** By `rule/waiver`: the runs that used it. Absent if a version before 0.7.0 made some of the runs. */
   waived: optional(Counts),
+  /** The rules that only warned. Absent if there are none. */
+  warnings: optional(Type.Array(WarningSchema)),
   /** A hash over the hashes of all runs. */
   digest: Type.Tuple([Half, Half]),
   bugs: Type.Array(BugSchema),

@@ -7,6 +7,7 @@ import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../syste
 import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
+import { countedWarnings } from '../report/warnings.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
 import { brokenBy, signatureIn } from './signature.ts';
@@ -163,6 +164,7 @@ function totalsOf(
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     gaps: countedGaps(result),
     waived: countedWaivers(result),
+    warnings: countedWarnings(result, index),
     digest: digestOf(index, hash),
     bugs: failed === null ? [] : [bugOf(failed)],
     coverage: coverage ?? null,
@@ -185,13 +187,14 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
   const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
   const signature = signatureIn(session, result);
   const statements = statementsIn(plan);
-  const { level, finding } = failure ?? {};
+  const { level, evidence, finding } = failure ?? {};
   return {
     index,
     ticket,
     verdict,
     property,
     level,
+    evidence,
     finding,
     message,
     signature,
@@ -203,8 +206,12 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
 }
 
 /** Lines of a scenario that are neither comment nor blank, nor say how it is run: as a plan, in which edition, and what fails. */
-export function statementsIn(text: string): number {
+export function statementLines(text: string): string[] {
   return text
     .split('\n')
-    .filter((line) => !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line)).length;
+    .filter((line) => !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line));
+}
+
+export function statementsIn(text: string): number {
+  return statementLines(text).length;
 }

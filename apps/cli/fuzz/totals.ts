@@ -4,6 +4,7 @@
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, type CoverageData, foldText } from '../../../sim/index.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';
+import { joinedWarnings } from '../report/warnings.ts';
 import type { Bug, FailedRun, Totals } from './schemas.ts';
 
 export const NOTHING: Totals = {
@@ -51,6 +52,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
   });
   const seen = { ...one.seen };
   for (const [entry, runs] of Object.entries(other.seen)) seen[entry] = (seen[entry] ?? 0) + runs;
+  const warnings = joinedWarnings([...(one.warnings ?? []), ...(other.warnings ?? [])]);
   return {
     runs: one.runs + other.runs,
     ticks: one.ticks + other.ticks,
@@ -63,6 +65,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     ...([one, other].every(countsWaivers) && {
       waived: joinedWaivers(one.waived ?? {}, other.waived ?? {}),
     }),
+    ...(warnings.length > 0 && { warnings }),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
     bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),

@@ -2,9 +2,11 @@
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { Gap, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
+import type { EvidenceKind, Gap, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
-import { counted, quoted } from '../../../sim/view/index.ts';
+import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
+import { type CommonCause, commonCauseSentences } from './common-cause.ts';
+import { type ShownWarning, warningSentences } from './warnings.ts';
 
 /** A gap, and how many runs had it. */
 export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
@@ -14,6 +16,11 @@ export interface Account {
   readonly gaps: readonly CountedGap[];
   /** Undefined if some of the runs were made by a version that counted no waivers. */
   readonly rules?: readonly RuleCoverage[] | undefined;
+  /** The weakest evidence that failed a run, unless its file said otherwise. */
+  readonly failOn?: EvidenceKind;
+  readonly ruleWarnings?: readonly ShownWarning[];
+  readonly waivers?: readonly UsedWaiver[];
+  readonly commonCause?: CommonCause | undefined;
   /** With `--known`. */
   readonly knownFindings?: KnownSummary | undefined;
 }
@@ -62,9 +69,19 @@ export function joinedWaivers(
   return Object.fromEntries(names.map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
 }
 
-/** A sentence for each gap and each known finding. */
-export function accountLines({ gaps, knownFindings }: Account): string[] {
+/** All of an account as sentences, for reports that have no sections. */
+export function accountSentences(account: Account): string[] {
   return [
+    ...commonCauseSentences(account.commonCause),
+    ...warningSentences(account.ruleWarnings),
+    ...accountLines(account),
+  ];
+}
+
+/** A sentence for each used waiver, each gap and each known finding. */
+export function accountLines({ gaps, waivers = [], knownFindings }: Account): string[] {
+  return [
+    ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(({ kind, runs, text }) => `${kind} in ${counted(runs, 'run')}: ${text}`),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
   ];

@@ -5,7 +5,10 @@
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Host } from '../../system/host.ts';
 import { printable, replayLine } from '../../../sim/view/index.ts';
+import type { Account } from './account.ts';
+import { commonCauseSentences } from './common-cause.ts';
 import { type Diagnosed, isFailure, type Reporter, type TestOutcome } from './reporter.ts';
+import { warningLabel, warningText } from './warnings.ts';
 
 /** Lines and columns count from 1. */
 interface Annotation {
@@ -26,8 +29,20 @@ export function annotator(host: Host): Reporter {
     diagnosed: (parsed) => annotateMistakes(host, parsed),
     traced: nothing,
     tested: (outcome) => annotateFailure(host, outcome),
-    end: nothing,
+    end: (summary) => annotateAccount(host, summary),
   };
+}
+
+/** A cause of many failures, and each rule that warned. */
+export function annotateAccount(host: Host, { commonCause, ruleWarnings = [] }: Account): void {
+  // As a warning, because GitHub keeps only the first ten errors.
+  const severity = 'warning';
+  if (commonCause !== undefined)
+    annotate(host, { severity, title: 'one cause', lines: commonCauseSentences(commonCause) });
+  for (const warning of ruleWarnings) {
+    const lines = [warningText(warning), `to make it fail: ${warning.command}`];
+    annotate(host, { severity, title: `${warningLabel(warning)}: ${warning.rule}`, lines });
+  }
 }
 
 function annotateMistakes(host: Host, { diagnostics }: Diagnosed): void {

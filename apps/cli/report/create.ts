@@ -9,6 +9,7 @@ import { inert } from '../../system/inert.ts';
 import { paintFor } from '../paint.ts';
 import type { ReporterName, RunOptions } from '../run/options.ts';
 import { annotator } from './annotations.ts';
+import { ByCauseReporter } from './by-cause.ts';
 import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';
@@ -25,10 +26,11 @@ export interface OpenReporter {
 /** With `--output` the report goes to the file, and text to the terminal. Throws a `UsageError`. */
 export function openReporter(options: RunOptions, engine: Engine, host: Host): OpenReporter {
   const { output, json, reporter = json ? 'json' : 'text' } = options;
-  const onOutput = (out: Output, name: ReporterName): Reporter =>
-    name === 'markdown'
-      ? createMarkdownReporter(out, host)
-      : reporterOn(out, name, engine, options);
+  const onOutput = (out: Output, name: ReporterName): Reporter => {
+    if (name === 'markdown') return createMarkdownReporter(out, host);
+    const made = reporterOn(out, name, engine, options);
+    return made instanceof TextReporter ? new ByCauseReporter(made) : made;
+  };
   if (output === undefined) {
     return { reporter: annotated(host, onOutput(host.out, reporter)), close: () => undefined };
   }

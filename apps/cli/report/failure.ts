@@ -12,8 +12,13 @@ import {
   renderFacts,
   type Replay,
   type Style,
+  grouped,
 } from '../../../sim/view/index.ts';
+import { waivableRuleOf } from './common-cause.ts';
 import type { TestOutcome } from './reporter.ts';
+
+/** Places that are listed of the other tests with one cause. */
+const PLACES = 5;
 
 /** How a report is drawn. */
 export interface ReportLook extends FailureLook {
@@ -27,7 +32,7 @@ export function reportLook(out: Output, style: Style): ReportLook {
 }
 
 /** What is reported. Without a `replay` there is no command that shows it again. */
-export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite'> & {
+export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite' | 'sameCause'> & {
   readonly replay: Replay | null;
 };
 
@@ -57,7 +62,12 @@ export function renderFailure(
       ? []
       : [
           ...renderFacts(
-            [...(source === undefined ? [] : [['source', source] as const]), [verdict, run]],
+            [
+              ...(source === undefined ? [] : [['source', source] as const]),
+              ...ruleFacts(outcome),
+              ...groupFacts(outcome),
+              [verdict, run],
+            ],
             columns,
             style,
             width,
@@ -71,4 +81,23 @@ export function renderFailure(
       .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
       .slice(1),
   ];
+}
+
+/** On a library, the rule may be what is wrong. */
+function ruleFacts({ result: { failure }, replay }: Reported): (readonly [string, string])[] {
+  const rule = waivableRuleOf(failure?.finding);
+  if (rule === undefined || replay?.tested?.adapter === undefined) return [];
+  const advice = `if the library is safe all the same, try --waive ${rule}`;
+  return [['rule', `${rule} (${failure?.evidence ?? ''}); ${advice}`]];
+}
+
+function groupFacts({ sameCause = [] }: Reported): (readonly [string, string])[] {
+  if (sameCause.length === 0) return [];
+  const places = sameCause
+    .slice(0, PLACES)
+    .map(({ result, suite }) => `${suite?.scenario ?? result.file}:${result.line}`);
+  const rest = sameCause.length - places.length;
+  const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
+  const count = counted(sameCause.length + 1, 'test');
+  return [['count', `${count} have this cause; the others are ${places.join(', ')}${more}`]];
 }

@@ -4,8 +4,8 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
 import type { Output } from '../../system/host.ts';
-import { PLAIN, printable } from '../../../sim/view/index.ts';
-import { accountLines } from './account.ts';
+import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
+import { accountSentences } from './account.ts';
 import { renderFailure } from './failure.ts';
 import {
   acceptedText,
@@ -81,9 +81,12 @@ export class JunitReporter implements Reporter {
       type: failure?.property?.name ?? verdict,
       details: renderFailure(outcome, look).join('\n'),
       line,
-      facts: [`seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`, ...gaps, ...followed].join(
-        '\n',
-      ),
+      facts: [
+        `seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`,
+        ...ruleNotes(result).map(printable),
+        ...gaps,
+        ...followed,
+      ].join('\n'),
     });
   }
 
@@ -93,7 +96,7 @@ export class JunitReporter implements Reporter {
       '<?xml version="1.0" encoding="UTF-8"?>',
       `<testsuites name="whitewater" ${countsOf(all)} time="${secondsOf(summary.milliseconds)}">`,
     ];
-    const account = accountLines(summary).map(printable);
+    const account = accountSentences(summary).map(printable);
     for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
       const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
       const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;

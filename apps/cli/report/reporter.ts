@@ -45,6 +45,12 @@ export interface TestOutcome {
   /** With `--known`. */
   readonly known?: KnownMatch | undefined;
   readonly suite?: SuitePlace | undefined;
+  /** If it did not pass: the same for all tests that have one cause. */
+  readonly group?: string | undefined;
+  /** If it did not pass: its statements up to the failure. */
+  readonly statements?: readonly string[];
+  /** In a report for people: the other tests of its group, which it stands for. */
+  readonly sameCause?: readonly TestOutcome[];
 }
 
 /** Where a test stands in the suite, wherever the package is. */

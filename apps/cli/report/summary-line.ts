@@ -46,6 +46,8 @@ function partsOf(summary: RunSummary, style: Style): Part[] {
   }
   add(summary.accepted, `${grouped(summary.accepted)} known to fail`, style.remark);
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
+  const warned = summary.ruleWarnings?.length ?? 0;
+  add(warned, `${counted(warned, 'rule')} warned`, style.remark);
   add(different, `${counted(different, 'test')} not deterministic`, style.bad);
   add(badFiles, `${counted(badFiles, 'file')} with errors`, style.bad);
   const pinned = summary.seeds?.pinned ?? 0;

@@ -1,10 +1,12 @@
 // Fits a Markdown report into the summary of a step. GitHub drops the whole summary if it passes 1 MiB.
 
-import { counted } from '../../../sim/view/index.ts';
+import { counted, PLAIN } from '../../../sim/view/index.ts';
 import type { Host } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
 import { type Account, accountLines } from './account.ts';
-import { escaped } from './markdown-text.ts';
+import { commonCauseLines } from './common-cause.ts';
+import { code, escaped, fenced } from './markdown-text.ts';
+import { warningParts, warningText } from './warnings.ts';
 
 const SUMMARY_BYTES_MAX = 1024 * 1024;
 /** A report takes this share of the room that is left, because a step may append many. */
@@ -20,7 +22,8 @@ interface Page {
 }
 
 /** The title and the counts are never cut. */
-export function summaryPage({ title, blocks, account }: Page, host: Host): string {
+export function summaryPage({ title, blocks: own, account }: Page, host: Host): string {
+  const blocks = [...causeBlocks(account), ...own, ...warningBlocks(account)];
   const heading = `### ${title}`;
   const left = SUMMARY_BYTES_MAX - (host.summaryBytes?.() ?? 0);
   let room = left * SHARE - FRAME_BYTES - bytesOf(heading);
@@ -42,6 +45,26 @@ export function summaryPage({ title, blocks, account }: Page, host: Host): strin
   return `${lines.join('\n')}\n`;
 }
 
+function causeBlocks({ commonCause }: Account): string[] {
+  return commonCause === undefined ? [] : ['', fenced(commonCauseLines(commonCause, PLAIN, 120))];
+}
+
+/** Folded, so that each part takes one line of the page, which names its rules. */
+function warningBlocks({ ruleWarnings }: Account): string[] {
+  return warningParts(ruleWarnings).map(({ title, warnings }) =>
+    [
+      '',
+      `<details><summary>⚠ ${title}: ${escaped(warnings.map(({ rule }) => rule).join(', '))}</summary>`,
+      '',
+      ...warnings.map(
+        (one) => `- ${escaped(warningText(one))}; to make it fail: ${code(one.command)}`,
+      ),
+      '',
+      '</details>',
+    ].join('\n'),
+  );
+}
+
 function cutNote(results: number, items: number): string[] {
   const parts = [
     ...(results > 0 ? [`${counted(results, 'line')} of results`] : []),
@@ -53,8 +76,10 @@ function cutNote(results: number, items: number): string[] {
 }
 
 /** What was not tested and what is known, so that it takes one line of the page. */
-function folded({ gaps, knownFindings: known }: Account, items: readonly string[]): string[] {
+function folded(account: Account, items: readonly string[]): string[] {
+  const { gaps, waivers = [], knownFindings: known } = account;
   const parts = [
+    ...(waivers.length === 0 ? [] : [`${counted(waivers.length, 'waiver')} used`]),
     `${counted(gaps.length, 'thing')} not tested in some runs`,
     ...(known
       ? [counted(known.seen.length, 'known finding'), counted(known.stale.length, 'stale case')]

@@ -6,7 +6,7 @@ import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
 import { jsonEscape } from '../../system/inert.ts';
 import { printable, replayLine } from '../../../sim/view/index.ts';
-import { accountLines } from './account.ts';
+import { accountSentences } from './account.ts';
 import {
   acceptedText,
   type Diagnosed,
@@ -91,18 +91,21 @@ export class TapReporter implements Reporter {
           why: why.join('; '),
         });
         if (failure.level !== undefined) facts.level = failure.level;
+        if (failure.evidence !== undefined) facts.evidence = failure.evidence;
+        if (property !== undefined && failure.finding?.rule) facts.rule = failure.finding.rule;
         if (failure.after !== undefined) facts.after = failure.after.map(({ message }) => message);
         if (failure.cause !== undefined) facts.cause = failure.cause.sentence;
         if (property !== undefined) facts.property = property.name;
       }
       facts.replay = replayLine(outcome.replay);
     }
+    if (result.warnings !== undefined) facts.warnings = result.warnings.map(({ rule }) => rule);
     if (path !== undefined) facts.request = pathLines(path);
     this.point(!isFailure(outcome), name, facts);
   }
 
   end(summary: RunSummary): void {
-    for (const line of accountLines(summary)) this.write(`# ${escaped(line)}`);
+    for (const line of accountSentences(summary)) this.write(`# ${escaped(line)}`);
     // With a plan, the run would count as complete.
     if (summary.interrupted) this.write('Bail out! interrupted');
     else if (summary.status !== EXIT.ok && !this.hasFailed) {

@@ -23,9 +23,11 @@ import {
   EventStream,
   TraceDiagram,
   renderRuleCoverage,
+  ruleNotes,
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
 import { accountLines, isWholeTest } from './account.ts';
+import { type CommonCause, commonCauseLines, commonCauseReminder } from './common-cause.ts';
 import { renderFailure, reportLook } from './failure.ts';
 import {
   acceptedText,
@@ -40,6 +42,7 @@ import { sweepLines } from './shrunk.ts';
 import { suiteLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
+import { warningLines } from './warnings.ts';
 
 /** Places that are listed for each reason to skip tests. */
 const PLACES = 3;
@@ -58,7 +61,7 @@ export interface TextReporterOptions {
 /** The report for people. */
 export class TextReporter implements Reporter {
   private readonly options: TextReporterOptions;
-  private readonly failed: TestResult[] = [];
+  private readonly failed: TestOutcome[] = [];
   private readonly skipped: TestResult[] = [];
   private implementation: Implementation | undefined;
   private tests = 0;
@@ -109,7 +112,8 @@ export class TextReporter implements Reporter {
 
   tested(outcome: TestOutcome): void {
     const { style, out } = this.options;
-    this.tests += 1;
+    const isFirst = this.tests === 0;
+    this.tests += 1 + (outcome.sameCause?.length ?? 0);
     if (outcome.result.skipped !== undefined) {
       // They are listed at the end, by their reasons.
       this.skipped.push(outcome.result);
@@ -123,10 +127,8 @@ export class TextReporter implements Reporter {
     for (const note of outcome.result.notes) {
       details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
     }
-    for (const { rule, tick, message } of outcome.result.warnings ?? []) {
-      const text = `warning (${rule}) at tick ${tick}: ${printable(message)}`;
-      details.push(...hanging(text, columns - 4).map(style.remark));
-    }
+    for (const note of ruleNotesOf(outcome, this.implementation))
+      details.push(...hanging(printable(note), columns - 4).map(style.remark));
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
     const isKnown = isAccepted(outcome);
     const known = isKnown
@@ -140,10 +142,19 @@ export class TextReporter implements Reporter {
       if (outcome.suite !== undefined && !isTraced && outcome.path === undefined) return;
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
     } else {
-      if (!isKnown) this.failed.push(outcome.result);
-      this.print([...(this.spaced || this.tests === 1 ? [] : ['']), ...report, '']);
+      if (!isKnown) this.failed.push(outcome);
+      this.print([...(this.spaced || isFirst ? [] : ['']), ...report, '']);
       this.print(indented(sweepLines(outcome, this.width - 2)));
     }
+  }
+
+  /** Comes before the failures that it is about. */
+  lead(cause: CommonCause): void {
+    this.print([
+      ...(this.spaced ? [] : ['']),
+      ...commonCauseLines(cause, this.options.style, this.width),
+      '',
+    ]);
   }
 
   end(summary: RunSummary): void {
@@ -162,11 +173,14 @@ export class TextReporter implements Reporter {
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width));
     else if (this.failed.length > 0 && this.tests > 1) {
-      const names = this.failed.map(({ file, line, test }) =>
-        printable(`  ${file}:${line}  ${test}`),
-      );
+      const names = this.failed.map(({ result: { file, line, test }, sameCause }) => {
+        const more = sameCause === undefined ? '' : `, and ${sameCause.length} more with its cause`;
+        return printable(`  ${file}:${line}  ${test}${more}`);
+      });
       lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
     }
+    lines.push(...warningLines(summary.ruleWarnings, style, this.width));
+    lines.push(...commonCauseReminder(summary.commonCause, style, this.width));
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }
@@ -205,6 +219,14 @@ export class TextReporter implements Reporter {
     this.options.out.write(`${lines.join('\n')}\n`);
     this.spaced = lines.at(-1) === '';
   }
+}
+
+/** Of a test that passed, only the names, because the summary tells about each rule. A replay has no summary. */
+function ruleNotesOf({ result, replay }: TestOutcome, about?: Implementation): string[] {
+  if (result.failure !== undefined || replay.ticket !== undefined)
+    return ruleNotes(result, about?.waivers);
+  const rules = result.warnings?.map(({ rule }) => rule);
+  return rules === undefined ? [] : [`warned: ${rules.join(', ')}`];
 }
 
 /** The path of the request that was to be followed. */

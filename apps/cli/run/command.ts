@@ -8,6 +8,8 @@ import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
 import type { Host } from '../../system/host.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { createProgress } from '../../system/progress.ts';
+import { commandName, quoted, type Tested } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import type { RunOptions } from './options.ts';
@@ -56,6 +58,8 @@ export async function runCommand(
       shrink,
       keepPage,
       known: modules.known,
+      raft: modules.raft,
+      commandWith: (tested: Tested) => commandLine(paths, options, tested),
       secondRun: runInFreshThread,
     };
     try {
@@ -90,4 +94,16 @@ export async function runCommand(
     host,
   );
   return opened === EXIT.interrupted ? opened : status;
+}
+
+/** The command that runs the same tests. */
+function commandLine(paths: readonly string[], options: RunOptions, tested: Tested): string {
+  const { topics, grep, seed, seeds } = options;
+  const words = topics === undefined ? ['run', ...paths] : ['suite', ...topics];
+  return typedLine([commandName(), ...words.map(quoted)].join(' '), {
+    grep,
+    seed: seed === '1' ? undefined : seed,
+    seeds: seeds && `${seeds.first}..${seeds.last}`,
+    ...tested,
+  });
 }

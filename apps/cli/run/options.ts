@@ -39,6 +39,8 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly seeds?: SeedRange | undefined;
   /** Whether the files are those of the suite. */
   readonly isSuite?: true | undefined;
+  /** The topics of the suite that were typed. */
+  readonly topics?: readonly string[];
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { GoldenUpdate, TestCase, TestResult } from '../../../dsl/index.ts';
+import type { RaftFactory } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import {
   executeTest,
@@ -18,8 +19,18 @@ import type { Host, Output } from '../../system/host.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import type { KeepPage } from '../../system/page/keep.ts';
 import type { Progress } from '../../system/progress.ts';
-import { commandName, counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  counted,
+  grouped,
+  printable,
+  replayOf,
+  type Tested,
+  testedIn,
+} from '../../../sim/view/index.ts';
+import { TestCauses } from '../causes/tests.ts';
 import { internalMistake } from '../mistakes.ts';
+import type { CommonCause } from '../report/common-cause.ts';
 import {
   isAccepted,
   isFailure,
@@ -50,6 +61,10 @@ export interface RunTools {
   readonly secondRun: SecondRun;
   /** Shrinks what `--seeds` finds. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
+  /** With `--adapter`. */
+  readonly raft?: RaftFactory | undefined;
+  /** This command with other options. Without it, no common cause is looked for. */
+  readonly commandWith?: (tested: Tested) => string;
   /** With `--known`. */
   readonly known?: KnownFindings | undefined;
   /** With `--html`. */
@@ -97,6 +112,7 @@ class Run {
   private settings: RunSettings;
   private readonly tally: Tally;
   private readonly score: Score;
+  private readonly causes: TestCauses;
   private readonly used = new Set<string>();
   /** Tests that `--grep` passed over. */
   private readonly passedOver: TestCase[] = [];
@@ -113,6 +129,7 @@ class Run {
     this.options = options;
     this.tools = tools;
     this.tally = new Tally(tools.host);
+    this.causes = new TestCauses(tools.engine);
     this.score = new Score(tools.engine.implementation);
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
@@ -135,6 +152,7 @@ class Run {
     const { implementation } = this.tools.engine;
     reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation });
     let mistake: UsageError | undefined;
+    let commonCause: CommonCause | undefined;
     let status: ExitStatus = EXIT.usage;
     try {
       for (const file of this.files) {
@@ -146,6 +164,7 @@ class Run {
         }
       }
       mistake = this.nothingRan();
+      commonCause = await this.commonCause();
       if (this.options.updateKnown && !this.interrupted && mistake === undefined) known?.save();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -160,6 +179,9 @@ class Run {
       reporter.end({
         ...counts,
         rules: this.tally.rulesOn(implementation),
+        failOn: this.options.failOn ?? implementation?.failOn ?? 'convention',
+        ...this.tally.toleratedOn(implementation),
+        commonCause,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
         ...(this.options.isSuite && { suite: this.score.summary(), gaps: suiteGaps(counts.gaps) }),
@@ -168,6 +190,21 @@ class Run {
       });
     }
     return { status, mistake, used: [...this.used], failed: this.failed, notable: this.notable };
+  }
+
+  private async commonCause(): Promise<CommonCause | undefined> {
+    const { raft, commandWith, host } = this.tools;
+    if (commandWith === undefined || this.stopped) return undefined;
+    const total = this.tally.tests - this.tally.verdicts.skipped;
+    const [tested, signal] = [testedIn(this.options), host.interrupted];
+    return this.causes.commonCause(this.settings, {
+      total,
+      unit: 'test',
+      raft,
+      tested,
+      commandWith,
+      signal,
+    });
   }
 
   private get interrupted(): boolean {
@@ -184,7 +221,8 @@ class Run {
     const loaded = this.load(file);
     if (loaded === undefined) return;
     if (this.options.update) await this.updateFile(loaded);
-    else await this.runTests(loaded, (outcome) => this.report(outcome));
+    else
+      await this.runTests(loaded, (outcome, test) => this.report(this.causes.add(outcome, test)));
   }
 
   /** Reads a file, and reports it if it cannot be run. */
@@ -208,7 +246,10 @@ class Run {
     return undefined;
   }
 
-  private async runTests(loaded: LoadedFile, done: (outcome: TestOutcome) => void): Promise<void> {
+  private async runTests(
+    loaded: LoadedFile,
+    done: (outcome: TestOutcome, test: TestCase) => void,
+  ): Promise<void> {
     const { grep, isSuite } = this.options;
     const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
     const tests = pickTests(loaded, grep).filter(isOffered);
@@ -232,7 +273,7 @@ class Run {
         } finally {
           const suite = isSuite && placeOf(test, this.tools.host.folder);
           if (suite !== undefined) this.score.count(test, suite, outcome);
-          done({ ...outcome, replay, suite });
+          done({ ...outcome, replay, suite }, test);
         }
       }
     }
@@ -340,7 +381,9 @@ class Run {
       return {
         progress: (ticks) =>
           progress.update(this.done / this.files.length, () => {
-            return `${this.done} of ${files}, ${printable(test.name)}, ${counted(ticks, 'tick')}`;
+            const { failures } = this.tally;
+            const failed = failures === 0 ? '' : `${grouped(failures)} failed, `;
+            return `${this.done} of ${files}, ${failed}${printable(test.name)}, ${counted(ticks, 'tick')}`;
           }),
       };
     }

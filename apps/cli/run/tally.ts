@@ -8,9 +8,11 @@ import {
   ruleCoverage,
   rulesOff,
 } from '../../../sim/index.ts';
+import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import {
+  type Account,
   type CountedGap,
   countedGaps,
   countedWaivers,
@@ -18,6 +20,12 @@ import {
   joinedWaivers,
 } from '../report/account.ts';
 import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
+import {
+  type CountedWarning,
+  countedWarnings,
+  joinedWarnings,
+  shownWarning,
+} from '../report/warnings.ts';
 
 /** Counts while a run goes on. */
 export class Tally {
@@ -35,6 +43,7 @@ export class Tally {
   readonly seen: Record<number, number> = {};
   private gaps: readonly CountedGap[] = [];
   private waived: RuleCounts['waived'] = {};
+  private warnings: readonly (CountedWarning & { readonly replay: Replay })[] = [];
   /** Runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
@@ -54,7 +63,9 @@ export class Tally {
   }
 
   /** Counts one run of a test, which has several with `--seeds`. */
-  countRun({ result, known }: TestOutcome): void {
+  countRun({ result, known, replay }: TestOutcome): void {
+    const warnings = countedWarnings(result, this.runs).map((one) => ({ ...one, replay }));
+    if (warnings.length > 0) this.warnings = joinedWarnings([...this.warnings, ...warnings]);
     this.gaps = joinedGaps(this.gaps, countedGaps(result));
     this.waived = joinedWaivers(this.waived, countedWaivers(result));
     if (result.skipped === undefined) this.runs += 1;
@@ -86,6 +97,14 @@ export class Tally {
   rulesOn(about = CORE.about): readonly RuleCoverage[] {
     const { runs, waived, gaps } = this;
     return ruleCoverage({ runs, waived, gaps, off: rulesOff(about) });
+  }
+
+  /** What the runs went on past. */
+  toleratedOn(about = CORE.about): Pick<Account, 'ruleWarnings' | 'waivers'> {
+    return {
+      ruleWarnings: this.warnings.map((one) => shownWarning(one, one.replay)),
+      waivers: usedWaivers(this.waived, about.waivers),
+    };
   }
 
   summary(files: number, interrupted: boolean): Omit<RunSummary, 'runTwice'> {

@@ -46,6 +46,7 @@ const ShardFileSchema = closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
     faults: Type.Array(oneOf(RANDOM_FAULTS)),
     rulesOff: optional(Type.Record(Text, Text)),
+    waivers: optional(Type.Array(closed({ rule: Text, reason: Text }))),
   } satisfies FieldsOf<Reach>),
   known: optional(
     closed({

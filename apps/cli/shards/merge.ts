@@ -4,7 +4,7 @@ import { joinedStrictness } from '../../../dsl/index.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
-import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { commandName, printable, quoted, type Tested } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { Small } from '../fuzz/schemas.ts';
 import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
@@ -59,7 +59,9 @@ export async function mergeCommand(
       ...typed,
       cause: typed.cause === false ? false : undefined,
     });
-    const tools = { session, options, host, folder, reporter, examiner, command };
+    const commandWith = (tested: Tested): string =>
+      typedLine(`${commandName()} fuzz`, { ...optionsOf(whole), ...tested, edition });
+    const tools = { session, options, host, folder, reporter, examiner, command, commandWith };
     reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
     return await runSession(
       { ...tools, runner: shardRunner(gathered), journal: NOTHING_KEPT },

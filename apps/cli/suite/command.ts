@@ -28,5 +28,5 @@ export async function suiteCommand(
     );
   }
   const paths = (topics.length === 0 ? all : topics).map((topic) => join(folder, topic));
-  return runCommand(paths, { ...options, isSuite: true }, host);
+  return runCommand(paths, { ...options, isSuite: true, topics }, host);
 }

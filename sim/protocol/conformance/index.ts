@@ -13,7 +13,7 @@ import { ENTRIES } from './entries.ts';
 import { HARSH_HOST } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
 import { MEMBERS } from './members.ts';
-import { Mismatch } from './mismatch.ts';
+import { type Correction, Mismatch } from './mismatch.ts';
 import { NODES } from './nodes.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
@@ -30,6 +30,7 @@ export interface ConformanceResult extends Pick<ConformanceCheck, 'name' | 'requ
   readonly answered?: string;
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
+  readonly correction?: Correction;
   /** Why the adapter cannot continue. No other conformance check follows. */
   readonly failure?: AdapterFailure;
   readonly exchanges: readonly Exchange[];
@@ -90,7 +91,12 @@ export function* checkConformance(
         yield { ...failed, failure: error };
         return;
       }
-      yield error.advice === undefined ? failed : { ...failed, advice: error.advice };
+      const { advice, correction } = error;
+      yield {
+        ...failed,
+        ...(advice !== undefined && { advice }),
+        ...(correction && { correction }),
+      };
     }
     for (const { nodes } of hosts) {
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });

@@ -2,14 +2,23 @@
 
 import type { Members } from '../messages.ts';
 
+/** What a field of the answer to `hello` should be. Undefined if it should be left out. */
+export interface Correction {
+  readonly part: 'fixed' | 'contract';
+  readonly field: string;
+  readonly value: unknown;
+}
+
 /** Ends a conformance check that does not go as required. The message says what was answered. */
 export class Mismatch extends Error {
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice: string | undefined;
+  readonly correction: Correction | undefined;
 
-  constructor(answered: string, advice?: string) {
+  constructor(answered: string, advice?: string, correction?: Correction) {
     super(answered);
     this.advice = advice;
+    this.correction = correction;
   }
 }
 

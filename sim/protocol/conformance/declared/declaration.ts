@@ -31,7 +31,8 @@ export function declaration<Field extends keyof Fields>(
   field: Field,
   { says, watch, ...rest }: About<Fields[Field]>,
 ): ConformanceCheck {
-  const name = `${field in HELLO_DEFAULTS.fixed ? 'fixed' : 'contract'}.${field}`;
+  const part = field in HELLO_DEFAULTS.fixed ? 'fixed' : 'contract';
+  const name = `${part}.${field}`;
   return {
     name,
     required: `\`${name}\` says ${says}`,
@@ -47,7 +48,11 @@ export function declaration<Field extends keyof Fields>(
       if (value === declared || allows?.(declared) === true) return;
       const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
       const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${name}: ${shown(value)}\``;
-      throw new Mismatch(`it ${stated}, but ${because}`, `${advice} in the answer to \`hello\``);
+      throw new Mismatch(`it ${stated}, but ${because}`, `${advice} in the answer to \`hello\``, {
+        part,
+        field,
+        value: value === 0 ? undefined : value,
+      });
     },
   };
 }

@@ -1,0 +1,88 @@
+// Looks for one cause behind many of the failures of `run`, `suite` or `fuzz`.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import type { EvidenceKind, Finding, RaftFactory } from '../../../sim/index.ts';
+import { commandName, quoted, type Tested } from '../../../sim/view/index.ts';
+import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
+
+/** Fewer failures are no pattern. */
+const COUNT_MIN = 3;
+
+/** A failure, which may stand for several. */
+export interface Case {
+  /** The same for failures with one cause. */
+  readonly group: string;
+  readonly count: number;
+  readonly message: string;
+  readonly finding?: Finding | undefined;
+  readonly evidence?: EvidenceKind | undefined;
+  /** Runs it on another implementation. Undefined if it has no scenario. */
+  readonly runOn: (raft: RaftFactory) => Promise<TestResult | undefined>;
+}
+
+export interface Circumstances extends Pick<CommonCause, 'total' | 'unit'> {
+  readonly raft: RaftFactory | undefined;
+  readonly tested: Tested;
+  /** The command that is running, with other options. */
+  readonly commandWith: (tested: Tested) => string;
+  readonly signal: AbortSignal;
+}
+
+/** The cases that have a cause, and what is known of it without looking at the first of them. */
+export interface Found<One extends Case> {
+  readonly cases: readonly One[];
+  readonly cause: Omit<CommonCause, 'smallest'>;
+}
+
+/** `cases` has the smallest first. */
+export async function findCommonCause<One extends Case>(
+  cases: readonly One[],
+  circumstances: Circumstances,
+): Promise<Found<One> | undefined> {
+  const { total, unit, raft, tested, signal } = circumstances;
+  // A library has several causes at first, so a fifth is worth the first screen.
+  const isMany = (some: readonly Case[]): boolean =>
+    countOf(some) >= COUNT_MIN &&
+    (tested.adapter === undefined ? countOf(some) * 2 > total : countOf(some) * 5 >= total);
+  if (!isMany(cases)) return undefined;
+  const { adapterOf, tryDeclarations } = await import('./declarations.ts');
+  const adapter = adapterOf(raft);
+  const tried = adapter && (await tryDeclarations(adapter, cases, signal));
+  if (tried !== undefined && isMany(tried.cured)) {
+    const { cured, ...facts } = tried;
+    const { message } = cured[0];
+    return { cases: cured, cause: { count: countOf(cured), total, unit, message, ...facts } };
+  }
+  const [largest] = [...new Set(cases.map(({ group }) => group))]
+    .map((name) => cases.filter(({ group }) => group === name))
+    .sort((one, other) => countOf(other) - countOf(one));
+  if (!isMany(largest)) return undefined;
+  const [{ message, finding, evidence }] = largest;
+  const rule = evidence === undefined || finding?.rule === '' ? undefined : finding?.rule;
+  const remedy = remedyFor(finding, adapter?.hello.protocol, circumstances);
+  const cause = { count: countOf(largest), total, unit, message, rule, evidence, ...remedy };
+  return { cases: largest, cause };
+}
+
+function countOf(cases: readonly Case[]): number {
+  return cases.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** `protocol` is that of the adapter, if there is one. */
+function remedyFor(
+  finding: Finding | undefined,
+  protocol: number | undefined,
+  { tested, commandWith }: Circumstances,
+): Pick<CommonCause, 'hello' | 'command'> {
+  const rule = waivableRuleOf(finding);
+  if (rule === undefined)
+    return {
+      command: tested.adapter && `${commandName()} check-adapter ${quoted(tested.adapter)}`,
+    };
+  const command = commandWith({ ...tested, waive: [...(tested.waive ?? []), rule] });
+  if (protocol === undefined) return { command };
+  const waivers = `"waivers": [{ "rule": "${rule}", "reason": "WHY IT IS SAFE" }]`;
+  // Waivers came with version 3, whose default would turn other rules into warnings.
+  const upgrade = protocol < 3 ? '"protocol": 3, "failOn": "convention", ' : '';
+  return { command, hello: `${upgrade}${waivers}` };
+}

@@ -1,0 +1,105 @@
+// Whether failures come from what an adapter declares. The conformance checks say which fields do not fit the library,
+// and the failures run again as if the adapter had declared those rightly.
+
+import type { RaftFactory } from '../../../sim/index.ts';
+import {
+  Adapter,
+  AdapterFailure,
+  checkConformance,
+  type ConformanceResult,
+  type HelloAnswer,
+} from '../../../sim/protocol/index.ts';
+import { breathe } from '../../system/host.ts';
+import type { CommonCause } from '../report/common-cause.ts';
+import type { Case } from './common-cause.ts';
+
+const PARTS = ['fixed', 'contract'] as const;
+
+type Correction = NonNullable<ConformanceResult['correction']> & { readonly seen: string };
+
+interface Tried<One> extends Required<Pick<CommonCause, 'declarations' | 'checked' | 'hello'>> {
+  /** The cases that no longer fail: those that pass, and then those that are skipped. */
+  readonly cured: readonly One[];
+}
+
+export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
+  return raft instanceof Adapter ? raft : undefined;
+}
+
+/** Undefined if all declarations fit, or if that cannot be found out. */
+export async function tryDeclarations<One extends Case>(
+  adapter: Adapter,
+  cases: readonly One[],
+  signal: AbortSignal,
+): Promise<Tried<One> | undefined> {
+  let corrected: Adapter | undefined;
+  try {
+    const corrections = await correctionsFor(adapter, signal);
+    if (corrections.length === 0) return undefined;
+    corrected = new Adapter(adapter.open, (hello) => withCorrections(hello, corrections));
+    const [passed, skipped]: One[][] = [[], []];
+    let ran = 0;
+    for (const one of cases) {
+      const { verdict } = (await one.runOn(corrected)) ?? {};
+      if (signal.aborted) return undefined;
+      if (verdict !== undefined) ran += 1;
+      if (verdict === 'passed') passed.push(one);
+      if (verdict === 'skipped') skipped.push(one);
+    }
+    return {
+      cured: [...passed, ...skipped],
+      declarations: corrections.map(({ part, field, seen }) => ({
+        name: `${part}.${field}`,
+        seen,
+      })),
+      checked: { cases: ran, passed: passed.length, skipped: skipped.length },
+      hello: helloText(adapter.hello, corrections),
+    };
+  } catch (error) {
+    // The adapter has failed, or the corrections contradict the rest of its answer.
+    if (error instanceof AdapterFailure) return undefined;
+    throw error;
+  } finally {
+    corrected?.end();
+  }
+}
+
+async function correctionsFor(adapter: Adapter, signal: AbortSignal): Promise<Correction[]> {
+  const corrections: Correction[] = [];
+  const connection = adapter.open();
+  try {
+    for (const part of PARTS) {
+      for (const { correction, answered = '', failure } of checkConformance(
+        connection,
+        `${part}.`,
+      )) {
+        if (correction !== undefined) corrections.push({ ...correction, seen: answered });
+        await breathe();
+        if (failure !== undefined || signal.aborted) return corrections;
+      }
+    }
+    return corrections;
+  } finally {
+    connection.end();
+  }
+}
+
+function withCorrections(hello: HelloAnswer, corrections: readonly Correction[]): HelloAnswer {
+  return corrections.reduce(
+    (answer, { part, field, value }) => ({
+      ...answer,
+      [part]: { ...answer[part], [field]: value },
+    }),
+    hello,
+  );
+}
+
+/** The whole of each field that changes, so that it can replace the old one. */
+function helloText(hello: HelloAnswer, corrections: readonly Correction[]): string {
+  const corrected = withCorrections(hello, corrections);
+  return PARTS.filter((part) => corrections.some((one) => one.part === part))
+    .map(
+      (part) => `"${part}": ${JSON.stringify(corrected[part], null, 1).replace(/\s*\n\s*/g, ' ')}`,
+    )
+    .join(', ');
+}

@@ -1,0 +1,31 @@
+// One cause behind many of the failed runs of a fuzz session.
+
+import { testedIn } from '../../../sim/view/index.ts';
+import { runToEnd } from '../../system/execute.ts';
+import type { Tools } from '../fuzz/run-session.ts';
+import type { Totals } from '../fuzz/schemas.ts';
+import { waivableRuleOf } from '../report/common-cause.ts';
+import { type Case, findCommonCause } from './common-cause.ts';
+
+/** Each case is the shortest failed run of a bug, and stands for all of its runs. */
+export function commonCauseOfRuns(totals: Totals, tools: Tools) {
+  const { options, host, examiner, commandWith } = tools;
+  const signal = host.interrupted;
+  const cases = totals.bugs
+    .toSorted((one, other) => one.smallest.statements - other.smallest.statements)
+    .map((bug) => {
+      const { plan, message, finding, evidence, property } = bug.smallest;
+      const runOn: Case['runOn'] = async (raft) => {
+        const { engine } = examiner;
+        // Without a property, the implementation did not answer.
+        if (engine === undefined || plan === null || property === 'stalled') return undefined;
+        const test = engine.parseFile('plan', plan, { read: () => undefined }).tests.at(0);
+        return test && runToEnd(engine.start(test, { seed: '1', trace: false, raft }), signal, {});
+      };
+      const group = waivableRuleOf(finding) ?? bug.signature;
+      return { bug, group, count: bug.runs, message, finding, evidence, runOn };
+    });
+  const [total, tested] = [totals.runs - totals.skipped, testedIn(options)];
+  const { raft } = examiner;
+  return findCommonCause(cases, { total, unit: 'run', raft, tested, commandWith, signal });
+}

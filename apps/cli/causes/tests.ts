@@ -1,0 +1,85 @@
+// The failures of `run` and `suite`, grouped by their cause.
+
+import { printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
+import { findingName } from '../../../sim/index.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import { isSilent, runToEnd } from '../../system/execute.ts';
+import { signatureOf } from '../fuzz/signature.ts';
+import { bySize } from '../report/by-cause.ts';
+import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
+import { isAccepted, type TestOutcome } from '../report/reporter.ts';
+import { type Case, type Circumstances, findCommonCause } from './common-cause.ts';
+
+type Grouped = { -readonly [Name in keyof TestOutcome]: TestOutcome[Name] };
+
+export class TestCauses {
+  private readonly engine: Engine;
+  private readonly tests = new Map<Grouped, TestCase>();
+
+  constructor(engine: Engine) {
+    this.engine = engine;
+  }
+
+  /** The outcome with its group, if it has a failure that other tests can share. */
+  add(outcome: TestOutcome, test: TestCase): TestOutcome {
+    const group = groupOf(outcome, this.engine.implementation !== undefined);
+    if (group === undefined) return outcome;
+    const grouped = { ...outcome, group, statements: statementsOf(test, outcome) };
+    this.tests.set(grouped, test);
+    return grouped;
+  }
+
+  /** Also moves the outcomes that have the cause into one group. */
+  async commonCause(
+    settings: RunSettings,
+    circumstances: Circumstances,
+  ): Promise<CommonCause | undefined> {
+    const { signal } = circumstances;
+    const cases = [...this.tests]
+      .sort(([one], [other]) => bySize(one, other))
+      .map(([outcome, test]) => {
+        const { failure, seed } = outcome.result;
+        const runOn: Case['runOn'] = async (raft) =>
+          isSilent(outcome.result)
+            ? undefined
+            : runToEnd(
+                this.engine.start(test, { ...settings, seed, trace: false, raft }),
+                signal,
+                {},
+              );
+        const { finding, evidence, symptom, message = '' } = failure ?? {};
+        const { group = '' } = outcome;
+        return { outcome, group, count: 1, finding, evidence, message: symptom ?? message, runOn };
+      });
+    const found = await findCommonCause(cases, circumstances);
+    if (found === undefined) return undefined;
+    for (const { outcome } of found.cases) outcome.group = '';
+    const { result, statements = [], suite } = found.cases[0].outcome;
+    const place = `${suite?.scenario ?? result.file}:${result.line}`;
+    return { ...found.cause, smallest: { place, statements } };
+  }
+}
+
+/** On the built-in Raft, lines that fail alike are still mistakes of their own tests. */
+function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
+  const { failure } = outcome.result;
+  if (failure === undefined || isAccepted(outcome)) return undefined;
+  if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
+  const { property, finding, symptom, message, observed } = failure;
+  if (property !== undefined)
+    return waivableRuleOf(finding) ?? signatureOf(finding ? findingName(finding) : '', message);
+  return isLibrary ? signatureOf('', `${symptom ?? message}: ${observed}`) : undefined;
+}
+
+/** From `cluster of` to the statement that failed, or to the last one. */
+function statementsOf(test: TestCase, { result: { failure } }: TestOutcome): string[] {
+  const { cluster, clusterSpan, statements, variables, file } = test;
+  const failing = statements.findIndex(
+    ({ span }) => failure?.file === file && span.line === failure.span.line,
+  );
+  const all = [
+    { action: cluster, span: clusterSpan },
+    ...(failing < 0 ? statements : statements.slice(0, failing + 1)),
+  ];
+  return [...printStatements(all.map((statement) => withValues(statement, variables)))];
+}

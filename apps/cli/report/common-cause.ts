@@ -1,0 +1,130 @@
+// One cause behind many failures, and what to do about it. On a new library, that is often a rule that does not fit, or a
+// field that its adapter leaves out.
+
+import { type EvidenceKind, type Finding, waiverProblem } from '../../../sim/index.ts';
+import {
+  counted,
+  grouped,
+  hanging,
+  indented,
+  printable,
+  type Style,
+} from '../../../sim/view/index.ts';
+
+/** Statements of the smallest case that fit on the first screen. */
+const STATEMENTS_MAX = 8;
+
+export interface CommonCause {
+  /** How many of all tests or runs have it. Skipped ones do not count. */
+  readonly count: number;
+  readonly total: number;
+  readonly unit: 'test' | 'run';
+  /** How the smallest case fails. */
+  readonly message: string;
+  readonly rule?: string | undefined;
+  readonly evidence?: EvidenceKind | undefined;
+  /** `place` is a file, with the line of the test if it has several. */
+  readonly smallest: { readonly place: string; readonly statements: readonly string[] };
+  /** If the adapter's declarations are the cause: what `check-adapter` saw, and how the cases ended with them corrected. */
+  readonly declarations?: readonly { readonly name: string; readonly seen: string }[];
+  readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };
+  /** The fields to add to the answer to `hello`, as JSON. */
+  readonly hello?: string | undefined;
+  /** What to type next: the same command with `--waive`, or `check-adapter`. */
+  readonly command?: string | undefined;
+}
+
+/** The rule of a finding, unless it cannot be waived. */
+export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefined {
+  return finding && waiverProblem(finding.rule) === undefined ? finding.rule : undefined;
+}
+
+/** For the top of a report. */
+export function commonCauseLines(cause: CommonCause, style: Style, width: number): string[] {
+  const { message, smallest, declarations = [], checked } = cause;
+  const sentence = (text: string): string[] => hanging(printable(text), width - 2);
+  const rest = smallest.statements.length - STATEMENTS_MAX;
+  const statements = [
+    ...smallest.statements.slice(0, STATEMENTS_MAX).map(printable),
+    ...(rest > 0 ? [`… ${counted(rest, 'more line')}`] : []),
+  ];
+  return [
+    ...hanging(`✗ ${headlineOf(cause)}`, width).map(style.bad),
+    ...indented([
+      ...declarations.flatMap(({ name, seen }) => sentence(`\`${name}\`: ${seen}.`)),
+      ...sentence(`The smallest case is ${smallest.place}: ${message}`),
+      ...indented(statements),
+      ...remedyLines(cause, style, width - 2),
+      ...(checked === undefined ? [] : sentence(checkedText(checked))),
+    ]),
+  ];
+}
+
+/** For the summary, which is what stays on a terminal. */
+export function commonCauseReminder(
+  cause: CommonCause | undefined,
+  style: Style,
+  width: number,
+): string[] {
+  if (cause === undefined) return [];
+  const headline = hanging(`${headlineOf(cause)}.`, width).map(style.bad);
+  return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
+}
+
+/** For reports that have no sections. */
+export function commonCauseSentences(cause: CommonCause | undefined): string[] {
+  if (cause === undefined) return [];
+  return [
+    `${headlineOf(cause)}; the smallest case is ${cause.smallest.place}: ${cause.message}`,
+    ...remediesOf(cause).map((remedy) => remedy.join(' ').trim()),
+  ];
+}
+
+function headlineOf({ count, total, unit, rule, evidence, declarations }: CommonCause): string {
+  const share = `${grouped(count)} of ${counted(total, unit)}`;
+  if (declarations !== undefined) {
+    const names = declarations.map(({ name }) => `\`${name}\``).join(' and ');
+    return `${share} do not pass because of what the adapter declares: ${names}`;
+  }
+  if (rule === undefined) return `${share} end in the same way`;
+  return `${share} fail by one rule: ${rule}${evidence === undefined ? '' : ` (${evidence})`}`;
+}
+
+function remedyLines(cause: CommonCause, style: Style, width: number): string[] {
+  return remediesOf(cause).flatMap(([advice, line]) => [
+    ...hanging(advice, width),
+    ...(line === '' ? [] : [`  ${style.strong(line)}`]),
+  ]);
+}
+
+/** Each is a sentence and a line to copy, which may be empty. */
+function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
+  const { rule, hello, command, declarations } = cause;
+  const offer = (advice: string, line?: string) =>
+    line === undefined ? [] : [[advice, line] as const];
+  if (declarations !== undefined)
+    return offer('Add this to the adapter’s answer to `hello`:', hello);
+  if (rule !== undefined && waivableRuleOf({ rule }) !== undefined) {
+    return [
+      ...offer(
+        'If the library is safe all the same, add this to the adapter’s answer to `hello`:',
+        hello,
+      ),
+      ...offer('To try without the rule:', command),
+    ];
+  }
+  return [
+    ...(rule === undefined ? [] : offer('Users would see this, so it cannot be waived.', '')),
+    ...offer('To rule out a mistake in the adapter:', command),
+  ];
+}
+
+function checkedText({ cases, passed, skipped }: NonNullable<CommonCause['checked']>): string {
+  const rest = cases - passed - skipped;
+  const parts = [
+    `${grouped(passed)} passed`,
+    ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
+    ...(rest > 0 ? [`${grouped(rest)} still did not pass`] : []),
+  ];
+  return `With that, ${counted(cases, 'case')} ran again: ${parts.join(', ')}.`;
+}

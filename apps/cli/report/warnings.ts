@@ -1,0 +1,112 @@
+// Rules that broke without failing a run, each once for all runs. Those that guard safety come first.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { fails, type RuleWarning, waiverProblem } from '../../../sim/index.ts';
+import {
+  counted,
+  hanging,
+  indented,
+  printable,
+  type Replay,
+  reproduceLine,
+  type Style,
+} from '../../../sim/view/index.ts';
+
+/** A rule, how many runs it warned in, and one of them as an example. */
+export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
+  readonly runs: number;
+  /** The number of the example. */
+  readonly index: number;
+  /** The rules that would fail the example first. */
+  readonly after: readonly string[];
+}
+
+/** What a summary says about such a rule. */
+export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
+  /** Makes the example fail by this rule. */
+  readonly command: string;
+}
+
+/** The warnings of the run with a number. Those of a skipped one do not count. */
+export function countedWarnings(result: TestResult, index: number): CountedWarning[] {
+  const warnings = result.skipped === undefined ? (result.warnings ?? []) : [];
+  return warnings.map(({ tick: _tick, ...warning }, at) => {
+    const earlier = warnings.slice(0, at).filter((one) => fails(one.evidence, warning.evidence));
+    const after = earlier
+      .map(({ rule }) => rule)
+      .filter((rule) => waiverProblem(rule) === undefined);
+    return { ...warning, runs: 1, index, after };
+  });
+}
+
+/** Each rule once, with its plainest example. The result does not depend on how the runs were grouped. */
+export function joinedWarnings<Counted extends CountedWarning>(all: readonly Counted[]): Counted[] {
+  const joined = new Map<string, Counted>();
+  for (const warning of all.toSorted(
+    (a, b) => a.after.length - b.after.length || a.index - b.index,
+  )) {
+    const example = joined.get(warning.rule) ?? { ...warning, runs: 0 };
+    joined.set(warning.rule, { ...example, runs: example.runs + warning.runs });
+  }
+  return [...joined.values()].sort(
+    (a, b) =>
+      Number(b.guardsSafety) - Number(a.guardsSafety) ||
+      b.runs - a.runs ||
+      (a.rule < b.rule ? -1 : 1),
+  );
+}
+
+/** `replay` repeats the example. */
+export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarning {
+  const { property, rule, evidence, guardsSafety, message, runs, after } = warning;
+  const waive = [...(replay.tested?.waive ?? []), ...after];
+  const command = reproduceLine({
+    ...replay,
+    tested: { ...replay.tested, failOn: evidence, waive },
+  });
+  return { property, rule, evidence, guardsSafety, message, runs, command };
+}
+
+/** The warnings that guard safety and the others, each with a title. Leaves out an empty part. */
+export function warningParts(all: readonly ShownWarning[] = []) {
+  const safety = all.filter(({ guardsSafety }) => guardsSafety);
+  const others = all.filter(({ guardsSafety }) => !guardsSafety);
+  return [
+    { title: 'warnings from rules that guard safety', warnings: safety },
+    { title: safety.length === 0 ? 'warnings' : 'other warnings', warnings: others },
+  ].filter(({ warnings }) => warnings.length > 0);
+}
+
+export function warningText({ rule, evidence, runs, message }: ShownWarning): string {
+  return `${rule} (${evidence}) in ${counted(runs, 'run')}: ${message}`;
+}
+
+/** For people, with an empty line after each part. */
+export function warningLines(
+  all: readonly ShownWarning[] | undefined,
+  style: Style,
+  width: number,
+): string[] {
+  return warningParts(all).flatMap(({ title, warnings }) => [
+    ...hanging(`${title}, each with a command that makes it fail:`, width).map(style.remark),
+    ...indented(
+      warnings.flatMap((warning) => [
+        ...hanging(printable(warningText(warning)), width - 2),
+        `  ${style.strong(warning.command)}`,
+      ]),
+    ),
+    '',
+  ]);
+}
+
+/** One sentence for each, for reports that have no sections. */
+export function warningSentences(all: readonly ShownWarning[] = []): string[] {
+  return all.map(
+    (warning) =>
+      `${warningLabel(warning)}: ${warningText(warning)}; to make it fail: ${warning.command}`,
+  );
+}
+
+export function warningLabel({ guardsSafety }: ShownWarning): string {
+  return guardsSafety ? 'safety warning' : 'warning';
+}

@@ -1,0 +1,47 @@
+// What one run went on past: rules that only warned, and rules that were waived by hand.
+
+import type { RuleWaiver, RuleWarning } from '../../index.ts';
+
+/** A rule that broke in some runs, but that the adapter or the user has waived. */
+export interface UsedWaiver {
+  readonly rule: string;
+  readonly waiver: 'by-adapter' | 'by-user';
+  /** The adapter's. */
+  readonly reason?: string;
+  readonly runs: number;
+}
+
+/** `waived` has the runs by `rule/waiver`. `declared` are the waivers of the adapter. */
+export function usedWaivers(
+  waived: Readonly<Record<string, number>>,
+  declared: readonly RuleWaiver[] = [],
+): UsedWaiver[] {
+  return Object.entries(waived).flatMap(([name, runs]): UsedWaiver[] => {
+    const [rule, waiver] = name.split('/');
+    if (waiver === 'by-user') return [{ rule, waiver, runs }];
+    if (waiver !== 'by-adapter') return [];
+    const reason = declared.find((one) => one.rule === rule)?.reason;
+    return [{ rule, waiver, ...(reason !== undefined && { reason }), runs }];
+  });
+}
+
+export function waiverText({ rule, waiver, reason }: UsedWaiver): string {
+  if (waiver === 'by-user') return `${rule}, as you asked`;
+  return `${rule}, by the adapter${reason === undefined ? '' : `: ${reason}`}`;
+}
+
+/** A sentence for each warning and each used waiver of a result. Not yet `printable`. */
+export function ruleNotes(
+  result: { readonly warnings?: readonly RuleWarning[]; readonly waived?: readonly string[] },
+  declared?: readonly RuleWaiver[],
+): string[] {
+  const { warnings = [], waived = [] } = result;
+  const used = usedWaivers(Object.fromEntries(waived.map((name) => [name, 1])), declared);
+  return [
+    ...warnings.map(
+      ({ rule, evidence, guardsSafety, tick, message }) =>
+        `${guardsSafety ? 'safety warning' : 'warning'}: ${rule} (${evidence}) in tick ${tick}: ${message}`,
+    ),
+    ...used.map((waiver) => `waived: ${waiverText(waiver)}`),
+  ];
+}
