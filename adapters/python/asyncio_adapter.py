@@ -14,9 +14,10 @@ from asyncio_raft import Json, Raft
 
 # What the library is, what it can do, and which settings it follows.
 ABOUT: About = {
-    "protocol": 2,
+    "protocol": 3,
     "name": "asyncio_raft.py",
     "version": "1",
+    "failOn": "convention",
     "can": [],
     "options": ["electionTimeoutTicksMax"],
 }

@@ -56,7 +56,7 @@ test('`init` names the programs of Windows, but not in the workflow', () => {
     { build: 'go run ./goroutines/simgo build -o bin/lab.exe ./lab', adapter: 'bin/lab.exe' },
   ]);
   const { tools, programs } = languageOn('win32', LANGUAGES.python);
-  expect([tools[0].command[0], programs[0].adapter]).toEqual(['python', 'python raft.py']);
+  expect([tools[0].command[0], programs[0].adapter]).toEqual(['python', 'python adapter.py']);
   const [there, here] = (['win32', 'linux'] as const).map((os) => projectFiles(LANGUAGES.go, os));
   expect([...here.keys()].filter((path) => there.get(path) !== here.get(path))).toEqual([
     'WHITEWATER.md',

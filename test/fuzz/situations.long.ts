@@ -8,7 +8,7 @@ import { unreachedBy } from './situations.ts';
 
 test.for([
   'node adapters/javascript/main.mjs',
-  'python3 adapters/python/raft.py',
+  'python3 adapters/python/plain_adapter.py',
   'adapters/bin/etcd-3.7.0',
   'adapters/bin/raft-rs-0.7.0',
 ])('%s', (command, { skip, onTestFinished }) => {

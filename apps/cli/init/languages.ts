@@ -94,7 +94,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
       },
     ],
     programs: [
-      { for: PLAIN, edit: 'raft.py', adapter: 'python3 raft.py' },
+      {
+        for: 'a library that waits for its storage',
+        edit: 'adapter.py',
+        adapter: 'python3 adapter.py',
+      },
+      { for: PLAIN, edit: 'plain_adapter.py', adapter: 'python3 plain_adapter.py' },
       {
         for: 'a library that uses asyncio',
         edit: 'asyncio_adapter.py',
