@@ -13,6 +13,12 @@ inputs:
   known:
     description: A list of known findings, which do not fail the job (default is `known.json`, if it exists)
     default: ''
+  fail-on:
+    description: The weakest evidence that fails the job, which is outcome, act or convention (default is what the adapter asks for)
+    default: ''
+  waive:
+    description: Rules that do not apply, separated by spaces
+    default: ''
   minutes:
     description: How long to search for bugs with random runs
     default: '10'
@@ -91,9 +97,11 @@ runs:
         BUILD: ${{ inputs.build }}
         KNOWN: ${{ inputs.known }}
         MINUTES: ${{ inputs.minutes }}
+        WHITEWATER_FAIL_ON: ${{ inputs.fail-on }}
         WHITEWATER_RUNS: ${{ inputs.runs }}
         WHITEWATER_SEED: ${{ inputs.seed || github.run_id }}
         WHITEWATER_TESTS: ${{ inputs.tests }}
+        WHITEWATER_WAIVE: ${{ inputs.waive }}
     - uses: actions/cache/save@v5
       if: ${{ always() && steps.job.outputs.folder != '' }}
       with:

@@ -11,7 +11,13 @@ import {
   type TestResult,
 } from '../dsl/index.ts';
 import { createRandomPort } from '../fuzz/index.ts';
-import { clientReasons, explainStall, stateRows, type World } from '../sim/index.ts';
+import {
+  clientReasons,
+  explainStall,
+  type RuleWarning,
+  stateRows,
+  type World,
+} from '../sim/index.ts';
 import { implementationOf } from './adapter.ts';
 import { mustBeText } from './arguments.ts';
 import { ClientHandle, type RequestHandle, requestMadeBy } from './clients.ts';
@@ -38,7 +44,7 @@ const GIVEN = 'statements';
  * with the options, and a `TypeError` for unknown options and values of the wrong type.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
-  const { line, seed, edition, adapter, trace, invariants, stateMachine, collect } =
+  const { line, seed, edition, adapter, trace, invariants, stateMachine, collect, failOn, waive } =
     clusterSetup(options);
   const session = new Session({
     name: GIVEN,
@@ -50,6 +56,8 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     invariants: invariants.map(asInvariant),
     stateMachine,
     raft: implementationOf(adapter),
+    failOn,
+    waive,
   });
   session.offer(line);
   session.advance(0);
@@ -69,6 +77,7 @@ export class Cluster extends Verbs {
   /** What stopped it for good. */
   private stopped: RaftFailure | null = null;
   private lastFailure: RaftFailure | null = null;
+  private readonly warnedInCopies: RuleWarning[] = [];
   /** Whether a statement is being carried out. Conditions and invariants are called then, and may only look. */
   private isBusy = false;
   /** What precedes the next statement: `expect error …: ` or `allow error …: `. */
@@ -296,6 +305,7 @@ export class Cluster extends Verbs {
     this.busily(() => {
       while (copy?.advance(STRIDE) === false) continue;
     });
+    this.warnedInCopies.push(...(copy?.result().warnings ?? []));
     if (copy?.hasFailed === true) this.fail(copy.result(), { isFinal: false });
   }
 
@@ -316,6 +326,12 @@ export class Cluster extends Verbs {
   /** Notes, including those about statements that have had no effect so far, and requests whose outcome is unknown. */
   override get notes(): readonly string[] {
     return this.session.currentRun.result().notes;
+  }
+
+  /** The rules that broke with weaker evidence than `failOn`, each once. Includes those of `expectConverges`. */
+  get warnings(): readonly RuleWarning[] {
+    const all = [...(this.session.currentRun.result().warnings ?? []), ...this.warnedInCopies];
+    return all.filter(({ rule }, at) => all.findIndex((one) => one.rule === rule) === at);
   }
 
   /** Whether a violation has stopped it for good. */

@@ -10,14 +10,21 @@ import {
   renderDiagnostic,
   type RunOptions,
   runTest,
+  strictnessProblems,
   strictResult,
   type TestCase,
   type TestResult,
   TestRun,
   withCause,
 } from '../dsl/index.ts';
-import { type EditionName, editionProblems, type MachineDefinition } from '../sim/index.ts';
-import { grouped, indented } from '../sim/view/index.ts';
+import {
+  type EditionName,
+  editionProblems,
+  type MachineDefinition,
+  type RuleWaiver,
+  type Strictness,
+} from '../sim/index.ts';
+import { grouped, indented, printable, ruleNotes } from '../sim/view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';
@@ -25,7 +32,7 @@ import { implementationText, RECORDS, type RunRecord } from './record.ts';
 import { asInvariant, type ClusterInvariant } from './views.ts';
 
 /** How a scenario is run. */
-export interface ScenarioOptions {
+export interface ScenarioOptions extends Strictness {
   /** Its path in reports. Default `scenario.raft`. */
   readonly name?: string;
   /** The seed of tests without a `seed` line. Default '1'. */
@@ -61,6 +68,8 @@ const DEFAULTS = {
   stateMachine: undefined,
   limits: {},
   adapter: undefined,
+  failOn: undefined,
+  waive: undefined,
 } satisfies { [Name in keyof ScenarioOptions]-?: ScenarioOptions[Name] | undefined };
 
 /** The result of a scenario. */
@@ -84,7 +93,11 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   const options = withDefaults(given, DEFAULTS, 'the options of a scenario', "{ seed: '7' }");
   const { name, files, invariants, limits } = options;
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
-  const problems = [...limitProblems(limits), ...editionProblems(options.edition)];
+  const problems = [
+    ...limitProblems(limits),
+    ...editionProblems(options.edition),
+    ...strictnessProblems(options),
+  ];
   if (problems.length > 0) throw new RangeError(problems.join('; '));
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
   const parsed = parseFile(name, text, portOf(files), limits);
@@ -99,6 +112,8 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       invariants: invariants.map(asInvariant),
       stateMachine: options.stateMachine,
       raft,
+      failOn: options.failOn,
+      waive: options.waive,
     };
     const plain = withCause(test, runTest(test, run), run);
     const result = options.strict ? finish(strictResult(test, parsed.tests, plain, run)) : plain;
@@ -110,7 +125,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   const passed = !isWrong && results.some(hasPassed) && results.every(holds);
   const lines = [
     ...diagnostics.map((each) => renderDiagnostic(each, parsed.sources.get(each.file) ?? '')),
-    ...results.flatMap(resultLines),
+    ...results.flatMap((result) => resultLines(result, raft?.about.waivers)),
     ...(isWrong || results.length > 0
       ? []
       : [`${name} has no test: begin one with \`cluster of 3\``]),
@@ -151,10 +166,13 @@ function holds(result: TestResult): boolean {
   return hasPassed(result) || result.verdict === 'skipped';
 }
 
-function resultLines(result: TestResult): string[] {
+function resultLines(result: TestResult, waivers?: readonly RuleWaiver[]): string[] {
   const { file, line, test, verdict, ticks, seed, hash, failure, notes, skipped } = result;
   const head = `${verdict}  ${file}:${line}  ${test}  (${grouped(ticks)} ticks, seed ${seed}, hash ${hash})`;
-  const remarks = notes.map((note) => `  note: ${note}`);
+  const remarks = indented([
+    ...notes.map((note) => `note: ${note}`),
+    ...ruleNotes(result, waivers).map(printable),
+  ]);
   if (skipped !== undefined) {
     return [`skipped  ${file}:${skipped.line}  ${test}: ${skipped.reason}`];
   }

@@ -1,8 +1,13 @@
 // How a cluster begins: typed options, and the `cluster of` line with the same meaning.
 
 import type { Options } from '../core/index.ts';
-import { OPTION_NAMES } from '../dsl/index.ts';
-import { type EditionName, type MachineDefinition, setupProblems } from '../sim/index.ts';
+import { OPTION_NAMES, strictnessProblems } from '../dsl/index.ts';
+import {
+  type EditionName,
+  type MachineDefinition,
+  setupProblems,
+  type Strictness,
+} from '../sim/index.ts';
 import type { AdapterOption } from './adapter.ts';
 import { described, mustBeObject, withDefaults } from './arguments.ts';
 import type { ClusterInvariant } from './views.ts';
@@ -11,7 +16,7 @@ import type { ClusterInvariant } from './views.ts';
 export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex'>>;
 
 /** How a cluster begins. */
-export interface ClusterOptions {
+export interface ClusterOptions extends Strictness {
   /** The number of voters, from n0. With the learners, from 1 to 1,001. Default 3. */
   readonly nodes?: number;
   /** The number of learners, which follow the voters. Default 0. */
@@ -54,6 +59,8 @@ const DEFAULTS = {
   stateMachine: undefined,
   invariants: [],
   collect: false,
+  failOn: undefined,
+  waive: undefined,
 } satisfies { [Name in keyof ClusterOptions]-?: ClusterOptions[Name] | undefined };
 
 /**
@@ -79,7 +86,7 @@ export function clusterSetup(given: ClusterOptions) {
     options: raft,
     logs,
     ...(sessions === undefined ? {} : { sessionsMax: sessions }),
-  });
+  }).concat(strictnessProblems(options));
   if (problems.length > 0) {
     throw new RangeError(`a cluster cannot have these options: ${problems.join('; ')}`);
   }

@@ -53,6 +53,7 @@ export {
   joinedStrictness,
   recordedStrictness,
   strictnessLines,
+  strictnessProblems,
   waiverMistake,
 } from './run/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';

@@ -1,6 +1,7 @@
 // Which findings fail a test. Options, the lines above the test and the adapter can each say so.
 
 import {
+  failOnProblem,
   findRule,
   type Implementation,
   RULES,
@@ -37,7 +38,7 @@ export function waiverMistake(code: string): { message: string; hint: Hint } | u
   const message = waiverProblem(code);
   if (message === undefined) return undefined;
   if (findRule(code) !== undefined) {
-    const text = 'to accept the failure until it is fixed, list it as a known finding (--known)';
+    const text = 'to accept the failure until it is fixed, list it in the file of --known';
     return { message, hint: { text, replacements: [] } };
   }
   const codes = RULES.map((rule) => rule.code);
@@ -53,4 +54,21 @@ export function waiverMistake(code: string): { message: string; hint: Hint } | u
     message,
     hint: nearestHint(code.replace(/.*\//, ''), codes) ?? { text, replacements: [] },
   };
+}
+
+/** What is wrong with the `failOn` and `waive` that a program has passed, each with what to do. */
+export function strictnessProblems({
+  failOn,
+  waive = [],
+}: {
+  failOn?: unknown;
+  waive?: unknown;
+}): string[] {
+  const isList = Array.isArray(waive) && waive.every((rule) => typeof rule === 'string');
+  const mistakes = isList ? waive.flatMap((rule) => waiverMistake(rule) ?? []) : [];
+  return [
+    ...[failOnProblem(failOn) ?? []].flat(),
+    ...(isList ? [] : ["waive must be a list of rules, such as ['candidate-stays']"]),
+    ...mistakes.map(({ message, hint }) => `waive: ${message} (${hint.text})`),
+  ];
 }

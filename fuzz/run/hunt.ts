@@ -2,7 +2,13 @@
 // the bug but not without it. Neither the hunt nor the generator knows which bug is planted.
 
 import type { TestResult } from '../../dsl/index.ts';
-import { answersTo, type EditionName, findProperty, type PropertyId } from '../../sim/index.ts';
+import {
+  answersTo,
+  type EditionName,
+  findProperty,
+  type PropertyId,
+  type Strictness,
+} from '../../sim/index.ts';
 import type { RandomRun } from './random-run.ts';
 import type { RunSpec } from './spec.ts';
 
@@ -11,7 +17,7 @@ export interface HuntEngine {
   readonly RandomRun: typeof RandomRun;
 }
 
-export interface HuntOptions {
+export interface HuntOptions extends Strictness {
   /** Letters, digits, `.`, `_` and `-`. The runs have the seeds `<seed>.0`, `<seed>.1`, …. */
   readonly seed: string;
   /**
@@ -131,7 +137,9 @@ export class Hunt {
       ...(edition !== undefined && { edition }),
     } as const;
     this.runs += 1;
-    return new this.engine.RandomRun(spec, { lenient: clean !== undefined && !assertions });
+    const { failOn, waive } = this.options;
+    const lenient = clean !== undefined && !assertions;
+    return new this.engine.RandomRun(spec, { lenient, failOn, waive });
   }
 }
 

@@ -9,6 +9,7 @@ import {
   recordedStrictness,
   recordingText,
   type RunOptions,
+  strictnessProblems,
   type TestCase,
   type TestResult,
   TestRun,
@@ -29,6 +30,8 @@ export class RandomRun {
   private readonly run: TestRun;
 
   constructor(given: GivenSpec, options: RunOptions = {}) {
+    const problems = [options, given].flatMap(strictnessProblems);
+    if (problems.length > 0) throw new RangeError(problems.join('; '));
     const strictness = recordedStrictness(joinedStrictness(options, given), options.raft?.about);
     const { failOn: _failOn, waive: _waive, ...rest } = currentSpec(given);
     const spec = { ...rest, ...strictness };

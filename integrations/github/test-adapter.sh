@@ -5,14 +5,17 @@
 #
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND [KNOWN-FINDINGS]]]
 #
-# WHITEWATER_TESTS, WHITEWATER_RUNS and WHITEWATER_SEED are the other inputs of action.yml. Without
-# a seed, one is drawn.
+# WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_SEED, WHITEWATER_FAIL_ON and WHITEWATER_WAIVE are the
+# other inputs of action.yml. Without a seed, one is drawn.
 set -uo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 adapter=${1:?name the adapter} minutes=${2:-10} build=${3:-true} known=${4:-}
 test -n "$known" || ! grep -qs 'whitewater known findings' known.json || known=known.json
 read -rd '' -a tests <<<"${WHITEWATER_TESTS:-}"
 options=(--adapter "$adapter" ${known:+--known "$known"} --html whitewater-pages --reporter markdown)
+test -z "${WHITEWATER_FAIL_ON:-}" || options+=(--fail-on "$WHITEWATER_FAIL_ON")
+read -rd '' -a rules <<<"${WHITEWATER_WAIVE:-}"
+for rule in ${rules[@]+"${rules[@]}"}; do options+=(--waive "$rule"); done
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 

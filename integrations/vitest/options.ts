@@ -1,11 +1,11 @@
 // Options of the plugin. They are checked when vitest starts, before any test runs.
 
-import { limitProblems, type Limits } from '../../dsl/index.ts';
-import { type EditionName, editionProblems } from '../../sim/index.ts';
+import { limitProblems, type Limits, strictnessProblems } from '../../dsl/index.ts';
+import { type EditionName, editionProblems, type Strictness } from '../../sim/index.ts';
 import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
-export interface WhitewaterOptions {
+export interface WhitewaterOptions extends Strictness {
   /** The seed of tests without a `seed` line: a number or any word. Default 1. */
   readonly seed?: number | string;
   /** The edition of tests without an `edition` line. Default '0.5'. */
@@ -19,7 +19,7 @@ export interface WhitewaterOptions {
 }
 
 /** The options with their defaults. */
-export interface CheckedOptions {
+export interface CheckedOptions extends Strictness {
   readonly seed: string;
   readonly edition?: EditionName | undefined;
   readonly include: readonly string[];
@@ -35,22 +35,26 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     include = ['**/*.raft'],
     limits = {},
     html = PAGES_FOLDER,
+    failOn,
+    waive,
     ...others
   } = options;
   const mistakes = [
     ...seedMistakes(seed),
     ...editionProblems(edition),
+    ...strictnessProblems(options),
     ...includeMistakes(include),
     ...limitProblems(limits),
     ...(html === false || (typeof html === 'string' && html !== '')
       ? []
       : ['html must be a folder, such as "pages", or false']),
     ...Object.keys(others).map(
-      (name) => `there is no option ${name}; use seed, include, limits, html, edition`,
+      (name) =>
+        `there is no option ${name}; use seed, include, limits, html, edition, failOn, waive`,
     ),
   ];
   if (mistakes.length === 0)
-    return { seed: String(seed), edition, include, limits, html: html || undefined };
+    return { seed: String(seed), edition, include, limits, html: html || undefined, failOn, waive };
   throw new Error(`whitewater() in the configuration of vitest: ${mistakes.join('; ')}`);
 }
 

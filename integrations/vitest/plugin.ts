@@ -62,7 +62,7 @@ function runtimePath(): string {
 
 function moduleOf(
   path: string,
-  { seed, edition, limits, html }: CheckedOptions,
+  { seed, edition, limits, html, failOn, waive }: CheckedOptions,
 ): { readonly module: TestModule; readonly asked: ReadonlySet<string> } {
   const folder = process.cwd();
   const shown = shownPath(path, folder);
@@ -72,6 +72,6 @@ function moduleOf(
   const parsed = parseFile(shown, read.text, port, limits);
   const { asked, refusals } = port;
   const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
-  const setup = { folder, seed, edition, limits, html, command };
+  const setup = { folder, seed, edition, limits, html, command, failOn, waive };
   return { module: testModule({ path, parsed, refusals, setup }), asked };
 }

@@ -10,19 +10,19 @@ import {
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import type { EditionName, Gap, Level } from '../../sim/index.ts';
+import type { EditionName, Gap, Level, RuleWarning, Strictness } from '../../sim/index.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import type { Finished } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
 import { inert } from '../../apps/system/inert.ts';
-import { type Replay, replayOf, visible } from '../../sim/view/index.ts';
+import { type Replay, replayOf, ruleNotes, visible } from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Ticks after which the worker handles messages of vitest, and Ctrl-C. */
 const PIECE_TICKS = 256;
 
 /** Everything that the tests of a file depend on. Plain data. */
-export interface FileSetup {
+export interface FileSetup extends Strictness {
   /** Its path in reports. */
   readonly path: string;
   /** The text of the file and of all it uses, by path. */
@@ -49,6 +49,8 @@ export interface WhitewaterTaskMeta {
   readonly level?: Level;
   /** What it skipped, excused or left unchecked; absent if nothing. */
   readonly gaps?: readonly Gap[];
+  /** The rules that broke with weaker evidence than `failOn`; absent if none did. */
+  readonly warnings?: readonly RuleWarning[];
   /** The HTML file that shows its failure. */
   readonly page?: string;
 }
@@ -129,14 +131,15 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   const { setup, task, signal } = from;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
-  const options = { seed: setup.seed, random: createRandomPort() };
+  const { edition, failOn, waive } = setup;
+  const options = { seed: setup.seed, random: createRandomPort(), failOn, waive };
   const run = new TestRun(test, options);
   while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
   if (signal?.aborted === true) run.interrupt();
   const result = withCause(test, run.result(), options);
-  const { seed, verdict, ticks, hash, output, notes, gaps } = result;
+  const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {
     seed,
@@ -145,12 +148,14 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     hash,
     ...(level && { level }),
     ...(gaps && { gaps }),
+    ...(warnings && { warnings }),
   };
   for (const line of output.flatMap(({ text }) => text)) print(`> ${visible(line)}`);
   for (const note of notes) print(`note: ${visible(note)}`);
   for (const { kind, text } of gaps ?? []) print(`${kind}: ${visible(text)}`);
+  for (const note of ruleNotes(result)) print(visible(note));
   if (verdict === 'passed') return;
-  const again = replayOf(result, test, tests, { edition: setup.edition });
+  const again = replayOf(result, test, tests, { edition, failOn, waive });
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },
     from,
@@ -165,7 +170,7 @@ async function withPage(finished: Finished, { setup, signal }: Play): Promise<Re
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {
-    const keepPage = await pageKeeper(setup, await loadEngine(), host);
+    const keepPage = await pageKeeper(setup, await loadEngine(finished.replay.tested), host);
     return (await keepPage?.({ ...finished, hasOwnLimits })) ?? finished.replay;
   } catch (error) {
     console.warn(`no page was written: ${(error as Error).message}`);

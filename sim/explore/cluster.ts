@@ -45,6 +45,16 @@ export class WorldCluster implements Cluster {
     return this.trial.hasFailed;
   }
 
+  /** The rules that broke, but only warned or were waived by hand. */
+  get passedRules(): readonly string[] {
+    const { warnings, checks } = this.trial.world;
+    const waived = checks.rules.waived.flatMap((name) => {
+      const [rule, waiver] = name.split('/');
+      return waiver === 'by-adapter' || waiver === 'by-user' ? rule : [];
+    });
+    return [...warnings.map(({ rule }) => rule), ...waived];
+  }
+
   get nodes(): State['nodes'] {
     return (this.labelled ??= Array.from({ length: this.size }, (_, id) => {
       const { core, condition, disk } = this.trial.world.nodes.at(id) ?? ABSENT;

@@ -53,6 +53,7 @@ export function needsOnlyCore({
   generation,
   clients,
   nodes,
+  failOn,
 }: World): boolean {
   const isPlain = ({ condition, disk, options }: Server): boolean =>
     (condition === 'up' || condition === 'down') &&
@@ -62,6 +63,9 @@ export function needsOnlyCore({
     options.memberAfterIndex === 0;
   return (
     raft === CORE &&
+    // What follows from a rule that is passed over may show only in state machines and clients.
+    failOn === 'convention' &&
+    (setup.waive ?? []).length === 0 &&
     setup.machine === undefined &&
     settings.snapshotEvery === 0 &&
     generation === 0 &&

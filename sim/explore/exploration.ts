@@ -64,6 +64,7 @@ export class Exploration {
   /** Whether nodes have state that the fingerprint cannot see. */
   private readonly isOpaque: boolean;
   private readonly linesMax: number;
+  private readonly passedRules = new Set<string>();
   private readonly visited = new Visited();
   private readonly fingerprint: Fingerprint;
   /** By depth. States in a row have mostly the same ancestors, so few must be made again. */
@@ -143,7 +144,11 @@ export class Exploration {
       all.every(({ counts }) => counts[NAMES.indexOf(name)] === 0),
     );
     const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
+    const passed = [...this.passedRules].sort().join(', ');
     return [
+      ...(passed === ''
+        ? []
+        : [`The search went on past rules that only warn or are waived: ${passed}.`]),
       ...(this.status === 'exhausted' && unused.length > 0 ? [idle] : []),
       ...(this.status !== 'found' && this.isOpaque
         ? ['States that the adapter reports alike count as one.']
@@ -222,6 +227,8 @@ export class Exploration {
       const after = this.usedAfter(station, move);
       if (isSettled && this.depth + 1 < this.linesMax) this.addRounds(next, after, move);
       next.settle();
+      if (next instanceof WorldCluster)
+        for (const rule of next.passedRules) this.passedRules.add(rule);
       if (next.hasFailed) this.confirm((move << 10) | SETTLED);
       else if (next.queue.length > 0) this.abandoned += 1;
       else this.add(next, after, (move << 10) | SETTLED);

@@ -32,35 +32,56 @@ export async function tryDeclarations<One extends Case>(
   cases: readonly One[],
   signal: AbortSignal,
 ): Promise<Tried<One> | undefined> {
-  let corrected: Adapter | undefined;
   try {
-    const corrections = await correctionsFor(adapter, signal);
-    if (corrections.length === 0) return undefined;
-    corrected = new Adapter(adapter.open, (hello) => withCorrections(hello, corrections));
-    const [passed, skipped]: One[][] = [[], []];
-    let ran = 0;
-    for (const one of cases) {
-      const { verdict } = (await one.runOn(corrected)) ?? {};
-      if (signal.aborted) return undefined;
-      if (verdict !== undefined) ran += 1;
-      if (verdict === 'passed') passed.push(one);
-      if (verdict === 'skipped') skipped.push(one);
+    const all = await correctionsFor(adapter, signal);
+    if (all.length === 0) return undefined;
+    const run = (some: readonly One[], corrections: readonly Correction[]) =>
+      runCorrected(adapter, corrections, some, signal);
+    let ended = await run(cases, all);
+    const smallest = ended.passed.at(0) ?? ended.skipped.at(0);
+    if (smallest === undefined) return undefined;
+    // A field can be wrong without causing anything.
+    let needed = all;
+    for (const correction of all) {
+      const fewer = needed.filter((one) => one !== correction);
+      if (fewer.length === 0) break;
+      const { passed, skipped } = await run([smallest], fewer);
+      if (passed.length + skipped.length > 0) needed = fewer;
     }
+    if (needed !== all) ended = await run(cases, needed);
+    if (signal.aborted) return undefined;
+    const { ran, passed, skipped } = ended;
     return {
       cured: [...passed, ...skipped],
-      declarations: corrections.map(({ part, field, seen }) => ({
-        name: `${part}.${field}`,
-        seen,
-      })),
+      declarations: needed.map(({ part, field, seen }) => ({ name: `${part}.${field}`, seen })),
       checked: { cases: ran, passed: passed.length, skipped: skipped.length },
-      hello: helloText(adapter.hello, corrections),
+      hello: helloText(adapter.hello, needed),
     };
   } catch (error) {
     // The adapter has failed, or the corrections contradict the rest of its answer.
     if (error instanceof AdapterFailure) return undefined;
     throw error;
+  }
+}
+
+async function runCorrected<One extends Case>(
+  adapter: Adapter,
+  corrections: readonly Correction[],
+  cases: readonly One[],
+  signal: AbortSignal,
+): Promise<{ ran: number; passed: One[]; skipped: One[] }> {
+  const corrected = new Adapter(adapter.open, (hello) => withCorrections(hello, corrections));
+  const ended = { ran: 0, passed: [] as One[], skipped: [] as One[] };
+  try {
+    for (const one of cases) {
+      if (signal.aborted) break;
+      const { verdict } = (await one.runOn(corrected)) ?? {};
+      if (verdict !== undefined) ended.ran += 1;
+      if (verdict === 'passed' || verdict === 'skipped') ended[verdict].push(one);
+    }
+    return ended;
   } finally {
-    corrected?.end();
+    corrected.end();
   }
 }
 

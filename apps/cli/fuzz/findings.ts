@@ -54,9 +54,12 @@ export class Findings {
     const { examiner, folder, reporter } = this.tools;
     const { bugs } = totals;
     const first = await this.showCommonCause(totals);
-    await this.saveAll(bugs.filter((bug) => bug !== first && !this.savedAs.has(bug.signature)));
+    await this.saveAll(
+      bugs.filter((bug) => bug !== first?.bug && !this.savedAs.has(bug.signature)),
+    );
     const reports: BugReport[] = [];
-    for (const bug of bugs) reports.push(await this.reportOf(bug));
+    for (const bug of bugs)
+      reports.push(bug === first?.bug ? first.report : await this.reportOf(bug));
     this.smalls.push(
       ...reports.map(({ smallest: { index }, shrunk, signature }) => {
         return { index, signature, text: folder.textOf(shrunk) };
@@ -64,6 +67,7 @@ export class Findings {
     );
     const kept = this.distinct(reports);
     const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
+    if (first?.file) needed.add(first.file);
     // A plan may fail in another way than its shrunk form, and stays with it all the same.
     const isEarlier = (file: string): boolean => earlier.includes(basename(file));
     for (const files of reports.map(filesIn)) {
@@ -79,26 +83,28 @@ export class Findings {
     return kept.length;
   }
 
-  /** Comes before the other bugs are shrunk, which can take long. Returns the bug that it has saved. */
-  private async showCommonCause(totals: Totals): Promise<Bug | undefined> {
-    const { session, folder, host, reporter } = this.tools;
-    const found = host.interrupted.aborted
-      ? undefined
-      : await commonCauseOfRuns(totals, this.tools);
+  /** Comes before the other bugs are shrunk, which can take long. Returns the bug that it shows, and its file. */
+  private async showCommonCause(totals: Totals) {
+    const { folder, host, reporter } = this.tools;
+    if (host.interrupted.aborted) return undefined;
+    const found = await commonCauseOfRuns(totals, this.tools);
     if (found === undefined) return undefined;
     const [{ bug }] = found.cases;
-    const earlier = this.savedAs.get(bug.signature);
-    if (earlier === undefined) await this.saveAll([bug]);
-    const { shrunk, plan } = filesOf(bug.smallest, session);
-    const name = [shrunk, plan].find((one) => folder.has(one));
-    const file = earlier ?? (name === undefined ? null : folder.shownFile(name));
+    if (!this.savedAs.has(bug.signature)) await this.saveAll([bug]);
+    const report = await this.reportOf(bug);
+    const { rule, message } = found.cause;
+    const { failure } = report.outcome?.result ?? {};
+    // Shrinking keeps the property, but not always the rule.
+    const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
+    const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
     this.commonCause = {
       ...found.cause,
+      message: isOther ? message : (failure?.message ?? message),
       smallest: { place: file ?? bug.smallest.ticket, statements },
     };
     reporter.commonCause?.(this.commonCause);
-    return bug;
+    return { bug, report, file };
   }
 
   private async saveAll(bugs: readonly Bug[]): Promise<void> {

@@ -234,7 +234,7 @@ export function textReporter(engine: Engine, { out }: Host): FuzzReporter {
         `${style.bad('✗')} ${ticket}  ${style.strong(property)}: ${printable(message)}${levelText(level)}`,
       );
     },
-    commonCause: (cause) => print('', ...commonCauseLines(cause, style, width), ''),
+    commonCause: (cause) => print('', ...commonCauseLines(cause, style, width)),
     differed: (ticket, { difference: { message, first, second } }) =>
       print(
         `${style.bad('!')} ${ticket}  ${printable(message)}`,

@@ -1,7 +1,7 @@
 // What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known findings.
 
 import { basename, resolve } from 'node:path';
-import { nameOf } from '../../../sim/index.ts';
+import { type Implementation, nameOf, REPORTS } from '../../../sim/index.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadPlanting } from '../../system/clone.ts';
 import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
@@ -47,12 +47,25 @@ export async function loadSubject(
 
 export async function identityOf({ modules, names }: Subject): Promise<Identity> {
   const { bug, implementation } = names;
+  const about = modules.raft?.about;
   const edits = bug === null ? null : (await loadPlanting()).loadBug(bug).edits;
   const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
-  const checksum = checksumOf([name, modules.raft?.about ?? null, edits], (_key, value) =>
-    value instanceof Set ? [...(value as Set<string>)].sort() : value,
+  const checksum = checksumOf(
+    [name, about === undefined ? null : declaredIn(about), edits],
+    (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
   return { version: packageVersion(), name, checksum };
+}
+
+/** Without the fields of protocol 3 that say nothing new, so that shards of 0.6.0 have the same checksum. */
+function declaredIn({ reports, failOn, waivers, model, ...older }: Implementation): object {
+  return {
+    ...older,
+    ...(reports !== undefined && reports.size < REPORTS.length && { reports }),
+    ...(failOn !== 'convention' && { failOn }),
+    ...(waivers !== undefined && waivers.length > 0 && { waivers }),
+    ...(Object.keys(model ?? {}).length > 0 && { model }),
+  };
 }
 
 /** Such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */

@@ -1,7 +1,7 @@
 // What the prompt prints about mistakes and failures.
 
 import type { Diagnostic, SessionEvent, TestResult } from '../../../dsl/index.ts';
-import { counted, printable, wrapped } from '../../../sim/view/index.ts';
+import { counted, printable, ruleNotes, wrapped } from '../../../sim/view/index.ts';
 import { renderFailure, reportLook } from '../report/failure.ts';
 import type { PromptTools } from './prompt.ts';
 import type { PromptWord } from './words-of-prompt.ts';
@@ -36,7 +36,10 @@ export function verdictLines(result: TestResult, tools: PromptTools, columns: nu
 /** The failure and the notes of a result. */
 function reportLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style, host } = tools;
-  const notes = result.notes.flatMap((note) => wrapped(`note: ${printable(note)}`, columns));
+  const notes = [
+    ...result.notes.map((note) => `note: ${note}`),
+    ...ruleNotes(result, tools.session.settings.raft?.about.waivers),
+  ].flatMap((note) => wrapped(printable(note), columns));
   const look = reportLook(host.out, style);
   const lines = renderFailure({ result, replay: null }, look);
   return [...lines, ...notes.map((line) => style.remark(line))];

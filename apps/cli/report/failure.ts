@@ -87,8 +87,7 @@ export function renderFailure(
 function ruleFacts({ result: { failure }, replay }: Reported): (readonly [string, string])[] {
   const rule = waivableRuleOf(failure?.finding);
   if (rule === undefined || replay?.tested?.adapter === undefined) return [];
-  const advice = `if the library is safe all the same, try --waive ${rule}`;
-  return [['rule', `${rule} (${failure?.evidence ?? ''}); ${advice}`]];
+  return [['rule', `${rule} (${failure?.evidence ?? ''}); to try without it: --waive ${rule}`]];
 }
 
 function groupFacts({ sameCause = [] }: Reported): (readonly [string, string])[] {
