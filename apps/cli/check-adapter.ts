@@ -10,14 +10,8 @@ import { HINTS, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/
 import { AdapterProcess } from '../system/adapter/process.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
-import {
-  commandName,
-  grouped,
-  printable,
-  quoted,
-  type Style,
-  wrapped,
-} from '../../sim/view/index.ts';
+import { printable, quoted, type Style, wrapped } from '../../sim/view/index.ts';
+import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
 import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
 
@@ -53,11 +47,11 @@ export async function checkAdapterCommand(
   else out.write(`${style.strong(printable(`${name} ${version}`))}\n\n`);
 
   const counts = { passed: 0, failed: 0, skipped: 0 };
-  const lacks = new Set<string>();
+  const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
   for (const result of allResults(open, grep)) {
     counts[result.outcome] += 1;
-    if (result.lacks !== undefined) lacks.add(`\`${result.lacks}\``);
+    results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
     if (json) {
@@ -71,14 +65,17 @@ export async function checkAdapterCommand(
     if (interrupted.aborted) return EXIT.interrupted;
   }
   if (counts.passed + counts.failed + counts.skipped === 0) {
-    throw new UsageError(`no conversation has ${quoted(grep)} in its name`, 'leave out --grep');
+    throw new UsageError(
+      `no conformance check has ${quoted(grep)} in its name`,
+      'leave out --grep',
+    );
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
   if (json) {
     writeJson(out, { type: 'summary', ...counts, status });
   } else {
-    const next = nextStep(command, firstFailure, grep === '', style);
-    out.write(`\n${summaryOf(counts, [...lacks], style)}\n\n${next}\n`);
+    const next = nextStep(command, adapter.about, results, grep === '', style);
+    out.write(`\n${summaryOf(results, style)}\n\n${next}\n`);
   }
   return status;
 }
@@ -107,7 +104,7 @@ function pageOf({ section }: ConformanceResult): string {
 }
 
 function objectOf(result: ConformanceResult): object {
-  const { failure, exchanges, section: _, ...rest } = result;
+  const { failure, exchanges, section: _, correction: __, ...rest } = result;
   const line = { type: 'conversation', ...rest, page: pageOf(result) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };
@@ -115,7 +112,7 @@ function objectOf(result: ConformanceResult): object {
 
 function linesOf(result: ConformanceResult, style: Style, width: number): string[] {
   const { name, outcome, required, answered = '', advice = '', failure } = result;
-  if (outcome === 'passed') return [`${style.good('✓')} ${name}`];
+  if (outcome === 'passed' && answered === '') return [`${style.good('✓')} ${name}`];
   const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
@@ -124,6 +121,8 @@ function linesOf(result: ConformanceResult, style: Style, width: number): string
   const lines = Object.entries(facts).flatMap(([title, text]) =>
     text.split('\n').flatMap((line, at) => fieldOf(at === 0 ? title : '', line, style, width)),
   );
+  if (outcome === 'passed')
+    return [style.remark(`! ${name} (only a note before protocol 3)`), ...lines];
   return [`${style.bad('✗')} ${style.bad(name)}`, ...lines];
 }
 
@@ -142,39 +141,4 @@ function callLines(lines: readonly string[], style: Style): string[] {
 
 function cut(line: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
-}
-
-function summaryOf(
-  { passed, failed, skipped }: Record<ConformanceResult['outcome'], number>,
-  lacks: readonly string[],
-  style: Style,
-): string {
-  const parts = [style.good(`${grouped(passed)} passed`)];
-  if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
-  if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
-  const why = skipped > 0 ? `, because \`can\` does not have ${lacks.join(', ')}` : '';
-  return `${parts.join(', ')}${why}`;
-}
-
-/** The command to type next, below a sentence that says why. */
-function nextStep(
-  command: string,
-  failed: ConformanceResult | undefined,
-  isComplete: boolean,
-  style: Style,
-): string {
-  const check = `check-adapter ${quoted(command)}`;
-  let why = 'Now the adapter can run scenarios:';
-  let next = `suite --adapter ${quoted(command)}`;
-  if (failed !== undefined) {
-    why =
-      failed.failure === undefined
-        ? 'Start with the first failure, because it often causes the others. To see all its calls:'
-        : 'The other conversations have to wait until this works. To see all its calls:';
-    next = `${check} --grep ${quoted(failed.name)} --trace`;
-  } else if (!isComplete) {
-    why = 'To hold all conversations:';
-    next = check;
-  }
-  return `${why}\n  ${style.strong(`${commandName()} ${next}`)}`;
 }

@@ -3,6 +3,7 @@
 
 import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { isReported } from '../../sim/index.ts';
 import {
   Adapter,
   type AnswerTo,
@@ -10,11 +11,11 @@ import {
   type Connection,
   type ConformanceResult,
   type Exchange,
+  votersFor,
 } from '../../sim/protocol/index.ts';
 
 /** Messages from before the crash are lost, because they would show a node what it has lost. */
 const SCENARIO = `
-cluster of 3
 client 1 writes x = 5
 tick until all.stateMachine.x is 5
 crash all
@@ -30,24 +31,51 @@ export const PLANTED_FAULT = {
   section: 'status',
 } as const;
 
+type Start = Call<'start'>;
+
+/**
+ * Ways to lose the commands. Without its first members, a node would only wait, and break no rule. They
+ * may be in entry 1, or in several entries that count only once they are committed.
+ */
+const LOSSES: readonly ((start: Start) => Start)[] = [
+  (start) => ({ ...start, commit: 0, entries: start.entries.filter(isFirstMembers) }),
+  ({ snapshot: _, ...start }) => {
+    const command = start.entries.find(({ kind }) => kind === undefined)?.index ?? Infinity;
+    const entries = start.entries.filter(({ index }, at) => index < command && index === at + 1);
+    return { ...start, commit: Math.min(start.commit, entries.length), entries };
+  },
+];
+
+/** The log of an adapter that does not report writes is somewhere in `state`. */
+const loseState = ({ state: _, ...start }: Start): Start => start;
+
 /** Whether the checks notice the fault. `open` starts the adapter. */
 export function checkPlantedFault(open: () => Connection): ConformanceResult {
   const exchanges: Exchange[] = [];
-  const sound = runScenario(open);
-  let answered =
-    'the checks noticed nothing, so `status`, `write` or `committed` do not say what the library did';
+  const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
+  const adapter = new Adapter(open);
+  const sound = runScenario(adapter);
   if (sound.verdict !== 'passed') {
     const why = sound.failure?.message ?? sound.skipped?.reason ?? sound.verdict;
-    answered = `even without the fault, a run failed: ${why}`;
-  } else if (runScenario(() => forgetful(open(), exchanges)).verdict === 'violated') {
-    return { ...PLANTED_FAULT, outcome: 'passed', exchanges };
+    return { ...failed, answered: `even without the fault, a run failed: ${why}` };
   }
-  return { ...PLANTED_FAULT, outcome: 'failed', answered, exchanges };
+  const hasLog = isReported(adapter.about, 'writes');
+  for (const lose of hasLog ? LOSSES : [loseState]) {
+    exchanges.length = 0;
+    const { verdict } = runScenario(new Adapter(() => forgetful(open(), lose, exchanges)));
+    if (verdict === 'violated') return { ...PLANTED_FAULT, outcome: 'passed', exchanges };
+  }
+  const answered = hasLog
+    ? 'the checks noticed nothing, so `status`, `write` or `committed` do not say what the library did'
+    : 'the checks noticed nothing, so the library has a disk besides `write.state`, or `applied` does not say what it did';
+  return { ...failed, answered };
 }
 
-function runScenario(open: () => Connection): TestResult {
-  const adapter = new Adapter(open);
-  const [test] = parseFile('planted-fault.raft', SCENARIO).tests;
+/** Ends the adapter afterwards. */
+function runScenario(adapter: Adapter): TestResult {
+  const sizes = adapter.about.model?.clusterSizes ?? [3];
+  const size = Math.min(votersFor({ voters: 'any' }, adapter.hello), Math.max(...sizes));
+  const [test] = parseFile('planted-fault.raft', `cluster of ${size}${SCENARIO}`).tests;
   // How a library confirms reads says nothing about its adapter. The suite checks that.
   const disabled = ['confirmed-reads'];
   const run = new TestRun(test, { raft: adapter, random: createRandomPort(), disabled });
@@ -56,17 +84,18 @@ function runScenario(open: () => Connection): TestResult {
   return run.result();
 }
 
-/** Without its first members, a node would only wait, and break no rule. */
-function isBootstrap({ index, kind }: Call<'start'>['entries'][number]): boolean {
+function isFirstMembers({ index, kind }: Start['entries'][number]): boolean {
   return index === 1 && kind === 'configuration';
 }
 
-/** A connection that starts all nodes without entries, and keeps what is said. */
-function forgetful(connection: Connection, exchanges: Exchange[]): Connection {
+/** A connection that starts all nodes with less than their disks have, and keeps what is said. */
+function forgetful(
+  connection: Connection,
+  lose: (start: Start) => Start,
+  exchanges: Exchange[],
+): Connection {
   const changed = <C extends Call>(call: C): C =>
-    call.call === 'start'
-      ? { ...call, commit: 0, entries: call.entries.filter(isBootstrap) }
-      : call;
+    call.call === 'start' ? (lose(call) as C) : call;
   const callAll = <C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[] => {
     const made = calls.map(changed);
     const answers = connection.callAll(made);

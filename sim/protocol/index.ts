@@ -19,4 +19,5 @@ export {
   type Exchange,
   checkConformance,
   transcript,
+  votersFor,
 } from './conformance/index.ts';

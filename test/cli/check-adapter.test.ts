@@ -83,7 +83,7 @@ test.runIf(IS_LONG)('an adapter that hides a lost log fails the last check', asy
       logs[ids[node]] = [...log, ...write.entries];
     }`;
   const hide = `
-    if (call.call === 'start' && call.term > 0 && call.entries.length === 0)
+    if (call.call === 'start' && call.term > 0)
       call.entries = globalThis.logs?.[call.id] ?? []`;
   const { status, out } = await whitewater('.', [
     'check-adapter',
@@ -99,7 +99,7 @@ test('a conversation that does not exist', async () => {
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
   expect(err).toMatchInlineSnapshot(`
-    "whitewater: no conversation has xyz in its name
+    "whitewater: no conformance check has xyz in its name
     hint: leave out --grep
     "
   `);

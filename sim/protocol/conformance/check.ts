@@ -1,8 +1,10 @@
 // What a conformance check is, and the steps that many of them share.
 
+import type { ExcludableFault, Report } from '../../index.ts';
 import { implementationOf } from '../hello.ts';
 import type { Capability, HelloAnswer, Members } from '../messages.ts';
-import { asksForVote, type ConformanceHost } from './host.ts';
+import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
+import { electionTicks, findLeader, successorOf } from './leaders.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import type { ConformanceNode } from './node.ts';
 import type { Stage } from './repetition.ts';
@@ -30,10 +32,18 @@ export interface ConformanceCheck {
   readonly required: string;
   readonly section: Section;
   readonly needs?: readonly Capability[];
+  /** What it reads of a node, beyond what a black box reports. */
+  readonly reports?: readonly Report[];
+  /** Faults without which it makes no sense. A library's `model` can exclude them. */
+  readonly faults?: readonly ExcludableFault[];
+  /** Rules that demand the same of a library. It does not apply if the adapter waives one. */
+  readonly rules?: readonly string[];
+  /** Adapters for earlier versions of the protocol pass in spite of it, with a note. */
+  readonly isNoteBefore?: number;
   /** False if the adapter's version of the protocol does not have what this is about. */
   readonly concerns?: (hello: HelloAnswer) => boolean;
-  /** How many voters the cluster begins with. By default 3. */
-  readonly voters?: number;
+  /** How many voters the cluster begins with. By default 3. `any`: 3, or else more. */
+  readonly voters?: number | 'any';
   /** Gets a cluster whose nodes have not started. `newCluster` makes others like it. */
   readonly run: (cluster: ConformanceHost, newCluster: () => ConformanceHost, stage: Stage) => void;
 }
@@ -68,20 +78,18 @@ export const withCommit: typeof withLeader = (run) =>
 /** Waits for a leader other than `old`, and keeps it. */
 export function nextLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode {
   const most = electionTicks(host);
-  host.keepsLeader = false;
-  host.runUntil(() => host.leader !== undefined && host.leader !== old, most);
-  const { leader } = host;
+  host.keptTerm = undefined;
+  const leader = findLeader(host, old);
   const what = old === undefined ? 'leader' : 'new leader';
-  ensure(
-    leader !== undefined && leader !== old,
-    `no ${what} within ${most} ticks: ${statesOf(host)}`,
-  );
-  host.keepsLeader = true;
+  if (leader === undefined && !host.reports('status')) {
+    throw new Mismatch(
+      `no node took a command and applied it within ${most} ticks`,
+      'see whether nodes send `messages` and get them in `step`, whether `tick` moves the library’s clock, and whether `applied` has the commands',
+    );
+  }
+  ensure(leader !== undefined, `no ${what} within ${most} ticks${statesOf(host)}`);
+  host.keptTerm = leader.status.term;
   return leader;
-}
-
-function electionTicks({ options }: ConformanceHost): number {
-  return 20 * options.electionTimeoutTicksMax;
 }
 
 /**
@@ -106,13 +114,41 @@ export function ticksToCampaign(host: ConformanceHost, id: number): number {
   const most = electionTicks(host);
   for (let ticks = 0; ticks < most;) {
     ticks += host.tick([id], most - ticks);
-    if (host.sent.slice(before).some(asksForVote)) return ticks;
+    if (host.sent.slice(before).some((one) => mayAskForVote(host, one))) return ticks;
   }
   return Infinity;
 }
 
+/** Any message may, if the adapter does not report what messages say. */
+export function mayAskForVote(host: ConformanceHost, message: SentMessage): boolean {
+  return asksForVote(message) || !host.reports('messages');
+}
+
 export function ensureTaken(refusal: string | undefined): void {
   if (refusal !== undefined) throw new Mismatch(`the leader refused: ${refusal}`);
+}
+
+/** Asks a leader until it agrees. Errors: a `Mismatch` if it goes on refusing. */
+export function insist(host: ConformanceHost, ask: () => string | undefined): void {
+  ensureTaken(refusalAfterAWhile(host, ask));
+}
+
+/** A leader may refuse until a quorum has answered it, or until a peer has caught up. */
+function refusalAfterAWhile(
+  host: ConformanceHost,
+  ask: () => string | undefined,
+): string | undefined {
+  let refusal = ask();
+  for (let left = host.options.electionTimeoutTicksMin; refusal !== undefined && left > 0; left--) {
+    host.run(1);
+    refusal = ask();
+  }
+  return refusal;
+}
+
+/** Proposes a command, and does not wait for it. */
+export function offer(host: ConformanceHost, { id }: ConformanceNode, data: string): void {
+  insist(host, () => host.call(id, { call: 'propose', data }).refused);
 }
 
 /** Proposes a command, and waits until all nodes have applied it, except some. */
@@ -122,30 +158,38 @@ export function propose(
   data: string,
   except: readonly number[] = [],
 ): void {
-  // A leader may refuse commands until a quorum has answered it, for instance after a restart.
-  const offer = (): string | undefined => host.call(leader.id, { call: 'propose', data }).refused;
-  let refusal = offer();
-  for (let left = host.options.electionTimeoutTicksMin; refusal !== undefined && left > 0; left--) {
-    host.run(1);
-    refusal = offer();
-  }
-  ensureTaken(refusal);
   const missing = (): readonly string[] =>
     [...host.nodes.values()]
       .filter(({ id, commands }) => !except.includes(id) && !commands.includes(data))
       .map(({ id }) => `n${id}`);
-  const isApplied = host.runUntil(() => missing().length === 0);
-  ensureTaken(leader.lateRefusalOf(data));
+  const ask = ({ id }: ConformanceNode): string | undefined => {
+    const refusal = refusalAfterAWhile(
+      host,
+      () => host.call(id, { call: 'propose', data }).refused,
+    );
+    if (refusal === undefined) host.runUntil(() => missing().length === 0);
+    return refusal ?? host.node(id).lateRefusalOf(data);
+  };
+  let refusal = ask(leader);
+  const next = missing().length > 0 ? successorOf(host) : undefined;
+  if (next !== undefined) {
+    // The successor has applied a later command, so the first attempt has succeeded or is lost.
+    const isLost = !next.commands.includes(data);
+    if (isLost) refusal = ask(next);
+    else host.runUntil(() => missing().length === 0);
+  }
+  ensureTaken(refusal);
   ensure(
-    isApplied,
-    `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks: ${statesOf(host)}`,
+    missing().length === 0,
+    `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks${statesOf(host)}`,
   );
 }
 
 /** Waits until each node that runs has applied these commands, and no others. */
 export function ensureApplied(host: ConformanceHost, expected: readonly string[]): void {
   for (const node of host.nodes.values()) {
-    host.runUntil(() => node.commands.length >= expected.length);
+    const hasAll = (): boolean => node.commands.length >= expected.length;
+    if (!host.runUntil(hasAll) && successorOf(host) !== undefined) host.runUntil(hasAll);
     ensure(
       same(node.commands, expected),
       `n${node.id} applied the commands ${shown(node.commands)} instead of ${shown(expected)}`,
@@ -169,7 +213,7 @@ export function askForChange(
 
 /** Changes the members, and waits until the leader has applied that. */
 export function change(host: ConformanceHost, leader: ConformanceNode, members: Members): void {
-  ensureTaken(askForChange(host, leader, members));
+  insist(host, () => askForChange(host, leader, members));
   ensure(
     hasMembers(leader, members),
     `after ${host.patience} ticks, the leader reports the members ${shown(leader.members)}`,
@@ -185,8 +229,10 @@ export function without({ members }: ConformanceHost, removed: number): Members 
   return { voters: members.voters.filter((id) => id !== removed) };
 }
 
-function statesOf({ nodes }: ConformanceHost): string {
-  return [...nodes.values()]
-    .map(({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`)
-    .join(', ');
+/** Ends a sentence with what each node is, if that is reported. */
+function statesOf(host: ConformanceHost): string {
+  const states = [...host.nodes.values()].map(
+    ({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`,
+  );
+  return host.reports('status') ? `: ${states.join(', ')}` : '';
 }

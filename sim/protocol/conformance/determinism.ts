@@ -29,6 +29,7 @@ export const SAME_CALLS: ConformanceCheck = {
   name: 'the same calls twice',
   required: 'the same `start` and the same calls give the same answers, whatever other nodes do',
   section: 'nodes',
+  voters: 'any',
   run(cluster, _, stage) {
     for (const id of [0, 1]) cluster.start(id);
     for (let round = 0; round < 20; round++) ticksToCampaign(cluster, round % 2);
@@ -40,6 +41,7 @@ export const SAME_HISTORY: ConformanceCheck = {
   name: 'the same history twice',
   required: 'no answer depends on a real clock, a real thread, or state that nodes share',
   section: 'nodes',
+  voters: 'any',
   run(cluster, _, stage) {
     const { can } = cluster.hello;
     for (const id of cluster.members.voters) cluster.start(id);
@@ -47,7 +49,7 @@ export const SAME_HISTORY: ConformanceCheck = {
     propose(cluster, first, '1.1 a');
     if (can.includes('reads')) cluster.call(first.id, { call: 'read', request: '2.1' });
     cluster.run(2 * cluster.options.electionTimeoutTicksMin);
-    if (can.includes('snapshots')) cluster.offerSnapshot(first);
+    if (can.includes('snapshots') && cluster.reports('writes')) cluster.offerSnapshot(first);
     const disk = cluster.stop(first.id);
     propose(cluster, nextLeader(cluster), '1.2 b');
     cluster.start(first.id, disk, { seed: 99 });

@@ -5,6 +5,7 @@ import {
   type ConformanceCheck,
   ensureApplied,
   nextLeader,
+  offer,
   propose,
   takesGivenLogs,
   withCommit,
@@ -19,6 +20,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'commands',
     required: 'every node applies each command once, exactly as it was proposed',
     section: 'entries',
+    voters: 'any',
     run: withLeader((cluster, leader) => {
       const commands = ['1.1 set x 5', '1.2 set "name" to  ‹café› \\ 漢字 \u{1f6b2}\n', '1.3 '];
       for (const data of commands) propose(cluster, leader, data);
@@ -29,6 +31,8 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a command for a follower',
     required: 'a follower answers `refused`, or later `failed`, and does not pass the command on',
     section: 'refusals',
+    reports: ['status'],
+    voters: 'any',
     run: withLeader((cluster, leader, [follower]) => {
       const { refused } = cluster.call(follower, { call: 'propose', data: '1.1 a' });
       cluster.run(10);
@@ -41,23 +45,30 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a slow disk',
     required: 'a follower confirms entries only once they are durable',
     section: 'messages',
+    rules: ['entries-not-durable'],
     run: withCommit((cluster, leader, [slow, other]) => {
-      cluster.stop(other);
-      cluster.slowDisks.add(slow);
-      cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
+      // A black box may pass commands on, so that the node that took them need not lead.
+      const slowOnes = cluster.reports('status') ? [slow] : [slow, other];
+      if (slowOnes.length === 1) cluster.stop(other);
+      for (const id of slowOnes) cluster.slowDisks.add(id);
+      offer(cluster, leader, '1.2 b');
       cluster.runUntil(() => cluster.node(slow).writes.length > 0);
       cluster.run(1);
       const isEarly = leader.commands.includes('1.2 b');
-      ensure(!isEarly, 'the leader applied an entry that was durable only on its own disk');
+      const advice = cluster.reports('writes') ? undefined : STORE_FIRST;
+      ensure(!isEarly, 'the leader applied an entry that was durable only on its own disk', advice);
       cluster.slowDisks.clear();
-      cluster.finishWrites(slow);
-      ensureApplied(cluster, ['1.1 a', '1.2 b']);
+      for (const id of slowOnes) cluster.finishWrites(id);
+      // Its followers may have deposed a leader that passes commands on.
+      if (cluster.reports('status')) ensureApplied(cluster, ['1.1 a', '1.2 b']);
+      else propose(cluster, leader, '1.3 c');
     }),
   },
   {
     name: 'the progress of peers',
     required: 'a leader reports in `progress` what each peer has acknowledged',
     section: 'status',
+    reports: ['writes'],
     needs: ['progress'],
     concerns: ({ protocol }) => protocol > 1,
     run: withCommit((cluster, leader, [ahead, behind]) => {
@@ -80,6 +91,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'replaced entries',
     required: 'entries that were never committed are replaced by those of the next leader',
     section: 'writes',
+    voters: 'any',
     run: withCommit((cluster, old) => {
       cluster.isolate(old.id);
       for (const data of ['1.2 lost', '1.3 lost']) cluster.call(old.id, { call: 'propose', data });
@@ -90,7 +102,8 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       cluster.paused.clear();
       cluster.heal();
       propose(cluster, leader, '1.4 b');
-      ensureApplied(cluster, ['1.1 a', '1.4 b']);
+      // A node that passes commands on may have kept them, and not appended them.
+      ensureApplied(cluster, cluster.reports('status') ? ['1.1 a', '1.4 b'] : leader.commands);
       ensureSameLog(old, leader);
     }),
   },
@@ -98,15 +111,18 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'messages that are late or arrive twice',
     required: 'a message that arrives again, or after its term, changes nothing',
     section: 'messages',
+    voters: 'any',
+    faults: ['duplication'],
     run: withLeader((cluster, leader) => {
-      cluster.call(leader.id, { call: 'propose', data: '1.1 a' });
+      offer(cluster, leader, '1.1 a');
       if (cluster.messages.length === 0) cluster.tick([leader.id]);
       for (let steps = 0; steps < 100 && cluster.messages.length > 0; steps++) {
         const [message] = cluster.messages.splice(0, 1);
         cluster.deliver(message);
         cluster.deliver(message);
       }
-      for (const message of cluster.sent.slice(-200)) cluster.deliver(message);
+      if (cluster.hello.model?.excludes?.includes('reordering') !== true)
+        for (const message of cluster.sent.slice(-200)) cluster.deliver(message);
       cluster.run(10);
       ensureApplied(cluster, ['1.1 a']);
     }),
@@ -115,8 +131,9 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a lost write',
     required: 'a node that crashes during a write continues from what was durable before',
     section: 'restarts',
+    voters: 'any',
     run: withLeader((cluster, leader) => {
-      const slow = (leader.id + 1) % 3;
+      const slow = (leader.id + 1) % cluster.nodes.size;
       cluster.slowDisks.add(slow);
       propose(cluster, leader, '1.1 a', [slow]);
       const disk = cluster.stop(slow);
@@ -130,12 +147,17 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a restart',
     required: 'a node has its term and log again, and hands out all committed entries once more',
     section: 'restarts',
+    voters: 'any',
     run: withLeader((cluster, leader) => {
       for (const data of ['1.1 a', '1.2 b']) propose(cluster, leader, data);
-      const disks = [0, 1, 2].map((id) => cluster.stop(id));
-      for (const [id, disk] of disks.entries()) {
-        const { term } = cluster.start(id, disk).status;
-        ensure(term === disk.term, `n${id} is in term ${term}, but its disk has term ${disk.term}`);
+      const stopped = [...cluster.nodes.values()];
+      for (const { id } of stopped) cluster.stop(id);
+      for (const { id, disk, status } of stopped) {
+        const { role, term } = cluster.start(id, disk).status;
+        const had = cluster.reports('writes') ? disk.term : status.term;
+        const isSo = term === had || (role === 'candidate' && term > had);
+        const where = cluster.reports('writes') ? 'its disk has' : 'it stopped in';
+        ensure(isSo, `n${id} is in term ${term}, but ${where} term ${had}`);
       }
       propose(cluster, nextLeader(cluster), '1.3 c');
       ensureApplied(cluster, ['1.1 a', '1.2 b', '1.3 c']);
@@ -145,6 +167,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a log on the disk',
     required: 'entries that were not known to be committed are committed with the next one',
     section: 'restarts',
+    reports: ['messages', 'writes'],
     run(cluster) {
       const disk = takesGivenLogs(cluster) ? givenDisk(cluster) : undefined;
       try {
@@ -159,6 +182,8 @@ export const ENTRIES: readonly ConformanceCheck[] = [
   },
 ];
 
+const STORE_FIRST =
+  'answer with `write.state` whenever the library stores something, and hold back what it sends after that until `written`';
 const DECLARE_NO_OP =
   'if a term of your library’s log can only begin with an empty entry, declare `fixed.noOp: true` in the answer to `hello`';
 

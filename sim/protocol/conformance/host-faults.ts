@@ -14,6 +14,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     name: 'a state machine that lags',
     required: 'a node hands out what has waited as soon as `apply` lifts the limit',
     section: 'entries',
+    reports: ['writes'],
     concerns: offers('slow-apply'),
     run: withCommit((cluster, leader, [id]) => {
       const node = cluster.node(id);
@@ -30,6 +31,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     name: 'a durable state machine',
     required: 'after a `start` with `applied`, a node hands out only later entries',
     section: 'restarts',
+    reports: ['writes'],
     concerns: offers('durable-state-machine'),
     run: withCommit((cluster, leader, [id]) => {
       const { last, members = cluster.members } = cluster.node(id);
@@ -46,6 +48,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     name: 'staying joint',
     required: 'with `joint` in `change`, the members stay joint until they are told to leave',
     section: 'members',
+    reports: ['writes'],
     concerns: offers('explicit-joint'),
     run: withCommit((cluster, leader, [kept]) => {
       const members = { voters: [leader.id, kept].sort((a, b) => a - b) };
@@ -66,6 +69,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     name: 'the ends of all settings',
     required: 'a cluster commits with the lowest values of its `settings`, and with the highest',
     section: 'settings',
+    voters: 'any',
     concerns: ({ settings = [] }) => settings.length > 0,
     run(_, newCluster) {
       for (const end of ['min', 'max'] as const) {

@@ -1,7 +1,7 @@
 // A small host for an adapter. It stores what nodes write and delivers what they send, as the
 // simulator does, so that `check-adapter` can ask for one thing at a time.
 
-import { HELLO_DEFAULTS } from '../../index.ts';
+import { HELLO_DEFAULTS, type Report } from '../../index.ts';
 import type { Connection } from '../connection.ts';
 import { contractOf } from '../hello.ts';
 import type {
@@ -16,6 +16,7 @@ import type {
 import { ownSettingsOf } from '../start.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
+import { ensureDeclared } from './undeclared.ts';
 
 export const OPTIONS = {
   electionTimeoutTicksMin: 10,
@@ -75,12 +76,18 @@ export class ConformanceHost {
   /** Whether its sender gets the call `lost` then. */
   reportsLosses: boolean;
   /**
-   * Stops the clock of each follower that has not heard from the leader for a while. So there is no
-   * election, however long the library takes to try a peer again.
+   * The term whose leader is kept. That stops the clock of each follower that has not heard from the
+   * leader for a while. So there is no election, however long the library takes to try a peer again.
+   * Followers that pull need their clocks to try again, so these stop only while they are cut off.
    */
-  keepsLeader = false;
+  keptTerm: number | undefined;
+  /** Whether followers ask the leader for entries. It is found out when it first matters. */
+  followersPull: () => boolean = () => false;
+  /** Without a status: the node that has last taken a command and applied it. */
+  presumedLeader: ConformanceNode | undefined;
   /** The ticks of `run` so far. */
   now = 0;
+  private isolated: readonly number[] = [];
   private readonly offers: AdapterSnapshot[] = [];
   private readonly wantingSnapshot = new Set<ConformanceNode>();
   private readonly connection: Pick<Connection, 'call'>;
@@ -111,8 +118,13 @@ export class ConformanceHost {
     return node;
   }
 
+  reports(report: Report): boolean {
+    return this.hello.reports?.includes(report) ?? true;
+  }
+
   /** The leader of the highest term. */
   get leader(): ConformanceNode | undefined {
+    if (!this.reports('status')) return this.presumedLeader;
     return [...this.nodes.values()]
       .filter(({ status }) => status.role === 'leader')
       .sort((one, other) => other.status.term - one.status.term)[0];
@@ -120,7 +132,9 @@ export class ConformanceHost {
 
   /** The ticks that a leader gets for a task, which may begin with a lost message. */
   get patience(): number {
-    return (6 + 3 * contractOf(this.hello).rpcTimeout) * this.options.electionTimeoutTicksMin;
+    // Without messages, nothing can tell an adapter which `rpcTimeout` to declare.
+    const least = this.reports('messages') ? 6 : 20;
+    return (least + 3 * contractOf(this.hello).rpcTimeout) * this.options.electionTimeoutTicksMin;
   }
 
   get leavesSnapshotsToLibrary(): boolean {
@@ -153,7 +167,7 @@ export class ConformanceHost {
       seed,
       options: { ...this.options },
       members: snapshot?.members ?? this.members,
-      ...stored,
+      ...(this.reports('writes') ? stored : { term: 0, vote: -1, commit: 0 }),
       ...(snapshot !== null && { snapshot }),
       entries: entries.filter(({ index }) => index > covered),
       ...(this.hello.protocol > 1 && newer),
@@ -166,8 +180,9 @@ export class ConformanceHost {
       );
     }
     this.nodes.set(id, node);
-    this.take(node, output);
+    this.take(node, output, 'start');
     this.serve(node);
+    node.firstLog = node.disk.entries;
     return node;
   }
 
@@ -198,7 +213,7 @@ export class ConformanceHost {
     for (const { node: number, ...output } of outputs) {
       const node = nodes.find((one) => one.number === number);
       ensure(node !== undefined, `it answered \`tick\` for node ${number}, which was not asked`);
-      this.take(node, output);
+      this.take(node, output, 'tick');
       this.serve(node);
     }
     return ticks;
@@ -216,7 +231,8 @@ export class ConformanceHost {
   deliver(message: SentMessage): void {
     const { from, to, kind, body } = message;
     const arrived = this.nodes.has(to) && !this.loses(message);
-    if (arrived && isFromLeader(message)) this.node(to).silence = 0;
+    const isOfLeader = this.reports('messages') ? isFromLeader(message) : from === this.leader?.id;
+    if (arrived && isOfLeader) this.node(to).silence = 0;
     if (arrived) this.call(to, { call: 'step', body });
     if (!this.nodes.has(from)) return;
     if (kind === 'snapshot-request') this.call(from, { call: 'delivered', to, arrived });
@@ -225,6 +241,7 @@ export class ConformanceHost {
 
   /** Loses all messages from and to these nodes, and no others. */
   isolate(...ids: readonly number[]): void {
+    this.isolated = ids;
     this.loses = ({ from, to }) => ids.includes(from) || ids.includes(to);
   }
 
@@ -234,11 +251,9 @@ export class ConformanceHost {
 
   /** Lets time pass, and delivers what nodes send. */
   run(ticks: number): void {
-    const longest = this.keepsLeader ? this.options.electionTimeoutTicksMin / 2 : Infinity;
     for (let tick = 0; tick < ticks; tick++) {
       const running = [...this.nodes.values()].filter(
-        ({ id, status, silence }) =>
-          !this.paused.has(id) && (status.role === 'leader' || silence < longest),
+        (node) => !this.paused.has(node.id) && !this.isHeldBack(node),
       );
       this.now += 1;
       if (running.length > 0) this.tick(running.map(({ id }) => id));
@@ -288,21 +303,38 @@ export class ConformanceHost {
     return this.call(node.id, { call: 'compact', index }).refused;
   }
 
+  /** See `keptTerm`. */
+  private isHeldBack({ id, status, silence }: ConformanceNode): boolean {
+    if (this.keptTerm === undefined || !this.reports('status') || status.role === 'leader')
+      return false;
+    if (silence < this.options.electionTimeoutTicksMin / 2) return false;
+    const { leader, isolated } = this;
+    const isCutOff = leader === undefined || isolated.includes(id) || isolated.includes(leader.id);
+    return isCutOff || !this.followersPull();
+  }
+
   private ask(node: ConformanceNode, call: OneNodeCall): AdapterOutput {
     // People read the calls, so the number of the node comes before long parameters.
     const parameters = { call: call.call, node: node.number };
     const output = this.connection.call(Object.assign(parameters, call));
-    this.take(node, output);
+    this.take(node, output, call.call);
     return output;
   }
 
-  private take(node: ConformanceNode, output: AdapterOutput): void {
-    const { panic, write = {}, wantsSnapshot = false } = output;
+  private take(node: ConformanceNode, output: AdapterOutput, call: Call['call']): void {
+    const { panic, adapterError, write = {}, wantsSnapshot = false } = output;
+    if (adapterError !== undefined) {
+      throw new Mismatch(
+        `the adapter’s own code failed in \`${call}\`: ${adapterError}`,
+        'correct the adapter there; this says nothing about the library',
+      );
+    }
     if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
+    ensureDeclared(this, output);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);
     if (wantsSnapshot) this.wantingSnapshot.add(node);
-    this.send(node.id, node.take(output));
+    this.send(node.id, node.take(output, call));
   }
 
   private serve(node: ConformanceNode): void {

@@ -2,7 +2,7 @@
 // adapter, because that is where most of them go wrong.
 
 import { AdapterFailure, type Connection } from '../connection.ts';
-import { type AnswerTo, type Call, type Capability, PROTOCOL } from '../messages.ts';
+import { type AnswerTo, type Call, PROTOCOL } from '../messages.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
@@ -14,19 +14,22 @@ import { HARSH_HOST } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
 import { MEMBERS } from './members.ts';
 import { type Correction, Mismatch } from './mismatch.ts';
-import { NODES } from './nodes.ts';
+import { NODE_STARTS, NODES } from './nodes.ts';
+import { followersPull } from './pulling.ts';
+import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
+import { type Skip, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
 import { VOTES } from './votes.ts';
 
+export { votersFor } from './skipping.ts';
 export { type Exchange, transcript } from './transcript.ts';
 
 /** How a conformance check went. */
-export interface ConformanceResult extends Pick<ConformanceCheck, 'name' | 'required' | 'section'> {
+export interface ConformanceResult
+  extends Pick<ConformanceCheck, 'name' | 'required' | 'section'>, Skip {
   readonly outcome: 'passed' | 'skipped' | 'failed';
-  /** What it was skipped for. */
-  readonly lacks?: Capability;
-  /** What the adapter did instead of what is required. */
+  /** What the adapter did instead of what is required. If it has passed all the same, this is a note. */
   readonly answered?: string;
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
@@ -37,10 +40,14 @@ export interface ConformanceResult extends Pick<ConformanceCheck, 'name' | 'requ
 }
 
 export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
+  NODE_STARTS,
+  ...DECLARED_REPORTS,
   ...NODES,
   ...VOTES,
   ...DECLARED_ELECTIONS,
   ...ENTRIES,
+  OWN_SNAPSHOTS,
+  WHOLE_STATUS,
   SAME_HISTORY,
   ...DECLARED_TIMES,
   ...DECLARED_LOG,
@@ -63,42 +70,53 @@ export function* checkConformance(
   // The last digit of a node's number is its id, so that people can read the calls.
   let starts = 0;
   const takeNumber = (id: number): number => (starts += 1) * 10 + id;
-  for (const { run, needs = [], voters = 3, concerns, ...about } of CONFORMANCE_CHECKS) {
-    if (!about.name.includes(text) || concerns?.(hello) === false) continue;
+  const hosts: ConformanceHost[] = [];
+  const clusterFor = (voters: number, through: Pick<Connection, 'call'>): ConformanceHost => {
+    const members = { voters: Array.from({ length: voters }, (_, id) => id) };
+    const host = new ConformanceHost(through, hello, members, takeNumber);
+    hosts.push(host);
+    return host;
+  };
+  // Adapters of version 1 were never asked whether a follower catches up while its clock stands still.
+  let pulls = hello.protocol === 1 ? false : undefined;
+  for (const check of CONFORMANCE_CHECKS) {
+    const { name, required, section } = check;
+    if (!name.includes(text) || check.concerns?.(hello) === false) continue;
     const exchanges: Exchange[] = [];
-    const lacks = needs.find((capability) => !hello.can.includes(capability));
-    if (lacks !== undefined) {
-      yield { ...about, outcome: 'skipped', lacks, exchanges };
+    const about = { name, required, section, exchanges };
+    const skip = skipOf(check, hello);
+    if (skip !== undefined) {
+      yield { ...about, outcome: 'skipped', ...skip };
       continue;
     }
     const recorded = recording(connection, exchanges);
-    const hosts: ConformanceHost[] = [];
     const newCluster = (): ConformanceHost => {
-      const members = { voters: Array.from({ length: voters }, (_, id) => id) };
-      const host = new ConformanceHost(recorded, hello, members, takeNumber);
-      hosts.push(host);
+      const host = clusterFor(votersFor(check, hello), recorded);
+      host.followersPull = () =>
+        (pulls ??= followersPull(clusterFor(votersFor({ voters: 'any' }, hello), connection)));
       return host;
     };
     try {
       const stage = { exchanges, recorded, unrecorded: connection, takeNumber, pause };
-      run(newCluster(), newCluster, stage);
-      yield { ...about, outcome: 'passed', exchanges };
+      check.run(newCluster(), newCluster, stage);
+      yield { ...about, outcome: 'passed' };
     } catch (error) {
-      const isTheirs = error instanceof Mismatch || error instanceof AdapterFailure;
-      if (!isTheirs) throw error;
-      const failed = { ...about, outcome: 'failed', answered: error.message, exchanges } as const;
       if (error instanceof AdapterFailure) {
-        yield { ...failed, failure: error };
+        yield { ...about, outcome: 'failed', answered: error.message, failure: error };
         return;
       }
-      const { advice, correction } = error;
+      if (!(error instanceof Mismatch)) throw error;
+      const { message: answered, advice, correction } = error;
+      const outcome = hello.protocol < (check.isNoteBefore ?? 0) ? 'passed' : 'failed';
       yield {
-        ...failed,
+        ...about,
+        outcome,
+        answered,
         ...(advice !== undefined && { advice }),
         ...(correction && { correction }),
       };
     }
-    for (const { nodes } of hosts) {
+    for (const { nodes } of hosts.splice(0)) {
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
     }
   }

@@ -4,8 +4,8 @@ import {
   change,
   type ConformanceCheck,
   ensureApplied,
-  ensureTaken,
   hasMembers,
+  insist,
   propose,
   withCommit,
 } from './check.ts';
@@ -16,6 +16,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'a new member',
     required: 'a new member gets the whole log, and reports the members once it applies them',
     section: 'members',
+    reports: ['writes'],
     needs: ['changes'],
     run: withCommit((cluster, leader) => {
       const node = cluster.start(3);
@@ -31,6 +32,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'a removed member',
     required: 'the others continue without a removed member',
     section: 'members',
+    reports: ['writes'],
     needs: ['changes'],
     voters: 2,
     run: withCommit((cluster, leader) => {
@@ -43,6 +45,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'a learner',
     required: 'a learner gets the log, but its disk does not count',
     section: 'members',
+    reports: ['writes'],
     needs: ['changes', 'learners'],
     run: withCommit((cluster, leader, [one, other]) => {
       cluster.start(3);
@@ -65,6 +68,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'several changes in one step',
     required: 'two voters can be replaced by one `change`',
     section: 'members',
+    reports: ['writes'],
     needs: ['changes', 'joint-consensus'],
     run: withCommit((cluster, leader) => {
       for (const id of [3, 4]) cluster.start(id);
@@ -77,14 +81,20 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'a read',
     required: 'a leader confirms a read only while a majority answers it',
     section: 'reads',
+    rules: ['read-without-quorum'],
     needs: ['reads'],
     run: withCommit((cluster, leader) => {
       const { commit } = leader.status;
       cluster.call(leader.id, { call: 'read', request: '2.1' });
       cluster.run(10);
+      cluster.runUntil(() => leader.reads.length > 0);
       const [read] = leader.reads;
-      ensure(read?.request === '2.1', `after 10 ticks, its \`reads\` were ${shown(leader.reads)}`);
-      ensure(read.index >= commit, `at index ${read.index}, although ${commit} was committed`);
+      ensure(
+        read?.request === '2.1',
+        `after ${10 + cluster.patience} ticks, its \`reads\` were ${shown(leader.reads)}`,
+      );
+      const covers = read.index >= commit || !cluster.reports('writes');
+      ensure(covers, `at index ${read.index}, although ${commit} was committed`);
       cluster.loses = () => true;
       cluster.call(leader.id, { call: 'read', request: '2.2' });
       cluster.run(5);
@@ -95,9 +105,10 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     name: 'a leadership transfer',
     required: 'after `transfer`, the target leads the next term',
     section: 'elections',
+    reports: ['status'],
     needs: ['transfer'],
     run: withCommit((cluster, leader, [to]) => {
-      ensureTaken(cluster.call(leader.id, { call: 'transfer', to }).refused);
+      insist(cluster, () => cluster.call(leader.id, { call: 'transfer', to }).refused);
       const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
       const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
       ensure(hasMoved, `${next} leads instead of n${to}`);

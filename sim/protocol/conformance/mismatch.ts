@@ -22,8 +22,8 @@ export class Mismatch extends Error {
   }
 }
 
-export function ensure(isSo: boolean, answered: string): asserts isSo {
-  if (!isSo) throw new Mismatch(answered);
+export function ensure(isSo: boolean, answered: string, advice?: string): asserts isSo {
+  if (!isSo) throw new Mismatch(answered, advice);
 }
 
 /** Compares members in any order. A list that is left out is empty. */

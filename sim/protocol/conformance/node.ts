@@ -5,6 +5,7 @@ import type {
   AdapterMessage,
   AdapterOutput,
   AdapterSnapshot,
+  Call,
   Members,
   Status,
 } from '../messages.ts';
@@ -30,13 +31,16 @@ export const EMPTY_DISK: StoredState = {
   state: null,
 };
 
+/** Commands that only find out who leads begin like this. The state machine leaves them out. */
+export const PROBE = '9.';
+
 /** A write that is not durable yet, and what waits for it. */
 interface PendingWrite {
   readonly write: Write;
   /** The latest status when it began. */
   readonly stored: Status;
   readonly messages: AdapterMessage[];
-  readonly committed: AdapterEntry[];
+  readonly outputs: AdapterOutput[];
   status?: Status;
 }
 
@@ -49,6 +53,14 @@ export class ConformanceNode {
   readonly writes: PendingWrite[] = [];
   /** All its answers, from that to `start` on. */
   readonly answers: AdapterOutput[] = [];
+  /** The call that each of them answers. */
+  readonly calls: Call['call'][] = [];
+  /** Each term and vote that its disk has had since its start. */
+  readonly votes: Pick<StoredState, 'term' | 'vote'>[] = [];
+  /** The log on its disk once it had started. */
+  firstLog: readonly AdapterEntry[] = [];
+  /** The probes that it has applied. */
+  readonly probes = new Set<string>();
   /** What it handed out to be applied. */
   readonly applied: AdapterEntry[] = [];
   /** Its state machine: all commands, in order, up to the entry `last`. */
@@ -77,49 +89,59 @@ export class ConformanceNode {
   }
 
   /** Takes an answer. Returns the messages that may leave now. */
-  take(output: AdapterOutput): readonly AdapterMessage[] {
+  take(output: AdapterOutput, call: Call['call']): readonly AdapterMessage[] {
     const { status, statusAfterWrite, write, messages = [], messagesAfterWrite = [] } = output;
     this.answers.push(output);
+    this.calls.push(call);
     if (status !== undefined) this.status = status;
     const awaited = this.writes.findLast((pending) => pending.status !== undefined)?.status;
     if (write !== undefined) {
       const { term, vote } = statusAfterWrite ?? awaited ?? this.status;
       const stored = { ...this.status, term, vote };
-      this.writes.push({ write, stored, messages: [], committed: [] });
+      this.writes.push({ write, stored, messages: [], outputs: [] });
     }
     if (write?.snapshot !== undefined) this.restore(write.snapshot);
     const covered = write?.snapshot?.index ?? 0;
     const committed = (output.committed ?? []).filter(({ index }) => index > covered);
+    const applies = { ...output, committed };
     const pending = this.writes.at(-1);
     if (pending === undefined) {
       this.status = statusAfterWrite ?? this.status;
-      this.apply(committed);
+      this.apply(applies);
       return [...messages, ...messagesAfterWrite];
     }
     if (statusAfterWrite !== undefined) pending.status = statusAfterWrite;
-    if ((statusAfterWrite ?? awaited) === undefined) this.apply(committed);
-    else pending.committed.push(...committed);
+    if ((statusAfterWrite ?? awaited) === undefined) this.apply(applies);
+    else pending.outputs.push(applies);
     pending.messages.push(...messagesAfterWrite);
     return messages;
   }
 
   /** Makes the oldest write durable. Returns the messages that have waited for it. */
   finishWrite(): readonly AdapterMessage[] {
-    const [{ write, stored, messages, committed, status }] = this.writes.splice(0, 1);
+    const [{ write, stored, messages, outputs, status }] = this.writes.splice(0, 1);
     this.disk = diskAfter(this.disk, write, stored);
+    this.votes.push(this.disk);
     this.status = status ?? this.status;
-    this.apply(committed);
+    for (const output of outputs) this.apply(output);
     return messages;
   }
 
-  private apply(entries: readonly AdapterEntry[]): void {
-    for (const entry of entries) {
+  private apply({ restored, applied = [], committed = [] }: AdapterOutput): void {
+    if (restored !== undefined) this.commands = [];
+    for (const data of [...(restored ?? []), ...applied]) this.carryOut(data);
+    for (const entry of committed) {
       const { index, term, kind, data = '', members } = entry;
       this.applied.push(entry);
       this.last = { index, term };
       this.members = members ?? this.members;
-      if (kind === undefined) this.commands = [...this.commands, data];
+      if (kind === undefined) this.carryOut(data);
     }
+  }
+
+  private carryOut(data: string): void {
+    if (data.startsWith(PROBE)) this.probes.add(data);
+    else this.commands = [...this.commands, data];
   }
 
   private restore({ index, term, members, data }: AdapterSnapshot): void {

@@ -1,47 +1,60 @@
 // Conformance checks with one node: how it starts, and how its time passes.
 
-import { type ConformanceCheck, takesGivenLogs, ticksToCampaign } from './check.ts';
+import { type ConformanceCheck, mayAskForVote, takesGivenLogs, ticksToCampaign } from './check.ts';
 import { SAME_CALLS } from './determinism.ts';
-import { asksForVote, OPTIONS } from './host.ts';
+import { type ConformanceHost, OPTIONS } from './host.ts';
 import { ensure, shown } from './mismatch.ts';
+import { orTakeOut } from './reports.ts';
+
+export const NODE_STARTS: ConformanceCheck = {
+  name: 'a node starts',
+  required: 'the answer to `start` has the status: a follower with the term and vote of its disk',
+  section: 'status',
+  voters: 'any',
+  run(cluster) {
+    // From version 2 on, a library may keep its vote in `state`, which only it can write.
+    const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
+    const isGiven = cluster.reports('writes') && takesGivenLogs(cluster);
+    const { status, disk, answers } = cluster.start(0, isGiven ? given : {});
+    if (!cluster.reports('status')) return;
+    const { term, vote } = isGiven ? given : disk;
+    const advice = cluster.hello.protocol < 3 ? undefined : orTakeOut('status');
+    // A library that blocks in a write as it starts has no status until that has ended.
+    const hasStatus = answers.some((one) => (one.status ?? one.statusAfterWrite) !== undefined);
+    ensure(hasStatus, 'no `status`', advice);
+    // A node that asks for pre-votes has changed nothing yet.
+    const follows = status.role === 'follower' || status.role === 'pre-candidate';
+    const campaigns = status.role === 'candidate' && (!isGiven || status.term > term);
+    const isSo = campaigns || (follows && status.term === term && status.vote === vote);
+    ensure(isSo, `the status ${shown(status)}, for a disk with term ${term} and vote ${vote}`);
+  },
+};
 
 export const NODES: readonly ConformanceCheck[] = [
-  {
-    name: 'a node starts',
-    required: 'the answer to `start` has the status: a follower with the term and vote of its disk',
-    section: 'status',
-    run(cluster) {
-      // From version 2 on, a library may keep its vote in `state`, which only it can write.
-      const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
-      const isGiven = takesGivenLogs(cluster);
-      const {
-        status,
-        disk,
-        answers: [first],
-      } = cluster.start(0, isGiven ? given : {});
-      const { term, vote } = isGiven ? given : disk;
-      ensure((first.status ?? first.statusAfterWrite) !== undefined, 'no `status`');
-      // A node that asks for pre-votes has changed nothing yet.
-      const follows = status.role === 'follower' || status.role === 'pre-candidate';
-      const isSo = follows && status.term === term && status.vote === vote;
-      ensure(isSo, `the status ${shown(status)}, for a disk with term ${term} and vote ${vote}`);
-    },
-  },
   {
     name: 'quiet ticks',
     required: 'a node waits for the shortest election timeout before it campaigns',
     section: 'elections',
+    reports: ['messages'],
+    voters: 'any',
+    rules: ['times-out-early'],
     run(cluster) {
       cluster.start(0);
       const least = OPTIONS.electionTimeoutTicksMin;
       const ticks = ticksToCampaign(cluster, 0);
-      ensure(ticks >= least, `it campaigned after ${ticks} of ${least} ticks`);
+      // A library may campaign early once, as it starts. A clock that is too fast also shows later.
+      const later = (): number[] => Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
+      ensure(
+        ticks >= least || Math.min(...later()) >= least,
+        `it campaigned after ${ticks} of ${least} ticks`,
+      );
     },
   },
   {
     name: 'the first tick with output',
     required: '`tick` stops after the first tick in which a node wants something done',
     section: 'time',
+    voters: 'any',
     run(cluster) {
       const node = cluster.start(0);
       const before = node.answers.length;
@@ -56,13 +69,14 @@ export const NODES: readonly ConformanceCheck[] = [
     name: 'an election timeout of 0',
     required: 'after `timeout` with 0 ticks, the node campaigns in its next tick',
     section: 'elections',
+    voters: 'any',
     needs: ['timeouts'],
     run(cluster) {
       cluster.start(0);
       cluster.call(0, { call: 'timeout', ticks: 0 });
       cluster.messages = [];
       cluster.tick([0]);
-      ensure(cluster.messages.some(asksForVote), 'it asked for no vote or pre-vote in that tick');
+      ensure(hasAskedForVotes(cluster), 'it asked for no vote or pre-vote in that tick');
     },
   },
   {
@@ -70,13 +84,14 @@ export const NODES: readonly ConformanceCheck[] = [
     required:
       'after `campaign`, the node asks for votes or pre-votes without waiting for a timeout',
     section: 'elections',
+    voters: 'any',
     needs: ['campaign'],
     run(cluster) {
       cluster.start(0);
       cluster.messages = [];
       cluster.call(0, { call: 'campaign' });
       cluster.tick([0]);
-      ensure(cluster.messages.some(asksForVote), 'a tick later, it had asked for none');
+      ensure(hasAskedForVotes(cluster), 'a tick later, it had asked for none');
     },
   },
   SAME_CALLS,
@@ -84,7 +99,9 @@ export const NODES: readonly ConformanceCheck[] = [
     name: 'different seeds',
     required: 'nodes with different seeds wait for different times before they campaign',
     section: 'nodes',
-    run(_, newCluster) {
+    voters: 'any',
+    run(first, newCluster) {
+      if (!first.reports('messages')) return ensureDifferentMessages(newCluster);
       const [firsts, series] = [new Set<number>(), new Set<string>()];
       for (let seed = 1; seed <= 20; seed++) {
         const cluster = newCluster();
@@ -100,3 +117,20 @@ export const NODES: readonly ConformanceCheck[] = [
     },
   },
 ];
+
+function hasAskedForVotes(cluster: ConformanceHost): boolean {
+  return cluster.messages.some((message) => mayAskForVote(cluster, message));
+}
+
+/** A node may poll at fixed times, so only all that it sends in several timeouts shows a campaign. */
+function ensureDifferentMessages(newCluster: () => ConformanceHost): void {
+  const series = new Set<string>();
+  for (let seed = 1; seed <= 20 && series.size < 2; seed++) {
+    const cluster = newCluster();
+    cluster.start(0, {}, { seed: seed * 7919 });
+    cluster.run(10 * OPTIONS.electionTimeoutTicksMax);
+    ensure(cluster.sent.length > 0, `it sent no message in ${cluster.now} ticks`);
+    series.add(shown(cluster.sent));
+  }
+  ensure(series.size > 1, 'with each of 20 seeds, it sent the same messages in the same ticks');
+}

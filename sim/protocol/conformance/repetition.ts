@@ -89,7 +89,10 @@ function stepsOf({ call, answer }: Exchange): Step[] {
 
 /** The long pause comes once a leader has committed something. */
 function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
-  const long = steps.findIndex(({ outcome }) => outcome.committed?.some(({ kind }) => !kind));
+  const long = steps.findIndex(
+    ({ outcome: { committed = [], applied = [] } }) =>
+      applied.length > 0 || committed.some(({ kind }) => !kind),
+  );
   const busy = steps.filter(({ outcome }) => Object.keys(outcome).some((key) => key !== 'ticks'));
   const short = new Set(busy.slice(0, SHORT_PAUSES));
   for (const [at, step] of steps.entries()) {

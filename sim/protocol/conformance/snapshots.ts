@@ -20,6 +20,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     name: 'a snapshot for a follower',
     required: 'a follower that needs removed entries gets the snapshot, and then the rest',
     section: 'snapshots',
+    reports: ['writes'],
     needs: ['snapshots'],
     run(cluster) {
       ensureCatchesUp(cluster, behindSnapshot(cluster));
@@ -29,6 +30,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     name: 'a lost snapshot',
     required: 'after `delivered` with `arrived: false`, the leader sends the snapshot again',
     section: 'snapshots',
+    reports: ['messages', 'writes'],
     needs: ['snapshots'],
     run(cluster) {
       const nodes = behindSnapshot(cluster);
@@ -43,6 +45,8 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     name: 'an old snapshot',
     required: 'a snapshot that arrives again later changes nothing',
     section: 'snapshots',
+    reports: ['messages', 'writes'],
+    faults: ['duplication', 'reordering'],
     needs: ['snapshots'],
     run(cluster) {
       const { leader, late } = behindSnapshot(cluster);
@@ -58,6 +62,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     name: 'a log without entries',
     required: 'nodes restart from their snapshots, and continue after them',
     section: 'restarts',
+    reports: ['writes'],
     needs: ['snapshots'],
     run: withCommit((cluster, old) => {
       const { index } = old.last;
@@ -79,6 +84,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     name: 'a snapshot for a new member',
     required: 'a new member catches up with a snapshot from before or after it joined',
     section: 'snapshots',
+    reports: ['writes'],
     needs: ['changes', 'snapshots'],
     run: withCommit((cluster, leader) => {
       compactPast(cluster, leader, leader, leader.last.index);

@@ -10,13 +10,18 @@ export const VOTES: readonly ConformanceCheck[] = [
     name: 'a candidate’s own vote',
     required: 'a candidate counts its own vote only once that is durable',
     section: 'writes',
+    reports: ['messages', 'writes'],
+    rules: ['own-vote-not-durable'],
     run(cluster) {
       const node = cluster.start(0);
       cluster.start(1);
       const leads = (): boolean => node.status.role === 'leader';
       const hasWon = campaignWithSlowDisk(cluster, node, leads);
       ensure(hasWon, `with n1 there to vote for it, n0 stayed a ${node.status.role}`);
-      const isDurable = node.disk.vote === 0 && node.disk.term === node.status.term;
+      // A leader may store that it leads in place of its vote.
+      const isDurable = node.votes.some(
+        ({ term, vote }) => vote === 0 && term === node.status.term,
+      );
       ensure(isDurable, 'it leads before a `write` of its term and its own vote is durable');
     },
   },
@@ -24,6 +29,8 @@ export const VOTES: readonly ConformanceCheck[] = [
     name: 'a vote',
     required: 'a vote is sent only once it is durable',
     section: 'messages',
+    reports: ['messages', 'writes'],
+    rules: ['vote-not-durable'],
     run(cluster) {
       cluster.start(0);
       const voter = cluster.start(1);
@@ -39,6 +46,8 @@ export const VOTES: readonly ConformanceCheck[] = [
     name: 'a vote before a restart',
     required: 'a node that has voted gives no other vote in the same term after a restart',
     section: 'restarts',
+    reports: ['messages'],
+    rules: ['two-votes'],
     run(cluster) {
       cluster.start(1);
       cluster.loses = ({ kind }) => kind === 'vote-request';
@@ -53,10 +62,13 @@ export const VOTES: readonly ConformanceCheck[] = [
   },
   {
     name: 'an election',
-    required: 'one of three nodes becomes leader, and the others report it as their `leader`',
+    required: 'one of the nodes becomes leader, and the others report it as their `leader`',
     section: 'status',
+    reports: ['status'],
+    voters: 'any',
     run: withLeader((cluster, leader) => {
       cluster.run(cluster.options.electionTimeoutTicksMin);
+      cluster.runUntil(() => [...cluster.nodes.values()].every((one) => one.status.leader >= 0));
       for (const { id, status } of cluster.nodes.values()) {
         const isSo = status.leader === leader.id;
         ensure(isSo, `n${leader.id} leads, but n${id} reports the leader ${status.leader}`);
@@ -67,6 +79,7 @@ export const VOTES: readonly ConformanceCheck[] = [
     name: 'what messages say',
     required: 'messages have their kind, and say what they ask for, grant and refuse',
     section: 'messages',
+    reports: ['messages', 'writes'],
     run: withCommit((cluster, leader, [ahead, behind]) => {
       const short = cluster.stop(behind);
       propose(cluster, leader, '1.2 b');

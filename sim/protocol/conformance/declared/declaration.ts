@@ -20,7 +20,7 @@ export interface Seen<Value> {
   readonly allows?: (declared: Value) => boolean;
 }
 
-interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'voters'> {
+interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'reports' | 'voters'> {
   /** Continues "`contract.ids` says …". */
   readonly says: string;
   readonly watch: (cluster: ConformanceHost, newCluster: () => ConformanceHost) => Seen<Value>;

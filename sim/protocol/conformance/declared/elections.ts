@@ -8,22 +8,28 @@ import { declaration, setting } from './declaration.ts';
 export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
   declaration('firstEntry', {
     says: 'whether the first nodes begin their logs with the members',
+    reports: ['writes'],
+    voters: 'any',
     watch(cluster) {
-      const { answers, disk } = cluster.start(0);
-      if (disk.entries.length === 0)
+      const { answers, firstLog } = cluster.start(0);
+      if (firstLog.length === 0)
         return { value: 'none', because: 'n0 wrote no entry as it started' };
-      const first = answers[0].write?.entries?.at(0);
+      // A library may write one entry for each member.
+      const written = answers[0].write?.entries ?? [];
+      const { members = { voters: [] } } = firstLog.findLast((entry) => entry.members) ?? {};
       ensure(
-        first?.index === 1 &&
-          first.kind === 'configuration' &&
-          sameMembers(first.members ?? { voters: [] }, cluster.members),
-        `the answer to \`start\` writes ${shown(first)} instead of a \`configuration\` entry with index 1 and the first \`members\``,
+        written.at(0)?.index === 1 &&
+          written[0].kind === 'configuration' &&
+          sameMembers(members, cluster.members),
+        `the answer to \`start\` writes ${shown(written)} instead of \`configuration\` entries from index 1 on that lead to the first \`members\``,
       );
-      return { value: 'members', because: 'n0 wrote the members as entry 1' };
+      return { value: 'members', because: 'n0 began its log with the members' };
     },
   }),
   ...setting('preVote', {
     says: 'whether a node asks for pre-votes',
+    reports: ['messages'],
+    voters: 'any',
     watch(cluster) {
       cluster.start(0);
       ticksToCampaign(cluster, 0);
@@ -34,6 +40,8 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
   }),
   ...setting('checkQuorum', {
     says: 'whether a leader steps down without a quorum',
+    reports: ['status'],
+    voters: 'any',
     watch: withLeader((cluster, leader) => {
       const most = 2 * cluster.patience;
       cluster.isolate(leader.id);
@@ -44,14 +52,19 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
   }),
   ...setting('noOp', {
     says: 'whether a new leader appends an entry by itself',
-    watch: withLeader((cluster, { answers }) => {
+    reports: ['writes'],
+    voters: 'any',
+    watch: withLeader((cluster, { answers, firstLog }) => {
       cluster.run(cluster.options.electionTimeoutTicksMin);
-      const value = answers.slice(1).some(({ write }) => (write?.entries?.length ?? 0) > 0);
+      const value = answers.some(({ write }) =>
+        write?.entries?.some(({ index }) => index > firstLog.length),
+      );
       return { value, because: `the new leader appended ${value ? 'an' : 'no'} entry` };
     }),
   }),
   declaration('terms', {
     says: 'whether every candidate takes the next term',
+    reports: ['messages'],
     watch(_, newCluster) {
       for (const id of [1, 2]) {
         const cluster = newCluster();

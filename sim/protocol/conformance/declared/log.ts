@@ -9,6 +9,7 @@ import { declaration } from './declaration.ts';
 export const DECLARED_LOG: readonly ConformanceCheck[] = [
   declaration('commitQuorum', {
     says: 'how many of four voters commit an entry',
+    reports: ['status'],
     voters: 4,
     watch: withCommit((cluster, leader, [one, other]) => {
       cluster.isolate(one, other);
@@ -20,6 +21,8 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
   }),
   declaration('applies', {
     says: 'whether a node hands out entries that it is still writing',
+    reports: ['writes'],
+    voters: 'any',
     watch: withCommit((cluster, leader, [late]) => {
       // A follower that was away gets an entry together with the news that it is committed.
       cluster.isolate(late);
@@ -44,6 +47,8 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
   }),
   declaration('snapshots', {
     says: 'whether the host or the library decides about snapshots',
+    reports: ['writes'],
+    voters: 'any',
     needs: ['snapshots'],
     watch: withCommit((cluster, leader) => {
       const isLibrary = cluster.leavesSnapshotsToLibrary;

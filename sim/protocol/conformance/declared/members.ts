@@ -18,6 +18,7 @@ import { declaration, setting } from './declaration.ts';
 export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   declaration('configuration', {
     says: 'from when on new members count',
+    reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [removed, away]) => {
       const before = leader.last.index;
@@ -41,6 +42,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   ...setting('jointConsensus', {
     says: 'whether a change of one voter is joint',
+    reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [removed]) => {
       change(cluster, leader, without(cluster, removed));
@@ -50,6 +52,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   declaration('joiners', {
     says: 'whether a node that joins knows the first members',
+    reports: ['messages', 'writes'],
     needs: ['changes'],
     watch(cluster) {
       cluster.start(0, {}, { joins: true });
@@ -61,6 +64,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   declaration('removedLeader', {
     says: 'what a leader does once its own removal is committed',
+    reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader) => {
       const members = without(cluster, leader.id);
@@ -87,6 +91,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   declaration('removedNodes', {
     says: 'whether a leader keeps trying to tell a node of its removal',
+    reports: ['writes'],
     needs: ['changes'],
     watch(cluster, newCluster) {
       const { patience } = cluster;
@@ -94,6 +99,8 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         return {
           value: 'told',
           because: `a node that was cut off for ${patience} ticks still applied its removal`,
+          // A follower that pulls finds out by itself.
+          allows: () => cluster.followersPull(),
         };
       }
       return {
@@ -106,6 +113,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   declaration('ids', {
     says: 'whether a removed node can be added again',
+    reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [id]) => {
       change(cluster, leader, without(cluster, id));
@@ -132,6 +140,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   }),
   declaration('demotions', {
     says: 'whether a voter can become a learner',
+    reports: ['writes'],
     needs: ['changes', 'learners'],
     watch: withCommit((cluster, leader, [id]) => {
       const refusal = askForChange(cluster, leader, { ...without(cluster, id), learners: [id] });

@@ -11,11 +11,13 @@ import { declaration } from './declaration.ts';
 const LONG_TIMEOUT = 100;
 const [OFTEN, SELDOM] = [2, 30];
 /** The highest `rpcTimeout` that the protocol allows. */
-const RPC_TIMEOUT_MAX = 100;
+export const RPC_TIMEOUT_MAX = 100;
 
 export const DECLARED_TIMES: readonly ConformanceCheck[] = [
   declaration('heartbeatsPerTimeout', {
     says: 'how often a leader sends heartbeats, if `heartbeatTicks` does not decide that',
+    reports: ['messages'],
+    voters: 'any',
     watch(_, newCluster) {
       const [often, seldom] = [OFTEN, SELDOM].map((ticks) => longestSilence(newCluster(), ticks));
       const because = `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
@@ -31,13 +33,15 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
     },
   }),
   declaration('rpcTimeout', {
-    says: 'how long a leader waits for a response, if it waits',
+    says: 'how long a node waits for a response, if it waits',
+    reports: ['messages'],
+    voters: 'any',
     watch: withCommit((cluster, leader, [peer]) => {
       const timeout = cluster.options.electionTimeoutTicksMin;
       const usual = longestGap(cluster, requestsDuring(cluster, peer, 3 * timeout));
       // The time that it needs anyway, for a heartbeat and what follows from the response.
       const slack = 2 * usual + 1;
-      let wait = 0;
+      let [wait, waiter] = [0, 'a leader'];
       cluster.reportsLosses = false;
       // One lost request, and then enough of them for a back-off to reach its limit.
       for (const timeouts of [0, 20 + 10 * contractOf(cluster.hello).rpcTimeout]) {
@@ -48,14 +52,18 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
         // Heartbeats may have a connection of their own.
         const withEntries = requests.filter(({ entries = 0 }) => entries > 0);
         const gaps = [longestGap(cluster, requests), ...gapsOf(withEntries)];
-        wait = Math.max(wait, ...gaps, ticksToCatchUp(cluster, peer, data));
+        const ticks = ticksToCatchUp(cluster, peer, data);
+        // A follower that pulls does the waiting, and had begun before its clock stood still.
+        const pulls = Math.max(ticks, ...gaps) > slack && cluster.followersPull();
+        if (pulls) waiter = 'a follower';
+        wait = Math.max(wait, ...(pulls ? [ticks + timeout / 2] : [...gaps, ticks]));
       }
       if (wait <= slack)
         return { value: 0, because: 'a leader did not wait for a peer that was silent' };
       const value = Math.ceil((wait - slack) / timeout);
       return {
         value,
-        because: `a leader waited up to ${wait} ticks for a peer that was silent, with an election timeout of ${timeout}`,
+        because: `${waiter} waited up to ${wait} ticks for a peer that was silent, with an election timeout of ${timeout}`,
         allows: (declared) =>
           declared === 0 ? wait < timeout : declared > value && declared <= 2 * value + 1,
       };

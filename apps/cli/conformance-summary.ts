@@ -1,0 +1,60 @@
+// The last lines of `check-adapter`: what was checked, what was left out, and what to type next.
+
+import { type Implementation, isReported, REPORTS } from '../../sim/index.ts';
+import type { ConformanceResult } from '../../sim/protocol/index.ts';
+import { commandName, grouped, quoted, type Style } from '../../sim/view/index.ts';
+
+/** Each reason for a skip, with the words before the names that it gives. */
+const REASONS = [
+  ['unreported', '`reports` does not have'],
+  ['lacks', '`can` does not have'],
+  ['excluded', '`model` excludes'],
+  ['waived', 'the adapter waives'],
+] as const;
+
+export function summaryOf(results: readonly ConformanceResult[], style: Style): string {
+  const [passed, failed, skipped] = (['passed', 'failed', 'skipped'] as const).map(
+    (counted) => results.filter(({ outcome }) => outcome === counted).length,
+  );
+  const parts = [style.good(`${grouped(passed)} passed`)];
+  if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
+  if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
+  const reasons = REASONS.flatMap(([field, words]) => {
+    const names = results.flatMap((result) => result[field] ?? []);
+    const list = [...new Set(names)].map((name) => `\`${name}\``).join(', ');
+    return names.length === 0 ? [] : [{ count: names.length, why: `because ${words} ${list}` }];
+  });
+  if (reasons.length <= 1) return [...parts, ...reasons.map(({ why }) => why)].join(', ');
+  const lines = reasons.map(({ count, why }) => `  ${grouped(count)} ${why}`);
+  return [`${parts.join(', ')}:`, ...lines].join('\n');
+}
+
+/** The command to type next, below a sentence that says why. `isComplete`: there was no `--grep`. */
+export function nextStep(
+  command: string,
+  about: Implementation,
+  results: readonly ConformanceResult[],
+  isComplete: boolean,
+  style: Style,
+): string {
+  const step = (why: string, words: string): string =>
+    `${why}\n  ${style.strong(`${commandName()} ${words}`)}`;
+  const check = `check-adapter ${quoted(command)}`;
+  const failed = results.find(({ outcome }) => outcome === 'failed');
+  if (failed !== undefined) {
+    const why =
+      failed.failure === undefined
+        ? 'Start with the first failure, because it often causes the others.'
+        : 'The other checks have to wait until this works.';
+    return step(`${why} To see all its calls:`, `${check} --grep ${quoted(failed.name)} --trace`);
+  }
+  if (!isComplete) return step('To make all checks:', check);
+  const missing = REPORTS.find((report) => !isReported(about, report));
+  if (missing === undefined)
+    return step('Now the adapter can run scenarios:', `suite --adapter ${quoted(command)}`);
+  // Most tests of the suite need more than such an adapter reports.
+  return step(
+    `Later, report \`${missing}\` to have more checked (docs/connect.md). Now test the library with random runs:`,
+    `fuzz --adapter ${quoted(command)}`,
+  );
+}

@@ -1,0 +1,130 @@
+// Conformance checks about `reports`: an adapter reports what it declares, and a status is a whole one.
+
+import type { Report } from '../../index.ts';
+import type { HelloAnswer } from '../messages.ts';
+import {
+  type ConformanceCheck,
+  ensureApplied,
+  nextLeader,
+  offer,
+  propose,
+  withCommit,
+  withLeader,
+} from './check.ts';
+import type { ConformanceHost } from './host.ts';
+import { ensure } from './mismatch.ts';
+import type { ConformanceNode } from './node.ts';
+
+/** Enough for a library that keeps a few entries behind its snapshot. */
+const MISSED_COMMANDS = 40;
+
+export function orTakeOut(report: Report): string {
+  return `report that, or give \`reports\` without \`${report}\` in the answer to \`hello\``;
+}
+
+/** Earlier versions cannot choose what they report. */
+const canChoose = ({ protocol }: HelloAnswer): boolean => protocol >= 3;
+
+export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
+  {
+    name: 'reports: messages',
+    required: 'with `messages` in `reports`, requests for votes and appends have their `kind`',
+    section: 'messages',
+    reports: ['messages'],
+    voters: 'any',
+    concerns: canChoose,
+    run: withLeader((cluster, leader) => {
+      offer(cluster, leader, '1.1 a');
+      for (const kind of ['vote-request', 'vote-response', 'append-request', 'append-response']) {
+        ensure(
+          cluster.runUntil(() => cluster.sent.some((message) => message.kind === kind)),
+          `n${leader.id} was elected and took a command, but no message was of the kind \`${kind}\``,
+          orTakeOut('messages'),
+        );
+      }
+    }),
+  },
+  {
+    name: 'reports: writes',
+    required:
+      'with `writes` in `reports`, a command is in `write.entries`, and then in `committed`',
+    section: 'writes',
+    reports: ['writes'],
+    voters: 'any',
+    concerns: canChoose,
+    run: withLeader((cluster, leader) => {
+      const { id, answers } = leader;
+      offer(cluster, leader, '1.1 a');
+      const isApplied = cluster.runUntil(() => leader.commands.length > 0);
+      const isWritten = answers.some(({ write }) => write?.entries?.some(({ kind }) => !kind));
+      const field = isWritten ? 'committed' : 'write.entries';
+      ensure(
+        isWritten && isApplied,
+        `n${id} took a command, but did not report it in \`${field}\``,
+        orTakeOut('writes'),
+      );
+    }),
+  },
+];
+
+export const WHOLE_STATUS: ConformanceCheck = {
+  name: 'a status during a write',
+  required: 'a status is read before or after a call of the library, and never in the middle',
+  section: 'status',
+  reports: ['status'],
+  voters: 'any',
+  isNoteBefore: 3,
+  run(cluster, newCluster) {
+    // An old leader hears of the next term from a candidate, or from its successor.
+    withCommit((_, old) => replace(cluster, old))(cluster);
+    const other = newCluster();
+    withCommit((_, old) => {
+      other.isolate(old.id);
+      replace(other, old);
+    })(other);
+  },
+};
+
+function replace(cluster: ConformanceHost, old: ConformanceNode): void {
+  cluster.paused.add(old.id);
+  nextLeader(cluster, old);
+  cluster.paused.clear();
+  cluster.heal();
+  cluster.runUntil(() => old.status.role !== 'leader');
+  for (const node of cluster.nodes.values()) ensureWholeStatus(node);
+}
+
+/** Half a status has the new term and the old role, which changes once nothing but writes have ended. */
+function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
+  let [last, half] = [answers[0].status, undefined as string | undefined];
+  for (const [at, { write, statusAfterWrite, status = statusAfterWrite }] of answers.entries()) {
+    if (calls[at] !== 'written') half = undefined;
+    if (status === undefined) continue;
+    ensure(
+      half === undefined || status.role !== 'follower' || status.term !== last?.term,
+      `n${id} reported ${half} while it stored that term, and was a follower as soon as the write had ended`,
+      'read the status once the library’s call has returned; a kit does that if you give it each write with `store`',
+    );
+    const keepsRole =
+      status.role === 'leader' && last?.role === 'leader' && status.term > last.term;
+    if (keepsRole && write !== undefined) half = `that it leads term ${status.term}`;
+    last = status;
+  }
+}
+
+export const OWN_SNAPSHOTS: ConformanceCheck = {
+  name: 'a node that was away',
+  required: 'a node catches up, and reports a snapshot that its library loads in `restored`',
+  section: 'restarts',
+  voters: 'any',
+  concerns: ({ reports }) => reports?.includes('writes') === false,
+  run: withCommit((cluster, leader, [late]) => {
+    const disk = cluster.stop(late);
+    const commands = Array.from({ length: MISSED_COMMANDS }, (_, at) => `4.${at + 1} more`);
+    for (const data of commands) propose(cluster, leader, data);
+    cluster.start(late, disk);
+    ensureApplied(cluster, ['1.1 a', ...commands]);
+    cluster.start(late, cluster.stop(late));
+    ensureApplied(cluster, ['1.1 a', ...commands]);
+  }),
+};

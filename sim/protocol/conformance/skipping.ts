@@ -1,0 +1,41 @@
+// Why a conformance check cannot be made with an adapter.
+
+import type { Report } from '../../index.ts';
+import type { Capability, HelloAnswer } from '../messages.ts';
+import type { ConformanceCheck } from './check.ts';
+
+/** One of these is given. */
+export interface Skip {
+  /** What `can` does not have. */
+  readonly lacks?: Capability;
+  /** What `reports` does not have. */
+  readonly unreported?: Report;
+  /** What `model` rules out: a fault, or a number of voters. */
+  readonly excluded?: string;
+  /** The rule in `waivers`. */
+  readonly waived?: string;
+}
+
+export function skipOf(check: ConformanceCheck, hello: HelloAnswer): Skip | undefined {
+  const { needs = [], reports = [], faults = [], rules = [] } = check;
+  const lacks = needs.find((capability) => !hello.can.includes(capability));
+  if (lacks !== undefined) return { lacks };
+  const unreported = reports.find((report) => hello.reports?.includes(report) === false);
+  if (unreported !== undefined) return { unreported };
+  const fault = faults.find((one) => hello.model?.excludes?.includes(one));
+  if (fault !== undefined) return { excluded: fault };
+  const voters = votersFor(check, hello);
+  if (hello.model?.clusterSizes?.includes(voters) === false)
+    return { excluded: `${voters} voters` };
+  const waived = rules.find((code) => hello.waivers?.some(({ rule }) => rule === code));
+  return waived === undefined ? undefined : { waived };
+}
+
+/** How many voters the cluster of a conformance check begins with. */
+export function votersFor(
+  { voters = 3 }: Pick<ConformanceCheck, 'voters'>,
+  { model }: HelloAnswer,
+): number {
+  if (voters !== 'any') return voters;
+  return model?.clusterSizes?.toSorted((a, b) => a - b).find((size) => size >= 3) ?? 3;
+}
