@@ -4,7 +4,7 @@ import { askText, type Rule, type World } from '../../sim/index.ts';
 import { holds, markEvents } from '../conditions/evaluate.ts';
 import type { Place } from '../run/frames.ts';
 import type { RunState } from '../run/run.ts';
-import type { Condition, Statement } from '../syntax/ast.ts';
+import type { Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import { byCommands, keyOf, whyCertain } from './certain.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
@@ -189,7 +189,7 @@ export class Warnings {
     const remark =
       action.kind === 'check'
         ? repetition(place, condition, previous)
-        : 'within' in action && action.kind !== 'aim'
+        : 'within' in action && action.kind !== 'aim' && !isInstant(action.within)
           ? this.alreadyTrue(place, condition)
           : undefined;
     const since =
@@ -221,6 +221,11 @@ export class Warnings {
       hint: `wait for something else, or write \`${check}\``,
     };
   }
+}
+
+/** `within 0` says that the condition is meant to be true already. */
+function isInstant(within: Operand | null): boolean {
+  return within?.kind === 'number' && within.value === 0;
 }
 
 /** The remark that a check only repeats the wait or check before it. */
