@@ -58,6 +58,7 @@ export {
 } from './run/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
 export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
+export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/suite-lines.ts';
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
 export { traitsOf } from './syntax/traits.ts';

@@ -37,7 +37,8 @@ export function classify(
     ...(problem.refusal === undefined ? [] : [problem.refusal]),
   ];
   const finding = findingOf({ property: 'statement', rule: statement, facts }, after);
-  return { level: 'expectation', finding, ...earlier };
+  const { evidence } = problem;
+  return { level: 'expectation', ...(evidence && { evidence }), finding, ...earlier };
 }
 
 /** Which of the equal lines of its test a line is, from 1. Unlike its number, that survives most edits. */

@@ -9,6 +9,7 @@ import { textAt } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Place } from './frames.ts';
+import { lackBehind } from './legal-refusals.ts';
 import { errorOf, PendingRequests, refusalOf } from './pending.ts';
 import type { Problem } from './result.ts';
 import type { RunState } from './run.ts';
@@ -59,7 +60,16 @@ export class Operations {
         this.transfers = [...this.transfers, { target: ask.target, place }];
       if (error === undefined || this.allows(place, ended.request.client, error)) return;
       if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
-      else if (world.edition.failsOnRefusal) fail(place, refusalOf(ended, error));
+      else if (world.edition.failsOnRefusal) {
+        const { action } = place.statement;
+        const isClaim = action.kind === 'clientReads' && action.expecting !== null;
+        const lack = lackBehind(ended, error, world);
+        fail(place, {
+          ...refusalOf(ended, error),
+          ...(isClaim && { evidence: 'outcome' }),
+          ...(lack && { lack }),
+        });
+      }
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
   }

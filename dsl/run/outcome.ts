@@ -33,9 +33,10 @@ import { explained } from './explained.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
 import { Operations } from './operations.ts';
-import type { Failure, GoldenUpdate, Problem, TestResult, Verdict } from './result.ts';
+import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
+import { consequenceOf, unreachedText, warnOfClaim } from './suite-lines.ts';
 
 const SILENT =
   'if it loops or waits for ever, --calls-out calls.jsonl saves its calls for a debugger; if it is only slow, raise --adapter-timeout';
@@ -56,6 +57,7 @@ export class Outcome {
   failure: Failure | null = null;
   warnings: Warnings;
   operations: Operations;
+  unreached: Unreached | undefined;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
@@ -85,6 +87,7 @@ export class Outcome {
     copy.toleratedInCopies = this.toleratedInCopies;
     copy.warnedInCopies = this.warnedInCopies;
     copy.skipped = this.skipped;
+    copy.unreached = this.unreached;
     return copy;
   }
 
@@ -98,10 +101,34 @@ export class Outcome {
     return textAt(this.state.test.sources.get(file) ?? '', span);
   }
 
-  /** Ends the test with a failure. */
+  /** Ends the test with a failure. In the suite, a failed line may have milder consequences. */
   fail(verdict: Verdict, place: Place | null, problem: Problem): void {
+    if (verdict === 'failed' && place !== null && this.isSpared(place, problem)) return;
     this.keep(verdict, place, problem);
     this.hasEnded = true;
+  }
+
+  /** Whether a failed line leaves a test of the suite without a failure. Notes what follows instead. */
+  private isSpared({ file, statement: { span } }: Place, problem: Problem): boolean {
+    const { test, world } = this.state;
+    if (test.suite === undefined || this.failure !== null) return false;
+    // What earlier lines still watch or wait for counted on the lines that are left out.
+    if (this.unreached !== undefined || this.skipped !== undefined) return true;
+    const at = { file, line: span.line, statement: this.textOf(span, { file }) };
+    const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
+    const { finding } = classify(failing, test, world.tolerated);
+    const consequence = consequenceOf(this.state, problem, finding);
+    if (consequence === 'skips' && problem.lack) this.skip({ ...problem.lack, line: at.line });
+    else if (consequence === 'warns') warnOfClaim(this.state, at, problem);
+    else if (consequence === 'leaves-out' || problem.evidence === undefined) {
+      const { message, observed } = problem;
+      this.unreached = { ...at, message, observed, why: explained(problem, [], world).why };
+      if (consequence === 'fails') return false;
+      const note = `the lines below were left out after ${unreachedText(this.unreached)}`;
+      world.remark('note', note);
+      world.notes.push(note);
+    }
+    return consequence !== 'fails';
   }
 
   /** Ends the test because a statement cannot be carried out. In plans and random runs, it is skipped. */
@@ -137,6 +164,7 @@ export class Outcome {
       return;
     }
     this.skipped = { reason: lack.reason, line: lack.line };
+    this.unreached = undefined;
     this.state.world.noteGap(skipGap('test', lack));
     this.verdict = 'skipped';
     this.hasEnded = true;
@@ -209,8 +237,10 @@ export class Outcome {
     if (!isKnown && this.state.test.seed !== null) this.golden.push(update);
     if (golden.length === 0) return;
     const { line, ...facts } = firstDifference(golden, lines);
+    const message = '`show` now prints something else';
+    if (this.isSpared(place, { evidence: 'convention', message, ...facts })) return;
     this.keep('failed', place, {
-      message: '`show` now prints something else',
+      message,
       ...facts,
       ...(this.state.options.raft !== undefined && {
         why: [
@@ -306,19 +336,22 @@ export class Outcome {
     const warned = firstOfEachRule([...world.warnings, ...this.warnedInCopies]);
     const gaps = gapsOf(world.raft.about, world.gaps);
     const { waived } = world.checks.rules;
-    const warnings = this.verdict === 'passed' ? this.warnings.list() : [];
+    const { unreached } = this;
+    const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
+    const warnings = verdict === 'passed' ? this.warnings.list() : [];
     return {
       file: test.file,
       test: test.name,
       line: test.line,
       seed,
-      verdict: this.verdict,
+      verdict,
       ticks: world.now,
       hash: world.hash.toString(),
       ...(this.failure === null ? {} : { failure: this.failure }),
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(warned.length === 0 ? {} : { warnings: warned }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
+      ...(unreached === undefined ? {} : { unreached }),
       ...(gaps.length === 0 ? {} : { gaps }),
       ...(waived.length === 0 ? {} : { waived }),
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
@@ -354,6 +387,7 @@ export class Outcome {
       'failed',
       { statement, file, variables },
       {
+        evidence: 'outcome',
         message: `${name} was not violated`,
         expected: `a violation of ${name}`,
         observed: 'all properties held',

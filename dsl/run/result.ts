@@ -7,6 +7,7 @@ import type {
   EvidenceKind,
   Gap,
   Finding,
+  Lack,
   Level,
   Reason,
   RuleWarning,
@@ -37,6 +38,7 @@ export interface Problem {
   /** Of a property: see `Violation`. */
   readonly rule?: string;
   readonly facts?: readonly string[];
+  /** Also of a failed claim. A line without it could not be done. */
   readonly evidence?: EvidenceKind;
   /** One sentence. */
   readonly message: string;
@@ -54,6 +56,8 @@ export interface Problem {
   readonly difference?: readonly string[];
   /** If an operation was refused, the error as `expect error` names it. */
   readonly refusal?: string;
+  /** If Raft allows that refusal, what the implementation cannot do. */
+  readonly lack?: Lack;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
   /** The request whose answer was wrong. */
@@ -64,7 +68,7 @@ export interface Problem {
 export interface Failure {
   /** How much it matters; absent if the test reached a limit, or Whitewater failed. */
   readonly level?: Level;
-  /** What shows it; absent if no rule broke. */
+  /** What shows it; absent unless a rule broke or a claim failed. */
   readonly evidence?: EvidenceKind;
   /** What known findings are matched by; absent if it cannot be accepted as known. */
   readonly finding?: Finding;
@@ -154,6 +158,18 @@ export interface Cause {
   readonly budget: number;
 }
 
+/** A line of a suite test that could not be done on this implementation. */
+export interface Unreached {
+  readonly file: string;
+  readonly line: number;
+  /** Its text. */
+  readonly statement: string;
+  readonly message: string;
+  readonly observed: string;
+  /** Reasons, the most important first. */
+  readonly why: readonly string[];
+}
+
 /** The result of one test, with one value for each `for` line. */
 export interface TestResult {
   readonly file: string;
@@ -174,6 +190,8 @@ export interface TestResult {
   readonly warnings?: readonly RuleWarning[];
   /** What the implementation cannot do, and the line that needs it. */
   readonly skipped?: { readonly reason: string; readonly line: number };
+  /** In the suite: the line below which nothing was carried out. Unless something failed, the verdict is `skipped`. */
+  readonly unreached?: Unreached;
   /** What was skipped, excused or unchecked. Absent if everything was tested. */
   readonly gaps?: readonly Gap[];
   /** The rules that let something pass, each as `rule/waiver`. Absent if there are none. */

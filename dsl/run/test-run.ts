@@ -284,6 +284,7 @@ export class TestRun {
     const { world, frames } = this.state;
     if (world.halted) return this.outcome.reportViolation();
     if (this.convergence !== null) return this.converge(this.convergence);
+    if (this.outcome.unreached !== undefined) return this.leaveOutRest();
     if (this.waiting !== null) return this.continueWaiting(until);
     const frame = frames.top;
     if (frame === undefined) return this.finishStatements();
@@ -403,9 +404,10 @@ export class TestRun {
     while (this.waiting !== null && !world.halted && !this.hasEnded) {
       const { wait, place } = this.waiting;
       const answer = wait(world);
-      if (answer === 'over') this.waiting = null;
-      else if (answer !== 'waiting') this.outcome.fail('failed', place, answer);
-      else if (world.now >= until || !this.tick()) return;
+      if (answer !== 'waiting') {
+        this.waiting = null;
+        if (answer !== 'over') this.outcome.fail('failed', place, answer);
+      } else if (world.now >= until || !this.tick()) return;
     }
   }
 
@@ -423,7 +425,14 @@ export class TestRun {
     this.state.world.tick();
     this.checkAnswers();
     this.watcher.endOfTick();
-    return !this.state.world.halted && !this.hasEnded;
+    return !this.state.world.halted && !this.hasEnded && this.outcome.unreached === undefined;
+  }
+
+  /** After a line of the suite that could not be done, the cluster must still recover. */
+  private leaveOutRest(): void {
+    this.waiting = null;
+    this.state.frames = new FrameStack();
+    this.finishStatements();
   }
 
   private finishStatements(): void {

@@ -11,6 +11,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import { holds, markEvents, observe } from '../conditions/evaluate.ts';
+import { evidenceOfClaim } from '../conditions/evidence.ts';
 import { why, whyUnanswered } from '../conditions/why.ts';
 import type { Condition, Operand } from '../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
@@ -44,7 +45,12 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
     if (world.now - since < most) return 'waiting';
     const expected = outcome.textOf(condition.span, place);
     const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;
+    const { kind } = place.statement.action;
+    const hasDeadline = within !== null;
     return {
+      ...(kind === 'eventually' && {
+        evidence: evidenceOfClaim(condition, { kind, scope, marks, hasDeadline }),
+      }),
       message: `this ${verdict}`,
       symptom: `\`${expected}\` ${verdict}`,
       expected,
@@ -102,12 +108,22 @@ function untilAnswered(
   expected: string,
   check: (answered: Ended, world: World) => 'over' | Problem,
 ): Wait {
+  const evidence = 'outcome';
   return (world) => {
     const answered = clientOf(world, client).ended[ended + position];
-    if (answered !== undefined) return check(answered, world);
+    if (answered !== undefined) {
+      const answer = check(answered, world);
+      return answer === 'over' ? answer : { ...answer, evidence };
+    }
     if (world.now - since < ANSWER_WAIT_TICKS) return 'waiting';
     const message = `the request got no answer within ${grouped(ANSWER_WAIT_TICKS)} ticks`;
-    return { message, expected, observed: 'no answer', why: whyUnanswered(world, client) };
+    return {
+      evidence,
+      message,
+      expected,
+      observed: 'no answer',
+      why: whyUnanswered(world, client),
+    };
   };
 }
 

@@ -1,6 +1,7 @@
 // What is checked during a test: `always`, `never`, `when`, `whenever` and custom invariants after every event, `at event` before it.
 
 import { type Asker, markEvents, question, observe } from '../conditions/evaluate.ts';
+import { evidenceOfClaim } from '../conditions/evidence.ts';
 import type { EventMarks } from '../conditions/predicate-kind.ts';
 import { why } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
@@ -222,12 +223,15 @@ export class Watcher {
     const text = this.outcome.textOf(condition.span, place);
     const verdict = `became ${isAlways ? 'false' : 'true'} at tick ${world.now}`;
     this.outcome.fail('failed', place, {
+      evidence: evidenceOfClaim(condition, { kind: isAlways ? 'always' : 'never', scope, marks }),
       message: `this ${verdict}`,
       symptom: `\`${text}\` ${verdict}`,
       expected: isAlways ? text : `never ${text}`,
       observed: observe(condition, scope, marks).join('; '),
       why: why(condition, !isAlways, scope, marks),
     });
+    // It was only a warning, which is given once.
+    if (!this.outcome.hasEnded) this.drop(place.statement);
   }
 
   /** Before an event: carries out what is appointed for it. Returns false to drop its message. */

@@ -1,5 +1,6 @@
 import { recoversAlone } from '../conditions/alone.ts';
 import { holds, observe } from '../conditions/evaluate.ts';
+import { evidenceOfClaim } from '../conditions/evidence.ts';
 import { why } from '../conditions/why.ts';
 import { condition, laterFlag, several, statement } from '../syntax/index.ts';
 import { cannot, unclear } from '../syntax/wordings/wording.ts';
@@ -28,6 +29,7 @@ export const check = statement({
     if (holds(condition, run)) return;
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
+      evidence: evidenceOfClaim(condition, { kind: 'check', scope: run }),
       message: 'this is false',
       symptom: `\`${expected}\` is false`,
       expected,

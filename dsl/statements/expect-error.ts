@@ -75,8 +75,12 @@ function expectAnswer(statement: Statement, error: string, run: Run): Problem | 
   const { action } = statement;
   if (IMMEDIATE.includes(action.kind)) {
     const problem = run.perform(statement, [error]);
-    if (typeof problem === 'object') return problem.refusal === error ? undefined : problem;
+    if (typeof problem === 'object') {
+      if (problem.refusal === undefined) return problem;
+      return problem.refusal === error ? undefined : { ...problem, evidence: 'outcome' };
+    }
     return {
+      evidence: 'outcome',
       message: `this did not fail with ${error}`,
       expected: error,
       observed: 'it succeeded',

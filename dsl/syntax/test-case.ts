@@ -4,7 +4,13 @@ import { kinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
 import { type Accept, type Hint, lineAbove, type Span } from './diagnostics.ts';
-import { type EditionName, type EvidenceKind, grouped, type Strictness } from '../../sim/index.ts';
+import {
+  type EditionName,
+  type EvidenceKind,
+  type FindingPattern,
+  grouped,
+  type Strictness,
+} from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import type { Source } from './source.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
@@ -57,6 +63,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   /** The text of this file and of all it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly limits: Limits;
+  /** Present if it runs as a test of the suite. `knownLines` are its failed lines in a list of known findings. */
+  readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
 }
 
 /** A `for` line. */

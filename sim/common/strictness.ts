@@ -18,7 +18,8 @@ export function fails(evidence: EvidenceKind, failOn: EvidenceKind): boolean {
 
 /** The first time in a run that a rule broke with evidence too weak to fail it. The run went on. */
 export interface RuleWarning {
-  readonly property: PropertyId;
+  /** `statement` for a claim of the suite, whose rule is `status-claim` or `log-claim`. */
+  readonly property: PropertyId | 'statement';
   readonly rule: string;
   readonly evidence: EvidenceKind;
   /** Whether data can be lost or a read be stale if the rule is really broken. */

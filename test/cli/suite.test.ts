@@ -56,6 +56,13 @@ test('it leaves out the tests of the core', async () => {
   expect(names).not.toContain('commit/figure-8-from-given-logs.raft');
 });
 
+test('it takes one test, as a report names it', async () => {
+  const words = ['suite', 'learners/never-campaign.raft:28', '--json'];
+  const [first, ...rest] = objectsIn((await whitewater(folderWith({}), words)).out);
+  expect(first.test).toBe('a learner that is told to campaign does not');
+  expect(rest).toHaveLength(1);
+});
+
 test('it names what would unlock skipped tests, and a state that was not reached', async () => {
   const { status, out } = await library('required-calls').suite('commit', 'requirements');
   expect(out).toMatchSnapshot();
@@ -117,7 +124,15 @@ test('the summary fits a screen even if everything fails', () => {
   const names = Array.from({ length: 16 }, (_, at) => `topic-${at}`);
   const lines = suiteLines(
     {
-      topics: names.map((topic) => ({ topic, passed: 0, failed: 20, known: 0, skipped: 5 })),
+      topics: names.map((topic) => ({
+        topic,
+        passed: 0,
+        failed: 20,
+        known: 0,
+        inconclusive: 0,
+        skipped: 5,
+      })),
+      inconclusive: [],
       failures: names.flatMap((topic) =>
         Array.from({ length: 20 }, (_, at) => ({
           topic,

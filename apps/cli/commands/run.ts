@@ -67,7 +67,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
       'Runs the scenarios that hold for every Raft, and sums them up by topic. A failure means a defect.',
     )
     .summary('run the scenarios that ship on a library')
-    .argument('[topic...]', 'such as elections or snapshots (default: all)');
+    .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
   withRunOptions(suite)
     .addHelpText('after', SUITE_HELP)
     .action(async (topics, options) => {

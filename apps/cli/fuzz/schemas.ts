@@ -16,6 +16,7 @@ import {
   type Finding,
   type Level,
   PROPERTIES,
+  type RuleWarning,
   RULES,
   waiverProblem,
 } from '../../../sim/index.ts';
@@ -161,7 +162,7 @@ const BugSchema = closed({
 export type Bug = Data<typeof BugSchema>;
 
 const WarningSchema = closed({
-  property: oneOf(PROPERTIES.map(({ id }) => id)),
+  property: oneOf<RuleWarning['property']>(PROPERTIES.map(({ id }) => id)),
   rule: oneOf(RULES.map(({ code }): string => code)),
   evidence: oneOf(EVIDENCE_KINDS),
   guardsSafety: Type.Boolean(),

@@ -1,6 +1,6 @@
 // What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
 
-import type { TestResult } from '../../../dsl/index.ts';
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
@@ -30,6 +30,7 @@ export interface TestOrder {
   readonly sources: ReadonlyMap<string, string>;
   /** Which of the file's tests. */
   readonly index: number;
+  readonly suite?: TestCase['suite'];
   /** For tests without a `seed` line. */
   readonly seed: string;
   /** Whether the result has all events. Otherwise it has those that led to a failure. */
@@ -102,14 +103,15 @@ async function test(
   const { path, sources, index, seed, trace: isTraced } = order;
   const engine = engineOf(modules);
   const files = { read: (name: string) => sources.get(name) };
-  const found = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
-  if (found === undefined) throw new Error(`${path} has no test ${index} in a thread`);
+  const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
+  if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
+  const found = { ...parsed, suite: order.suite };
   const stopping = new AbortController();
   const progress = (): void => {
     heartbeat.beat();
     if (heartbeat.isStopped) stopping.abort();
   };
-  const settings = { seed, trace: isTraced };
+  const settings = { seed, trace: isTraced, staysInModel: order.suite !== undefined };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
   if (isTraced || matchOf(modules.patterns ?? [], result).isAccepted) return result;

@@ -7,6 +7,7 @@ import type { Host } from '../../system/host.ts';
 import { printable, replayLine } from '../../../sim/view/index.ts';
 import type { Account } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
+import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
 import { type Diagnosed, isFailure, type Reporter, type TestOutcome } from './reporter.ts';
 import { warningLabel, warningText } from './warnings.ts';
 
@@ -29,7 +30,11 @@ export function annotator(host: Host): Reporter {
     diagnosed: (parsed) => annotateMistakes(host, parsed),
     traced: nothing,
     tested: (outcome) => annotateFailure(host, outcome),
-    end: (summary) => annotateAccount(host, summary),
+    end: (summary) => {
+      annotateAccount(host, summary);
+      const tooMany = tooManyInconclusive(summary.suite);
+      if (tooMany !== undefined) annotate(host, { title: 'the suite', lines: [tooMany] });
+    },
   };
 }
 
@@ -54,6 +59,18 @@ function annotateMistakes(host: Host, { diagnostics }: Diagnosed): void {
 
 function annotateFailure(host: Host, outcome: TestOutcome): void {
   const { result, difference, replay } = outcome;
+  const inconclusive = inconclusiveText(outcome);
+  if (inconclusive !== undefined && isUndecided(outcome)) {
+    const { file, line } = result.unreached ?? result;
+    const lines = [inconclusive, replayLine(replay)];
+    annotate(host, {
+      severity: 'warning',
+      title: `${result.test}: inconclusive`,
+      lines,
+      file,
+      line,
+    });
+  }
   if (!isFailure(outcome) || result.verdict === 'interrupted') return;
   const { failure, verdict } = result;
   const { property, cause, message = difference?.message ?? verdict, why = [] } = failure ?? {};

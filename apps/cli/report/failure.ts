@@ -1,5 +1,6 @@
 // Why a test did not pass, for people: the cause, what explains it, and the commands to type next.
 
+import { isInconclusive } from '../../../dsl/index.ts';
 import { type Output, sentenceWidth } from '../../system/host.ts';
 import {
   counted,
@@ -9,6 +10,7 @@ import {
   headlineOf,
   indented,
   nextCommands,
+  printable,
   renderFacts,
   type Replay,
   type Style,
@@ -19,6 +21,8 @@ import type { TestOutcome } from './reporter.ts';
 
 /** Places that are listed of the other tests with one cause. */
 const PLACES = 5;
+const INCONCLUSIVE =
+  'This line only prepares the claims of the test, which is inconclusive. That fails with --fail-on convention.';
 
 /** How a report is drawn. */
 export interface ReportLook extends FailureLook {
@@ -35,6 +39,28 @@ export function reportLook(out: Output, style: Style): ReportLook {
 export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite' | 'sameCause'> & {
   readonly replay: Replay | null;
 };
+
+/** The report of an inconclusive test that does not fail by that. */
+export function renderInconclusive(outcome: TestOutcome, look: ReportLook): string[] {
+  const { result, replay } = outcome;
+  const { style, columns, width = Infinity } = look;
+  if (result.unreached === undefined) return [];
+  const { file, line, statement, message, observed, why } = result.unreached;
+  const facts = [
+    ['line', `${statement}  (${file}:${line})`],
+    ['problem', message],
+    ...(observed === '' ? [] : [['observed', observed] as const]),
+    ...why.slice(0, 1).map((reason) => ['why', reason] as const),
+    ...groupFacts(outcome),
+  ] as const;
+  return [
+    ...hanging(`? inconclusive: ${printable(result.test)}`, width + 2).map(style.remark),
+    ...indented([
+      ...renderFacts(facts, columns, style, width),
+      ...nextCommands(replay, undefined, style),
+    ]),
+  ];
+}
 
 /** The whole report of a failed test; empty for any other. `details` are its output and notes. */
 export function renderFailure(
@@ -58,6 +84,7 @@ export function renderFailure(
     runs?.flatMap((line) => hanging(line, width)) ?? [],
     ...(failure === undefined ? [] : failureSections(failure, look)),
     details,
+    isInconclusive(result) ? hanging(INCONCLUSIVE, columns - 2) : [],
     replay === null
       ? []
       : [

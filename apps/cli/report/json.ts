@@ -1,6 +1,6 @@
 // The report for programs: one JSON object a line, written as things happen.
 
-import type { Failure } from '../../../dsl/index.ts';
+import { type Failure, isInconclusive } from '../../../dsl/index.ts';
 import {
   endpointName,
   findProperty,
@@ -17,6 +17,7 @@ import {
   type TraceStart,
   replayLine,
 } from '../../../sim/view/index.ts';
+import { isUndecided } from './inconclusive.ts';
 import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './reporter.ts';
 
 /**
@@ -67,7 +68,8 @@ function testObject(outcome: TestOutcome): object {
     line,
     ...outcome.suite,
     seed,
-    verdict,
+    verdict: isUndecided(outcome) ? 'inconclusive' : verdict,
+    ...(isInconclusive(result) && { inconclusive: result.unreached }),
     ...(property === undefined ? {} : { property }),
     level: failure?.level,
     evidence: failure?.evidence,

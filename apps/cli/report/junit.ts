@@ -7,6 +7,7 @@ import type { Output } from '../../system/host.ts';
 import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
 import { accountSentences } from './account.ts';
 import { renderFailure } from './failure.ts';
+import { inconclusiveText, tooManyInconclusive } from './inconclusive.ts';
 import {
   acceptedText,
   type Diagnosed,
@@ -67,6 +68,9 @@ export class JunitReporter implements Reporter {
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
     const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${kind}: ${text}`));
+    const inconclusive = [inconclusiveText(outcome) ?? []]
+      .flat()
+      .map((text) => `inconclusive: ${text}`);
     const look = { style: PLAIN, columns: 100 };
     this.add(result.file, {
       name: test,
@@ -77,6 +81,7 @@ export class JunitReporter implements Reporter {
         failure?.message ??
         difference?.message ??
         skipText(skipped) ??
+        inconclusive.at(0) ??
         verdict,
       type: failure?.property?.name ?? verdict,
       details: renderFailure(outcome, look).join('\n'),
@@ -84,6 +89,7 @@ export class JunitReporter implements Reporter {
       facts: [
         `seed ${printable(seed)}, ${ticks} ticks, hash ${hash}`,
         ...ruleNotes(result).map(printable),
+        ...inconclusive.map(printable),
         ...gaps,
         ...followed,
       ].join('\n'),
@@ -91,6 +97,9 @@ export class JunitReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
+    const tooMany = tooManyInconclusive(summary.suite);
+    if (tooMany !== undefined)
+      this.add('the suite', { ...errorCase('inconclusive', tooMany, 1), outcome: 'failure' });
     const all = [...this.suites.values()].flatMap(({ cases }) => cases);
     const lines = [
       '<?xml version="1.0" encoding="UTF-8"?>',

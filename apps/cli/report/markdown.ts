@@ -57,12 +57,13 @@ function suiteSection({ suite }: RunSummary): string[] {
 }
 
 function titleOf(summary: RunSummary, failed: number): string {
-  const { verdicts, accepted, badFiles, interrupted, status } = summary;
+  const { verdicts, accepted, inconclusive = 0, badFiles, interrupted, status } = summary;
   const { passed, skipped } = verdicts;
   const parts = [
     failed === 0 ? `${counted(passed, 'test')} passed` : `${counted(failed, 'test')} failed`,
     ...(failed > 0 ? [`${grouped(passed)} passed`] : []),
     ...(accepted > 0 ? [`${grouped(accepted)} known to fail`] : []),
+    ...(inconclusive > 0 ? [`${grouped(inconclusive)} inconclusive`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
     ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
     ...(interrupted ? ['interrupted'] : []),

@@ -63,7 +63,7 @@ export interface SuitePlace {
 }
 
 export type TopicScore = { readonly topic: string } & Readonly<
-  Record<'passed' | 'failed' | 'known' | 'skipped', number>
+  Record<'passed' | 'failed' | 'known' | 'inconclusive' | 'skipped', number>
 >;
 
 export interface SuiteSummary {
@@ -71,6 +71,14 @@ export interface SuiteSummary {
   readonly failures: readonly (SuitePlace & {
     readonly test: string;
     readonly level: string | undefined;
+    /** Whether it has failed only because a line could not be done. */
+    readonly inconclusive?: true;
+  })[];
+  /** The inconclusive tests that do not fail by that, each with the line that could not be done. */
+  readonly inconclusive: readonly (SuitePlace & {
+    readonly test: string;
+    readonly line: number;
+    readonly statement: string;
   })[];
   /** How many skipped `tests` need a feature, and how many it `unlocks` by itself. The most come first. */
   readonly lacks: readonly {
@@ -97,6 +105,8 @@ export interface ShrunkFailure {
 export interface RunSummary extends Account {
   /** Tests that failed in a known way. They are not among the verdicts. */
   readonly accepted: number;
+  /** In the suite: inconclusive tests that do not fail by that. Nor are they among the verdicts. */
+  readonly inconclusive?: number;
   readonly verdicts: Readonly<Record<Verdict, number>>;
   readonly files: number;
   /** Files that could not be read or had errors. */

@@ -9,15 +9,19 @@ import {
   renderTable,
   type Style,
 } from '../../../sim/view/index.ts';
+import { tooManyInconclusive } from './inconclusive.ts';
 import type { SuiteSummary, TopicScore } from './reporter.ts';
 
 const FAILURES_MAX = 10;
 const LACKS_MAX = 3;
-const COUNTS = ['passed', 'failed', 'known', 'skipped'] as const;
+const STATEMENTS_MAX = 3;
+const COUNTS = ['passed', 'failed', 'known', 'inconclusive', 'skipped'] as const;
+/** Columns that appear only if a topic has a test for them. */
+const RARE: readonly string[] = ['known', 'inconclusive'];
 
 export function suiteLines(suite: SuiteSummary, style: Style, width: number): string[] {
   const counts = COUNTS.filter(
-    (name) => name !== 'known' || suite.topics.some(({ known }) => known > 0),
+    (name) => !RARE.includes(name) || suite.topics.some((score) => score[name] > 0),
   );
   const columns = counts.map((name): Column<TopicScore> => ({
     title: name,
@@ -25,6 +29,7 @@ export function suiteLines(suite: SuiteSummary, style: Style, width: number): st
     cell: (score) => (score[name] === 0 ? '-' : `${score[name]}`),
     mark: ({ failed }) => (name === 'failed' && failed > 0 ? style.bad : String),
   }));
+  const tooMany = tooManyInconclusive(suite);
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0
       ? []
@@ -41,7 +46,9 @@ export function suiteLines(suite: SuiteSummary, style: Style, width: number): st
     ),
     '',
     ...section('did not pass:', failureLines(suite)),
+    ...section('inconclusive, because a line could not be done:', inconclusiveLines(suite)),
     ...section('would unlock the most skipped tests:', lackLines(suite)),
+    ...(tooMany === undefined ? [] : [...hanging(tooMany, width).map(style.bad), '']),
   ];
 }
 
@@ -49,8 +56,8 @@ export function suiteLines(suite: SuiteSummary, style: Style, width: number): st
 function failureLines({ failures, topics }: SuiteSummary): string[] {
   if (failures.length <= FAILURES_MAX) {
     return failures.map(
-      ({ topic, test, source, level }) =>
-        `${topic}: ${test} (${[source, level].filter(Boolean).join('; ')})`,
+      ({ topic, test, source, level, inconclusive }) =>
+        `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level].filter(Boolean).join('; ')})`,
     );
   }
   return topics.flatMap(({ topic, failed }) => {
@@ -59,6 +66,20 @@ function failureLines({ failures, topics }: SuiteSummary): string[] {
       ? []
       : `${topic}: ${counted(failed, 'test')} (${[...new Set(sources)].sort().join('; ')})`;
   });
+}
+
+/** A line for each test, or if there are many, for the statements that most of them end at. */
+function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
+  if (inconclusive.length <= FAILURES_MAX)
+    return inconclusive.map(({ topic, test, statement }) => `${topic}: ${test} (${statement})`);
+  const counts = new Map<string, number>();
+  for (const { statement } of inconclusive) counts.set(statement, (counts.get(statement) ?? 0) + 1);
+  const most = [...counts].sort(([, one], [, other]) => other - one).slice(0, STATEMENTS_MAX);
+  const rest = most.reduce((left, [, count]) => left - count, inconclusive.length);
+  return [
+    ...most.map(([statement, count]) => `${statement}: ${counted(count, 'test')}`),
+    ...(rest === 0 ? [] : [`other lines: ${counted(rest, 'test')}`]),
+  ];
 }
 
 function lackLines({ lacks }: SuiteSummary): string[] {

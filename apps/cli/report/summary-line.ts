@@ -45,6 +45,8 @@ function partsOf(summary: RunSummary, style: Style): Part[] {
     add(verdicts[verdict], `${grouped(verdicts[verdict])} ${verdict}`, style.bad);
   }
   add(summary.accepted, `${grouped(summary.accepted)} known to fail`, style.remark);
+  const { inconclusive = 0 } = summary;
+  add(inconclusive, `${grouped(inconclusive)} inconclusive`, style.remark);
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
   const warned = summary.ruleWarnings?.length ?? 0;
   add(warned, `${counted(warned, 'rule')} warned`, style.remark);

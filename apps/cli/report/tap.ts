@@ -7,6 +7,7 @@ import type { Output } from '../../system/host.ts';
 import { jsonEscape } from '../../system/inert.ts';
 import { printable, replayLine } from '../../../sim/view/index.ts';
 import { accountSentences } from './account.ts';
+import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
 import {
   acceptedText,
   type Diagnosed,
@@ -68,6 +69,14 @@ export class TapReporter implements Reporter {
       this.write(`ok ${this.count} - ${escaped(name)} # SKIP line ${line}: ${escaped(reason)}`);
       return;
     }
+    const inconclusive = inconclusiveText(outcome);
+    if (inconclusive !== undefined && isUndecided(outcome)) {
+      this.count += 1;
+      this.write(
+        `ok ${this.count} - ${escaped(name)} # SKIP inconclusive: ${escaped(inconclusive)}`,
+      );
+      return;
+    }
     if (isAccepted(outcome)) {
       this.count += 1;
       this.write(
@@ -97,6 +106,7 @@ export class TapReporter implements Reporter {
         if (failure.cause !== undefined) facts.cause = failure.cause.sentence;
         if (property !== undefined) facts.property = property.name;
       }
+      if (inconclusive !== undefined) facts.inconclusive = inconclusive;
       facts.replay = replayLine(outcome.replay);
     }
     if (result.warnings !== undefined) facts.warnings = result.warnings.map(({ rule }) => rule);
@@ -105,6 +115,8 @@ export class TapReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
+    const tooMany = tooManyInconclusive(summary.suite);
+    if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
     for (const line of accountSentences(summary)) this.write(`# ${escaped(line)}`);
     // With a plan, the run would count as complete.
     if (summary.interrupted) this.write('Bail out! interrupted');

@@ -28,7 +28,8 @@ import {
 import type { TraceForm } from '../run/options.ts';
 import { accountLines, isWholeTest } from './account.ts';
 import { type CommonCause, commonCauseLines, commonCauseReminder } from './common-cause.ts';
-import { renderFailure, reportLook } from './failure.ts';
+import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
+import { isUndecided } from './inconclusive.ts';
 import {
   acceptedText,
   type Diagnosed,
@@ -122,6 +123,10 @@ export class TextReporter implements Reporter {
     this.print(this.drawing?.flush() ?? []);
     const isTraced = this.drawing !== undefined;
     this.drawing = undefined;
+    if (isUndecided(outcome)) {
+      const lines = renderInconclusive(outcome, reportLook(out, style));
+      return this.print([...(this.spaced || isFirst ? [] : ['']), ...lines, '']);
+    }
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
     for (const note of outcome.result.notes) {

@@ -22,7 +22,7 @@ export async function checkDeterminism(
   check: DeterminismCheck,
 ): Promise<Difference | undefined> {
   const { secondRun, settings, signal } = check;
-  const order = { path: test.file, sources: test.sources, index: test.index };
+  const order = { path: test.file, sources: test.sources, index: test.index, suite: test.suite };
   const second = await secondRun(order, { ...settings, trace: false }, signal);
   if (second === undefined || isSame(first, second)) return undefined;
   const traced = { ...settings, trace: true };

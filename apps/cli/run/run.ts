@@ -1,7 +1,12 @@
 // `whitewater run`: runs every test of every file, one after the other, and reports it.
 
 import { resolve } from 'node:path';
-import type { GoldenUpdate, TestCase, TestResult } from '../../../dsl/index.ts';
+import {
+  type GoldenUpdate,
+  type TestCase,
+  type TestResult,
+  isOnlyOfSuite,
+} from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import {
@@ -31,6 +36,7 @@ import {
 import { TestCauses } from '../causes/tests.ts';
 import { internalMistake } from '../mistakes.ts';
 import type { CommonCause } from '../report/common-cause.ts';
+import { tooManyInconclusive } from '../report/inconclusive.ts';
 import {
   isAccepted,
   isFailure,
@@ -173,7 +179,9 @@ class Run {
       progress.hide();
       if (this.silent >= SILENT_RUNS_MAX) this.tools.host.err.write(`${SILENCE}\n`);
       const counts = this.tally.summary(this.files.length, this.interrupted);
+      const suite = this.options.isSuite && this.score.summary();
       if (mistake === undefined) ({ status } = counts);
+      if (status === EXIT.ok && tooManyInconclusive(suite) !== undefined) status = EXIT.failed;
       const runTwice = this.options.checkDeterminism ?? false;
       const { seeds } = this.options;
       reporter.end({
@@ -184,7 +192,11 @@ class Run {
         commonCause,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),
-        ...(this.options.isSuite && { suite: this.score.summary(), gaps: suiteGaps(counts.gaps) }),
+        ...(suite && {
+          suite,
+          inconclusive: this.tally.inconclusive,
+          gaps: suiteGaps(counts.gaps),
+        }),
         status,
         runTwice,
       });
@@ -252,7 +264,8 @@ class Run {
   ): Promise<void> {
     const { grep, isSuite } = this.options;
     const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
-    const tests = pickTests(loaded, grep).filter(isOffered);
+    const picked = pickTests(loaded, grep).filter(isOffered);
+    const tests = isSuite ? picked.map((test) => this.inSuite(test)) : picked;
     if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
     for (const test of tests) {
       if (this.stopped) this.tally.notRun += 1;
@@ -279,6 +292,10 @@ class Run {
     }
   }
 
+  private inSuite(test: TestCase): TestCase {
+    return this.tools.known?.inSuite(test) ?? { ...test, suite: { knownLines: [] } };
+  }
+
   /** Runs a test with every seed that was asked for. */
   private async runSeeds(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
     const { seeds } = this.options;
@@ -289,7 +306,7 @@ class Run {
       this.settings = { ...this.settings, seed: String(seed) };
       const outcome = await this.runTest(test, loaded);
       this.tally.countRun(outcome);
-      if (outcome.result.verdict === 'skipped') return outcome;
+      if (outcome.result.skipped !== undefined) return outcome;
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
       // The reruns try other seeds themselves, so once is enough.
@@ -301,8 +318,10 @@ class Run {
     const { failure, seed } = outcome.result;
     if (failure === undefined || failure.doubt !== undefined || this.interrupted) return outcome;
     if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
+    // A saved scenario would stop at an earlier line.
+    if (isOnlyOfSuite(outcome.result)) return outcome;
     progress.hide();
-    return { ...outcome, shrunk: await shrink?.(test, seed) };
+    return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
   }
 
   private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
@@ -321,14 +340,19 @@ class Run {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
       }
+      // The search for a cause learns from the lines that fail in changed tests.
+      const searched = isOnlyOfSuite(result) ? test : { ...test, suite: undefined };
       if (known?.match(result).isAccepted !== true)
-        result = await explainTest(engine, test, result, signal, this.tools.progress);
+        result = await explainTest(engine, searched, result, signal, this.tools.progress);
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
       result = internalMistake(test, this.settings.seed, error, host);
     }
-    const replay = replayOf(result, test, parsed.tests, this.options);
+    const replay = {
+      ...replayOf(result, test, parsed.tests, this.options),
+      ...(isOnlyOfSuite(result) && { suite: placeOf(test, host.folder).scenario }),
+    };
     tracing.end(result, replay, engine);
     return {
       result,

@@ -9,7 +9,7 @@ export type ComparedRun = Pick<TestResult, 'hash' | 'verdict' | 'ticks' | 'trace
 
 /** Runs a test elsewhere. Returns undefined if it is interrupted. */
 export type SecondRun = (
-  order: Pick<TestOrder, 'path' | 'sources' | 'index'>,
+  order: Pick<TestOrder, 'path' | 'sources' | 'index' | 'suite'>,
   settings: RunSettings,
   signal: AbortSignal,
 ) => Promise<ComparedRun | undefined>;

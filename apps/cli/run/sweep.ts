@@ -14,7 +14,7 @@ type Notes = Map<string, { readonly text: string; readonly seed: string; count: 
 
 /**
  * Runs the seeds in order. Returns the first outcome that is not a pass, or else the first with a known failure or the last one, with the notes of all. Memory
- * does not grow with the number of seeds.
+ * does not grow with the number of seeds. A test of the suite is inconclusive only if it is with every seed.
  */
 export async function sweep(
   { first, last }: SeedRange,
@@ -22,17 +22,21 @@ export async function sweep(
 ): Promise<TestOutcome> {
   const notes: Notes = new Map();
   let accepted: TestOutcome | undefined;
+  let lastPass: TestOutcome | undefined;
   let passed = 0;
   for (let seed = first; ; seed += 1) {
     const outcome = await runWith(seed);
     const { result } = outcome;
-    if (isFailure(outcome) || result.verdict === 'skipped')
+    if (isFailure(outcome) || result.skipped !== undefined)
       return { ...outcome, seeds: { first, last: seed, passed } };
     if (isAccepted(outcome)) accepted ??= outcome;
-    else passed += 1;
+    else if (result.verdict === 'passed') {
+      passed += 1;
+      lastPass = outcome;
+    }
     addNotes(notes, result);
     if (seed === last) {
-      const shown = accepted ?? outcome;
+      const shown = accepted ?? lastPass ?? outcome;
       const texts = [...notes.values()].map(
         ({ text, seed, count }) =>
           `${text} (${grouped(count)} of ${counted(last - first + 1, 'seed')}, first with --seed ${seed})`,

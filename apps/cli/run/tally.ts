@@ -19,6 +19,7 @@ import {
   joinedGaps,
   joinedWaivers,
 } from '../report/account.ts';
+import { isUndecided } from '../report/inconclusive.ts';
 import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
 import {
   type CountedWarning,
@@ -47,6 +48,8 @@ export class Tally {
   /** Runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
+  /** Tests of the suite that are inconclusive, and do not fail by that. */
+  inconclusive = 0;
   badFiles = 0;
   different = 0;
   notRun = 0;
@@ -78,20 +81,21 @@ export class Tally {
       this.accepted += 1;
       return;
     }
-    this.verdicts[result.verdict] += 1;
+    if (isUndecided(outcome)) this.inconclusive += 1;
+    else this.verdicts[result.verdict] += 1;
     if (difference !== undefined) this.different += 1;
     // A limit of the language is the file's mistake and breaks no property; an assertion of ours is one.
     if (result.verdict === 'broken' && result.failure?.property !== undefined) this.ours = true;
   }
 
   get tests(): number {
-    return Object.values(this.verdicts).reduce((sum, count) => sum + count, this.accepted);
+    const others = this.accepted + this.inconclusive;
+    return Object.values(this.verdicts).reduce((sum, count) => sum + count, others);
   }
 
   get failures(): number {
-    return (
-      this.tests - this.accepted - this.verdicts.passed - this.verdicts.skipped + this.different
-    );
+    const { passed, skipped } = this.verdicts;
+    return this.tests - this.accepted - this.inconclusive - passed - skipped + this.different;
   }
 
   rulesOn(about = CORE.about): readonly RuleCoverage[] {

@@ -9,7 +9,9 @@ import { commandName } from '../../../sim/view/index.ts';
 import { runCommand } from '../run/command.ts';
 import type { RunOptions } from '../run/options.ts';
 
-/** Runs some topics, or all. Errors: a `UsageError` for an unknown one. */
+const SCENARIO = /\/[\w-]+\.raft(:\d+)?$/;
+
+/** Runs some topics, or all. `commit/figure-8.raft:4` is one test of a topic. Errors: a `UsageError` for an unknown one. */
 export async function suiteCommand(
   topics: readonly string[],
   options: RunOptions,
@@ -19,7 +21,7 @@ export async function suiteCommand(
   const all = readdirSync(folder, { withFileTypes: true })
     .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
     .sort();
-  const unknown = topics.find((topic) => !all.includes(topic));
+  const unknown = topics.find((topic) => !all.includes(topic.replace(SCENARIO, '')));
   if (unknown !== undefined) {
     throw new UsageError(
       `the suite has no topic ${unknown}`,

@@ -1,7 +1,7 @@
 // Which tests are in the suite, and how an implementation does in each topic.
 
 import { resolve, sep } from 'node:path';
-import { lacksFor, type TestCase } from '../../../dsl/index.ts';
+import { isInconclusive, lacksFor, type TestCase } from '../../../dsl/index.ts';
 import type { Implementation, Lack } from '../../../sim/index.ts';
 import { type CountedGap, isWholeTest } from '../report/account.ts';
 import {
@@ -12,6 +12,8 @@ import {
   type TestOutcome,
   type TopicScore,
 } from '../report/reporter.ts';
+
+const NO_TESTS = { passed: 0, failed: 0, known: 0, skipped: 0, inconclusive: 0 };
 
 /** Whether a scenario that ships holds for every implementation. */
 export function isInSuite({ needs }: TestCase): boolean {
@@ -34,6 +36,7 @@ export class Score {
   private readonly about: Implementation | undefined;
   private readonly topics = new Map<string, TopicScore>();
   private readonly failures: SuiteSummary['failures'][number][] = [];
+  private readonly inconclusive: SuiteSummary['inconclusive'][number][] = [];
   private readonly lacks = new Map<string, SuiteSummary['lacks'][number]>();
 
   constructor(about: Implementation | undefined) {
@@ -41,14 +44,23 @@ export class Score {
   }
 
   count(test: TestCase, place: SuitePlace, outcome: TestOutcome): void {
-    const { verdict, failure } = outcome.result;
+    const { verdict, failure, unreached } = outcome.result;
     if (verdict === 'interrupted') return;
     const { topic } = place;
-    const score = this.topics.get(topic) ?? { topic, passed: 0, failed: 0, known: 0, skipped: 0 };
+    const score = this.topics.get(topic) ?? { topic, ...NO_TESTS };
     const column = columnOf(outcome);
     this.topics.set(topic, { ...score, [column]: score[column] + 1 });
-    if (column === 'failed')
-      this.failures.push({ ...place, test: test.name, level: failure?.level });
+    const named = { ...place, test: test.name };
+    if (column === 'failed') {
+      const inconclusive = isInconclusive(outcome.result);
+      this.failures.push({
+        ...named,
+        level: failure?.level,
+        ...(inconclusive && { inconclusive }),
+      });
+    }
+    if (column === 'inconclusive' && unreached !== undefined)
+      this.inconclusive.push({ ...named, line: unreached.line, statement: unreached.statement });
     if (column !== 'skipped') return;
     const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
     for (const { code, reason, general = reason } of lacks.values()) {
@@ -66,7 +78,8 @@ export class Score {
     const lacks = [...this.lacks.values()].sort(
       (a, b) => b.unlocks - a.unlocks || b.tests - a.tests,
     );
-    return { topics: [...this.topics.values()], failures: this.failures, lacks };
+    const { failures, inconclusive } = this;
+    return { topics: [...this.topics.values()], failures, inconclusive, lacks };
   }
 
   /** All that the text of a test shows, or else what the run met. */
@@ -82,5 +95,6 @@ export class Score {
 function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {
   if (isAccepted(outcome)) return 'known';
   if (isFailure(outcome)) return 'failed';
+  if (isInconclusive(outcome.result)) return 'inconclusive';
   return outcome.result.verdict === 'skipped' ? 'skipped' : 'passed';
 }

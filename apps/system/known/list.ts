@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
   type Finding,
   findingName,
@@ -16,8 +16,9 @@ import { shownPath } from '../files/port.ts';
 import { replaceFile } from '../files/replace.ts';
 import { targetPath } from '../files/target.ts';
 import { FORMAT, type KnownCase, type KnownFile, readKnownFile, UNEXPLAINED } from './format.ts';
+import { presentForms } from './former-lines.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
-import { Scenarios } from './scenarios.ts';
+import { Scenarios, shippedName } from './scenarios.ts';
 
 /** What is known about a test, with the reason of each entry. */
 export type KnownMatch = Match & { readonly reasons: readonly string[] };
@@ -91,20 +92,48 @@ export class KnownFindings {
   /** Runs the scenario of each case, to see whether the case counts. */
   async verify(): Promise<void> {
     const { findings } = this.file;
-    const known = findings.flatMap(({ cases }) => cases.map(patternOf)).filter(isSpecific);
+    const all = findings.flatMap(({ cases }) => cases);
+    const known = all.map(patternOf).filter(isSpecific);
     const results = new Map<string, TestResult | string>();
     for (const [entry, { cases }] of findings.entries()) {
       for (const one of cases) {
         const key = JSON.stringify([one.scenario, one.test, one.seed, one.edition]);
-        const result = results.get(key) ?? (await this.scenarios.run(one, this.modules, known));
+        const lines = all
+          .filter(({ scenario, test }) => scenario === one.scenario && test === one.test)
+          .flatMap(formsOf)
+          .filter(isOfLine);
+        const result =
+          results.get(key) ?? (await this.scenarios.run(one, this.modules, known, lines));
         results.set(key, result);
         if (typeof result === 'string')
           this.stale.set(one, { entry, problem: result, hasRun: false });
-        else if (findingsOf(result).some((found) => matchesFinding(patternOf(one), found)))
-          this.count(one, entry, result);
-        else this.stale.set(one, { entry, ...insteadOf(result) });
+        else this.judge(one, entry, result);
       }
     }
+  }
+
+  /** Counts a case if its scenario has shown it. A line that the suite has reworded takes its present text. */
+  private judge(one: KnownCase, entry: number, result: TestResult): void {
+    for (const form of formsOf(one)) {
+      const found = findingsOf(result).find((each) => matchesFinding(form, each));
+      if (found === undefined) continue;
+      if (isOfLine(form) && !matchesFinding(patternOf(one), found)) {
+        delete one.facts;
+        delete one.after;
+        Object.assign(one, fieldsOf(found));
+      }
+      return this.count(one, entry, result);
+    }
+    this.stale.set(one, { entry, ...insteadOf(result) });
+  }
+
+  /** A test as the suite runs it. */
+  inSuite(test: TestCase): TestCase {
+    const path = resolve(this.folder, test.file);
+    const knownLines = this.patterns.filter(
+      (one) => isOfLine(one) && one.path === path && one.test === test.name,
+    );
+    return { ...test, suite: { knownLines } };
   }
 
   /** The known findings of a test from a file, with their reasons. */
@@ -179,7 +208,7 @@ export class KnownFindings {
   }
 
   private count(one: KnownCase, entry: number, { test }: TestResult): void {
-    this.patterns.push({ ...patternOf(one), entry, test, path: this.scenarios.pathOf(one) });
+    this.patterns.push({ ...formsOf(one)[0], entry, test, path: this.scenarios.pathOf(one) });
   }
 
   private reasonOf(entry: number): string {
@@ -198,6 +227,16 @@ function patternOf({
   return { property, rule, facts, after, ignoring };
 }
 
+/** The findings that a case may stand for, first the one that it names. */
+function formsOf(one: KnownCase): FindingPattern[] {
+  const [pattern, scenario] = [patternOf(one), shippedName(one)];
+  return scenario !== undefined && isOfLine(pattern) ? presentForms(scenario, pattern) : [pattern];
+}
+
+function isOfLine({ property }: Finding): boolean {
+  return property === 'statement';
+}
+
 function fieldsOf({ property, rule, facts, after }: Finding): Omit<KnownCase, 'scenario'> {
   return {
     property,
@@ -207,8 +246,10 @@ function fieldsOf({ property, rule, facts, after }: Finding): Omit<KnownCase, 's
   };
 }
 
-function insteadOf({ failure, skipped }: TestResult): Omit<Stale, 'entry'> {
+function insteadOf({ failure, skipped, unreached }: TestResult): Omit<Stale, 'entry'> {
   if (skipped !== undefined) return { problem: `it is skipped: ${skipped.reason}`, hasRun: false };
+  if (failure === undefined && unreached !== undefined)
+    return { problem: `it is inconclusive: ${unreachedText(unreached)}`, hasRun: false };
   if (failure === undefined) return { problem: 'it passes now', hasRun: true };
   if (failure.finding === undefined) return { problem: failure.message, hasRun: false };
   return { problem: `it now fails by ${findingName(failure.finding)}`, hasRun: true };

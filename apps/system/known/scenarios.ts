@@ -18,6 +18,11 @@ import type { KnownCase } from './format.ts';
 /** Stands for the scenarios that ship, wherever the package is installed. */
 const SHIPPED = 'whitewater:scenarios/';
 
+/** `commit/figure-8.raft`; undefined for a scenario that does not ship. */
+export function shippedName({ scenario }: KnownCase): string | undefined {
+  return scenario.startsWith(SHIPPED) ? scenario.slice(SHIPPED.length) : undefined;
+}
+
 export class Scenarios {
   private readonly list: string;
   private readonly folder: string;
@@ -65,14 +70,16 @@ export class Scenarios {
     return { scenario };
   }
 
-  /** Runs the test of a case. Returns a sentence if it cannot be run. */
+  /** Runs the test of a case, as the suite would if it ships. Returns a sentence if it cannot be run. */
   async run(
     one: KnownCase,
     modules: Modules,
     known: readonly FindingPattern[],
+    knownLines: readonly FindingPattern[],
   ): Promise<TestResult | string> {
-    const test = this.testOf(one, modules);
-    if (typeof test === 'string') return test;
+    const found = this.testOf(one, modules);
+    if (typeof found === 'string') return found;
+    const test = shippedName(one) === undefined ? found : { ...found, suite: { knownLines } };
     const { seed = '1', edition } = one;
     const { raft, TestRun, createRandomPort } = modules;
     const run = new TestRun(test, { seed, edition, known, raft, random: createRandomPort() });

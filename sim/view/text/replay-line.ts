@@ -33,6 +33,8 @@ export interface Replay {
   readonly tested?: Tested | undefined;
   /** Whether its result is that of a strict run. */
   readonly isStrict?: boolean;
+  /** Its file within the suite, such as `commit/figure-8.raft`, if `run` would come to another result. */
+  readonly suite?: string;
   /** The replay id of a random run, which has no file. */
   readonly ticket?: string;
   /** The HTML file that shows it, if one was written. */
@@ -80,21 +82,23 @@ export function reproduceLine(replay: Replay, command?: string): string {
 
 /**
  * The command that opens the prompt where the test fails. Null for standard input, which cannot be
- * read again.
+ * read again, and where the prompt would stop at an earlier line.
  */
 export function stepLine(replay: Replay): string | null {
   if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
+  if (replay.suite !== undefined) return null;
   return `${reproduceLine(replay)} --repl-on-failure`;
 }
 
 /** The command that repeats the test. */
 function runLine(replay: Replay, command = 'run'): string {
-  const { file, seed, line, name, tested, isStrict, program = commandName() } = replay;
+  const { file, seed, line, name, tested, isStrict, suite, program = commandName() } = replay;
   const place = line === null || file === STANDARD_INPUT ? '' : `:${line}`;
   const pick = name === null ? '' : ` --grep ${quoted(name)}`;
   const pin = seed === null ? '' : ` --seed ${quoted(seed)}`;
   const strict = isStrict === true ? ' --strict' : '';
-  return `${program} ${command} ${quoted(`${pathOf(file)}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
+  const [verb, path] = suite === undefined ? [command, pathOf(file)] : ['suite', suite];
+  return `${program} ${verb} ${quoted(`${path}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
 }
 
 /** What is tested, without other options. */
@@ -147,8 +151,9 @@ export function nextCommands(
 ): string[] {
   const isInFile =
     replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
-  const isRandom = isInFile && (failure?.cause?.plan.length ?? 0) > 0;
-  const view = replay.file === STANDARD_INPUT ? null : reproduceLine(replay, 'view');
+  const isOfSuite = replay.suite !== undefined;
+  const isRandom = isInFile && !isOfSuite && (failure?.cause?.plan.length ?? 0) > 0;
+  const view = replay.file === STANDARD_INPUT || isOfSuite ? null : reproduceLine(replay, 'view');
   const commands = {
     accept: failure?.difference === undefined ? null : updateLine(replay),
     shrink: isRandom ? runLine(replay, 'shrink') : null,

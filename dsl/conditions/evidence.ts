@@ -1,0 +1,147 @@
+// What shows that a claim is false: something that users of the cluster see (an outcome), what nodes sent or stored (an
+// act), or nothing but their status (a convention).
+
+import { EVIDENCE_KINDS, type EvidenceKind } from '../../sim/index.ts';
+import { nodesOf, type Scope } from '../run/scope.ts';
+import type { Condition, Operand, Path, Predicate } from '../syntax/ast.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
+import { holds } from './evaluate.ts';
+import type { EventMarks } from './predicate-kind.ts';
+import { nodeProperty } from './properties.ts';
+import { isOfCluster, itemsOf } from './readings.ts';
+
+/** A claim at the moment at which it fails. */
+export interface FailedClaim {
+  readonly kind: 'check' | 'eventually' | 'always' | 'never';
+  readonly scope: Scope;
+  readonly marks?: EventMarks | undefined;
+  /** Whether `within` gave a wait its own deadline. */
+  readonly hasDeadline?: boolean;
+}
+
+const STATUS_PROPERTIES: ReadonlySet<string> = new Set([
+  ...['state', 'term', 'votedFor', 'leader', 'commitIndex', 'matchIndex', 'nextIndex'],
+  ...['leaderTimeout', 'staleness', 'source'],
+]);
+const STATUS_EVENTS: ReadonlySet<string> = new Set([
+  ...['campaign-started', 'stepped-down', 'leader-forgotten'],
+  ...['transfer-started', 'transfer-aborted'],
+]);
+const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;
+
+/** `check A and B` is two claims, like `never A or B`. The strongest of those that failed counts. */
+export function evidenceOfClaim(condition: Condition, claim: FailedClaim): EvidenceKind {
+  const { kind, scope, marks } = claim;
+  const isWanted = kind !== 'never';
+  const asker = kind === 'eventually' ? 'check' : kind;
+  const parts = condition.kind === (isWanted ? 'and' : 'or') ? condition.terms : [condition];
+  const failed = parts.filter((part) => holds(part, scope, asker, marks) !== isWanted);
+  return strongest(failed.map((part) => ofCondition(part, isWanted, claim)));
+}
+
+function strongest(kinds: readonly EvidenceKind[]): EvidenceKind {
+  return EVIDENCE_KINDS.find((kind) => kinds.includes(kind)) ?? 'outcome';
+}
+
+/** `isWanted`: whether the claim needs the condition to be true. */
+function ofCondition(condition: Condition, isWanted: boolean, claim: FailedClaim): EvidenceKind {
+  if ('terms' in condition)
+    return strongest(condition.terms.map((term) => ofCondition(term, isWanted, claim)));
+  if ('term' in condition) return ofCondition(condition.term, !isWanted, claim);
+  if (isWanted && awaitsLeader(condition, claim)) return 'outcome';
+  return ofPredicate(condition, isWanted, claim);
+}
+
+/** Whether a wait is for an election, which clients need whoever wins it. */
+function awaitsLeader(predicate: Predicate, { kind, scope, hasDeadline }: FailedClaim): boolean {
+  if (kind !== 'eventually') return false;
+  const isLeader = (operand: Operand): boolean => wordOf(operand, scope) === 'leader';
+  if (predicate.kind === 'count')
+    return predicate.count === 'one' && predicate.role.text.toLowerCase() === 'leader';
+  if ('selector' in predicate && isLeader(predicate.selector)) return true;
+  // That a certain node leads, or leads in time, is only its role. That no node ever does is more.
+  if (hasDeadline === true || scope.world.leader() !== undefined) return false;
+  if (predicate.kind !== 'compare') return predicate.kind === 'follows';
+  const { comparison, right } = predicate;
+  return comparison === 'is' && right.kind !== 'path' && isLeader(right);
+}
+
+function ofPredicate(predicate: Predicate, isWanted: boolean, claim: FailedClaim): EvidenceKind {
+  switch (predicate.kind) {
+    case 'client':
+      return 'outcome';
+    case 'has':
+    case 'quorum':
+      return ofStage(predicate.stage, isWanted === (predicate.not === null), claim);
+    case 'count':
+    case 'numbered':
+    case 'bounded':
+      return ofCount(predicate, isWanted, claim);
+    case 'compare': {
+      const { right } = predicate;
+      if (right.kind !== 'path') return ofPath(predicate, [right], claim);
+      return strongest([ofPath(predicate, [], claim), ofPath(right, [], claim)]);
+    }
+    case 'among':
+      return ofPath(predicate, itemsOf(predicate.values), claim);
+    case 'member':
+      return predicate.group.kind === 'path' ? ofPath(predicate.group, [], claim) : 'convention';
+    case 'follows':
+      return lagsBehind(predicate.selector, predicate.leader, claim.scope) ? 'act' : 'convention';
+    case 'event':
+      return STATUS_EVENTS.has(predicate.name.text.toLowerCase()) ? 'convention' : 'act';
+    case 'hears':
+      return 'convention';
+    case 'match':
+    case 'message':
+    case 'link':
+    case 'namedLink':
+      return 'act';
+  }
+}
+
+/** `mustHave`: whether the claim needs nodes to have a command, and not to lack it. */
+function ofStage(stage: string | null, mustHave: boolean, { kind }: FailedClaim): EvidenceKind {
+  if (stage === 'applied') return mustHave ? 'outcome' : 'act';
+  if (stage !== 'committed') return 'act';
+  // A commit index that is ahead, or falls back, is only a status. The rules judge what a node does with it.
+  return mustHave && (kind === 'check' || kind === 'eventually') ? 'outcome' : 'convention';
+}
+
+function ofCount(
+  predicate: Extract<Predicate, { kind: 'count' | 'numbered' | 'bounded' }>,
+  isWanted: boolean,
+  claim: FailedClaim,
+): EvidenceKind {
+  const { role, which } = predicate;
+  if (which?.kind !== 'have')
+    return ROLE.test(which?.kind === 'are' ? which.state.text : role.text) ? 'convention' : 'act';
+  const isNone = predicate.kind === 'count' && predicate.count === 'no';
+  return ofStage(which.stage, (isWanted !== isNone) === (which.not === null), claim);
+}
+
+/** `values` are what the path is compared with. */
+function ofPath(path: Path, values: readonly Operand[], claim: FailedClaim): EvidenceKind {
+  const property = isOfCluster(path) ? undefined : nodeProperty(path.names[0]?.text ?? '');
+  if (property === undefined || property.name === 'data') return 'outcome';
+  // An operator waits for a membership change as a client does for a write.
+  if (property.topic === 'members' && claim.kind === 'eventually') return 'outcome';
+  // The host knows whether a node is down.
+  if (property.name === 'state' && values.some((value) => !ROLE.test(wordOf(value, claim.scope))))
+    return 'act';
+  return STATUS_PROPERTIES.has(property.name) ? 'convention' : 'act';
+}
+
+/** Whether the log of one of some nodes ends otherwise than that of their leader. */
+function lagsBehind(followers: Operand, leader: Operand, scope: Scope): boolean {
+  const logs = [...nodesOf(leader, scope), ...nodesOf(followers, scope)].map(
+    (id) => scope.world.node(id).core?.log,
+  );
+  return logs.some(
+    (log) => log?.lastIndex !== logs[0]?.lastIndex || log?.lastTerm !== logs[0]?.lastTerm,
+  );
+}
+
+function wordOf(operand: Operand, { variables }: Scope): string {
+  return operandText(resolved(operand, variables)).toLowerCase();
+}
