@@ -1,0 +1,108 @@
+// Lists of known findings outlast changes to the lines of the suite.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/known/format.ts';
+import { formerLines, presentForms } from '../../../apps/system/known/former-lines.ts';
+import { KnownFindings } from '../../../apps/system/known/list.ts';
+import { IS_LONG } from '../../setup/sweep.ts';
+import { breakTimers } from '../../sim/broken-timers.ts';
+import { folderWith } from '../surroundings.ts';
+
+const ALONE: KnownCase = {
+  property: 'statement',
+  rule: 'tick until 0.state is leader',
+  after: ['responsiveness/unanswered-read'],
+  scenario: 'whitewater:scenarios/requirements/alone.raft',
+};
+
+/** A list with one case, verified on a Raft that never campaigns. */
+async function verified(one: KnownCase) {
+  const findings = [{ reason: 'no timers', cases: [one] }];
+  const list = { ...FORMAT, implementation: { name: 'whitewater' }, findings };
+  const folder = folderWith({ 'known.json': JSON.stringify(list) });
+  const modules = await loadModules();
+  class TestRun extends modules.TestRun {
+    constructor(...given: ConstructorParameters<typeof modules.TestRun>) {
+      super(...given);
+      breakTimers(this.scope.world);
+    }
+  }
+  const known = new KnownFindings('known.json', true, { ...modules, TestRun }, folder);
+  await known.verify();
+  known.save();
+  return {
+    known,
+    saved: JSON.parse(readFileSync(join(folder, 'known.json'), 'utf8')) as KnownFile,
+  };
+}
+
+test('a case follows its line, whatever broke before it, and is saved with the present text', async () => {
+  const { known, saved } = await verified(ALONE);
+  const rule = 'eventually 0.state is leader';
+  expect(known.patterns).toMatchObject([{ rule, after: [] }]);
+  expect(saved.findings[0].cases).toEqual([{ ...ALONE, rule, after: undefined }]);
+});
+
+test('it accepts no other line', async () => {
+  const { known } = await verified({ ...ALONE, rule: 'tick until one leader' });
+  expect(known.patterns).toEqual([]);
+});
+
+test('the second of two equal lines can become the first, and a refusal stays', () => {
+  const line = { property: 'statement', rule: 'check 2.votedFor is 0', after: [] };
+  const listed = { ...line, facts: ['occurrence-2', 'refused'] };
+  expect(presentForms('elections/one-vote-per-term.raft', listed)).toEqual([
+    listed,
+    { ...line, facts: ['refused'] },
+  ]);
+});
+
+/** For each test of a file, its lines as lists name them. */
+function linesOf(path: string): string[][] {
+  const tests = readFileSync(path, 'utf8').split(/^(?=test ")/m);
+  return tests.map((text) => {
+    const lines = text.split('\n').map((line) => line.split('#', 1)[0].trim());
+    return lines.flatMap((line, at) => {
+      const earlier = lines.slice(0, at).filter((other) => other === line).length;
+      if (/^($|>|mark |tick \d)/.test(line)) return [];
+      return earlier === 0 ? line : `${line} #${earlier + 1}`;
+    });
+  });
+}
+
+test('each successor is a line of its scenario', () => {
+  for (const [name, pairs = []] of Object.entries(formerLines())) {
+    const lines = linesOf(`scenarios/${name}`).flat();
+    expect(
+      pairs.filter(([, line]) => !lines.includes(line)),
+      name,
+    ).toEqual([]);
+  }
+});
+
+// Lists exist since that release.
+test.runIf(IS_LONG)('each line of 0.6.0 is still there, or has a successor', () => {
+  const folder = folderWith({});
+  execFileSync('tar', ['xzf', 'fixtures/released/0.6.0/scenarios.tar.gz', '-C', folder]);
+  const names = globSync('*/*.raft', { cwd: join(folder, 'scenarios') });
+  expect(names.length).toBeGreaterThan(300);
+  for (const name of names) {
+    const present = linesOf(`scenarios/${name}`);
+    const renamed = formerLines()[name]?.map(([former]) => former) ?? [];
+    const lost = linesOf(join(folder, 'scenarios', name)).flatMap((lines, at) => {
+      // If one of several equal lines has gone, the others may have another number.
+      const count = (all: readonly string[] = [], line: string): number =>
+        all.filter((other) => other.split(' #')[0] === line.split(' #')[0]).length;
+      return lines.filter((line) => count(lines, line) !== count(present.at(at), line));
+    });
+    expect(
+      lost.filter((line) => !renamed.includes(line)),
+      name,
+    ).toEqual([]);
+  }
+});
