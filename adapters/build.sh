@@ -34,9 +34,11 @@ if has javac 'https://adoptium.net, JDK 17 or newer' 'MicroRaft and KRaft' &&
   has mvn 'https://maven.apache.org, 3.8 or newer' 'MicroRaft and KRaft'; then
   for name in microraft-0.9 kraft-4.4.0; do
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -q -B -f "${name%-*}" -Dmaven.test.skip package
-    cat microraft/launcher.sh "${name%-*}/target/adapter.jar" >"bin/$name"
+    cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar" >"bin/$name"
     chmod +x "bin/$name"
   done
+  KRAFT_ARCHIVE=ArchiveClassesAtExit bin/kraft-4.4.0 <kraft/warm-up.jsonl >/dev/null ||
+    echo 'KRaft starts slowly, because this JDK cannot archive its classes' >&2
 fi
 if has node 'https://nodejs.org, 20.19 or newer' coaty; then
   npm ci --prefix coaty --ignore-scripts --omit=peer --no-audit --no-fund --loglevel=error

@@ -13,12 +13,8 @@ import whitewater.Host;
 import whitewater.Node;
 import whitewater.Protocol.About;
 import whitewater.Protocol.Call;
-import whitewater.Protocol.Entry;
-import whitewater.Protocol.Message;
-import whitewater.Protocol.MessageKind;
-import whitewater.Protocol.Role;
 import whitewater.Protocol.Setting;
-import whitewater.Protocol.Status;
+import whitewater.Protocol.Write;
 import whitewater.Refusal;
 
 /** Connects {@link Raft} to Whitewater. To connect another library, change this file. */
@@ -37,7 +33,8 @@ public final class Main implements Node, Raft.Environment {
   /** Says what the implementation is and can do, and then answers calls. */
   public static void main(String[] args) {
     List<Setting> options = List.of(Setting.ELECTION_TIMEOUT_TICKS_MAX);
-    Adapter.run(new About(2, "Raft.java", "1", List.of(), options), Main::new);
+    About about = new About(3, "Raft.java", "1", List.of(), options);
+    Adapter.run(about.reports(List.of()), Main::new);
   }
 
   /** Starts a node with what its disk holds. */
@@ -52,17 +49,14 @@ public final class Main implements Node, Raft.Environment {
             start.members.voters,
             host.ticks(start.options.heartbeatTicks),
             () -> host.ticks(host.random().nextInt(min, max + 1)));
-    List<LogEntry> entries = start.entries.stream().map(Main::logEntryOf).toList();
-    raft = new Raft(config, new Raft.Stored(start.term, start.vote, entries), this, executor);
+    Raft.Stored stored =
+        start.state == null
+            ? new Raft.Stored(0, Raft.NOBODY, List.of())
+            : Adapter.JSON.fromJson(start.state, Raft.Stored.class);
+    raft = new Raft(config, stored, this, executor);
   }
 
   // What Whitewater asks of the library.
-
-  @Override
-  public Status status() {
-    Role role = Role.valueOf(raft.role.name());
-    return new Status(role, raft.currentTerm, raft.votedFor, raft.leader, raft.commitIndex);
-  }
 
   @Override
   public CompletionStage<?> propose(String data) {
@@ -85,45 +79,21 @@ public final class Main implements Node, Raft.Environment {
 
   @Override
   public void store(Raft.Stored stored) {
-    host.write().term(stored.term()).vote(stored.vote());
-    host.append(stored.entries().stream().map(Main::entryOf).toList());
-    host.flush();
+    Raft.Stored all = new Raft.Stored(stored.term(), stored.vote(), raft.entries());
+    host.store(new Write().state(Adapter.JSON.toJson(all)));
   }
 
   @Override
   public void apply(LogEntry entry) {
-    host.apply(entryOf(entry));
+    if (entry.command() != null) {
+      host.applyCommand(entry.command());
+    }
   }
 
-  /** Only the body is delivered. The rest tells checks and diagrams what it says. */
   @Override
   public void send(int to, Rpc rpc) {
     JsonObject body = Adapter.JSON.toJsonTree(rpc).getAsJsonObject();
     body.addProperty("type", rpc.getClass().getSimpleName());
-    Message message = new Message(MessageKind.OTHER, to, rpc.term(), body);
-    if (rpc instanceof Rpc.VoteRequest request) {
-      message.kind = MessageKind.VOTE_REQUEST;
-      message.index(request.lastLogIndex()).logTerm(request.lastLogTerm());
-    } else if (rpc instanceof Rpc.VoteResponse response) {
-      message.kind = MessageKind.VOTE_RESPONSE;
-      message.refused(!response.granted());
-    } else if (rpc instanceof Rpc.AppendRequest request) {
-      message.kind = MessageKind.APPEND_REQUEST;
-      message.index(request.prevLogIndex()).logTerm(request.prevLogTerm());
-      message.entries(request.entries().size()).commit(request.leaderCommit());
-    } else if (rpc instanceof Rpc.AppendResponse response) {
-      message.kind = MessageKind.APPEND_RESPONSE;
-      message.index(response.index()).refused(!response.success());
-    }
-    host.send(message);
-  }
-
-  private static Entry entryOf(LogEntry entry) {
-    Entry plain = new Entry(entry.index(), entry.term());
-    return entry.command() == null ? plain.kind(Entry.Kind.NO_OP) : plain.data(entry.command());
-  }
-
-  private static LogEntry logEntryOf(Entry entry) {
-    return new LogEntry(Math.toIntExact(entry.index), entry.term, entry.data);
+    host.send(to, body);
   }
 }

@@ -85,6 +85,11 @@ final class Raft {
     awaitLeader();
   }
 
+  /** The whole log. */
+  List<LogEntry> entries() {
+    return List.copyOf(log.subList(1, log.size()));
+  }
+
   /** Returns false if this server does not lead. */
   boolean propose(String command) {
     if (role == Role.LEADER) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import library.Library;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import whitewater.Protocol.About;
@@ -25,8 +26,10 @@ import whitewater.Protocol.Call;
 import whitewater.Protocol.Entry;
 import whitewater.Protocol.Message;
 import whitewater.Protocol.MessageKind;
+import whitewater.Protocol.Report;
 import whitewater.Protocol.Role;
 import whitewater.Protocol.Status;
+import whitewater.Protocol.Write;
 
 /** Each test is a conversation with a node that runs a function when it gets a command. */
 class AdapterTest {
@@ -39,6 +42,8 @@ class AdapterTest {
   private final CompletableFuture<Long> outcome = new CompletableFuture<>();
   private int reads;
   private int seed = 1;
+  private final About about = new About(2, "test", "1", List.of(), List.of());
+  private Status status = new Status(Role.FOLLOWER, 0, -1, -1, 0);
 
   private List<String> answers(Consumer<Host> onCommand, String... calls) {
     String start =
@@ -46,7 +51,7 @@ class AdapterTest {
             + "'options':{'electionTimeoutTicksMin':10}}\n";
     StringWriter output = new StringWriter();
     Adapter.serve(
-        new About(2, "test", "1", List.of(), List.of()),
+        about,
         (host, call) -> new Scripted(host, onCommand),
         new StringReader((start + String.join("\n", calls)).replace('\'', '"')),
         output);
@@ -64,7 +69,7 @@ class AdapterTest {
 
     @Override
     public Status status() {
-      return new Status(Role.FOLLOWER, 0, -1, -1, 0);
+      return status;
     }
 
     @Override
@@ -151,6 +156,112 @@ class AdapterTest {
             "{'log':['durable','next']}",
             "{}"),
         answers(writing, PROPOSE, TICKS, WRITTEN, WRITTEN));
+  }
+
+  @Test
+  void storeKeepsTheOrderAndHidesTheMiddleOfTheCall() {
+    about.protocol = 3;
+    Consumer<Host> storing =
+        host -> {
+          status = new Status(Role.LEADER, 2, 0, 0, 1);
+          host.store(new Write().term(2));
+          host.apply(new Entry(1, 1));
+          host.store(new Write().vote(4));
+          status = new Status(Role.FOLLOWER, 2, 4, -1, 1);
+          host.send(9, new JsonPrimitive("a"));
+        };
+    String follower = "'status':{'role':'follower','term':%d,'vote':%d,'leader':-1,'commit':1}";
+    assertEquals(
+        List.of(
+            "{'write':{'term':2,'vote':-1}}",
+            "{%s,'write':{'term':2,'vote':4},'committed':[{'index':1,'term':1}]}"
+                .formatted(follower.formatted(0, -1)),
+            "{%s,'messages':[{'kind':'other','to':9,'term':0,'body':'a'}]}"
+                .formatted(follower.formatted(2, 4))),
+        answers(storing, PROPOSE, WRITTEN, WRITTEN));
+  }
+
+  @Test
+  void statusBetweenTwoBlockingTasksIsReported() {
+    about.protocol = 3;
+    Consumer<Host> storing =
+        host -> {
+          ScheduledExecutorService executor = host.newExecutor(1);
+          executor.execute(() -> status = new Status(Role.CANDIDATE, 1, 0, -1, 0));
+          executor.execute(() -> host.store(new Write()));
+        };
+    assertTrue(answers(storing, PROPOSE).get(0).startsWith("{'status':{'role':'candidate'"));
+  }
+
+  @Test
+  void storesOfTwoTasksAreTwoWrites() {
+    about.protocol = 3;
+    about.reports(List.of());
+    Consumer<Host> storing =
+        host -> {
+          host.newExecutor(1).execute(() -> host.store(new Write().state("b")));
+          host.store(new Write().state("a"));
+        };
+    assertEquals(
+        List.of("{'write':{'state':'a'}}", "{'write':{'state':'b'}}", "{}"),
+        answers(storing, PROPOSE, WRITTEN, WRITTEN));
+  }
+
+  @Test
+  void blackBoxReportsOnlyCommands() {
+    about.protocol = 3;
+    about.reports(List.of());
+    Consumer<Host> applying =
+        host -> {
+          status = new Status(Role.LEADER, 2, 0, 0, 3);
+          host.applyCommand("a");
+          host.restore(List.of("a", "b"));
+          host.apply(new Entry(3, 1).kind(Entry.Kind.NO_OP));
+          host.apply(new Entry(4, 1).data("c"));
+        };
+    assertEquals(List.of("{'applied':['c'],'restored':['a','b']}"), answers(applying, PROPOSE));
+  }
+
+  @Test
+  void statusHasNoVoteAndCommitWithoutWrites() {
+    about.protocol = 3;
+    about.reports(List.of(Report.STATUS));
+    assertEquals(
+        List.of("{'status':{'role':'leader','term':2,'vote':-1,'leader':0,'commit':0}}"),
+        answers(host -> status = new Status(Role.LEADER, 2, 0, 0, 3), PROPOSE));
+  }
+
+  @Test
+  void onlyExceptionsOfTheAdapterAreItsErrors() {
+    about.protocol = 3;
+    Runnable slip = () -> List.of().get(1);
+    Runnable complaint =
+        () -> {
+          throw new IllegalStateException("compacted");
+        };
+    String own = "\\{'adapterError':'java.* at AdapterTest.java:\\d+'}";
+    assertTrue(endOf(complaint).matches(own));
+    assertTrue(endOf(() -> Library.callBack(slip)).matches(own));
+    assertTrue(endOf(() -> Library.callBack(complaint)).startsWith("{'panic'"));
+    assertTrue(endOf(Library::slip).startsWith("{'panic'"));
+    assertTrue(
+        endOf(() -> CompletableFuture.runAsync(Library::slip, Runnable::run).join())
+            .startsWith("{'panic'"));
+    assertTrue(
+        answers(null, "{'call':'stepDown','node':1}").get(0).matches(".*adapterError.*lacks.*"));
+  }
+
+  private String endOf(Runnable failing) {
+    return answers(host -> failing.run(), PROPOSE).get(0);
+  }
+
+  @Test
+  void crashFreesWhatWasOpenedLastFirst() {
+    List<String> freed = new ArrayList<>();
+    Consumer<Host> opening =
+        host -> List.of("folder", "file").forEach(name -> host.onStop(() -> freed.add(name)));
+    answers(opening, PROPOSE, "{'call':'stop','node':1}");
+    assertEquals(List.of("file", "folder"), freed);
   }
 
   @Test
