@@ -10,6 +10,7 @@ import { takeRequest, takeResponse } from './fast-path.ts';
 import { noteDeparture } from './faults/outside-model.ts';
 import { isSelective, linkKey, type LossReason } from './network/network.ts';
 import { reportLoss, reportSnapshot } from './server/host-duties.ts';
+import { introduce, isForFormer } from './server/new-identity.ts';
 import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
 import { fence } from './server/server-lifecycle.ts';
@@ -180,17 +181,12 @@ function isOfAnotherCluster(world: World, server: Server, packet: Packet): boole
     if (world.edition.fencesOnContact && older.core !== null) fence(world, older);
     return true;
   }
-  return server.options.memberAfterIndex > 0 && isForFormer(world, server, packet);
-}
-
-/** A sender that knows only the members from before a node was wiped means its old identity, which is gone. */
-function isForFormer(world: World, server: Server, packet: Packet): boolean {
-  // An answer is for the new identity, because the old one's requests are gone.
-  if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
-  const newest = world.nodes[packet.from].configurations.at(-1);
-  if (newest === undefined || newest.index > server.options.memberAfterIndex) return false;
-  lose(world, packet, 'down');
-  return true;
+  if (server.options.memberAfterIndex > 0 && isForFormer(world, server, packet)) {
+    lose(world, packet, 'down');
+    return true;
+  }
+  introduce(world, packet.from, server);
+  return false;
 }
 
 /** A packet is gone, which its sender may learn. */

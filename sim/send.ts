@@ -15,6 +15,7 @@ export function send(world: World, packet: Packet): void {
   if (kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver(packet);
   else if (packet.id === 0) packet.id = world.nextMessageId();
   if (kind === 'client-request') world.entriesAsked += 1;
+  else if (kind === 'vote-request' || kind === 'pre-vote-request') world.voteRequests += 1;
   else if (kind === 'vote-response' && packet.granted)
     countEvent(world.nodes[from], 'vote-granted');
   if (world.isFast) world.checks.sent(packet);

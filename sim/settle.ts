@@ -9,15 +9,30 @@ import type { Packet } from './common/packet.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
-/** See `World.settle`. Returns false when `most` deliveries did not suffice. */
-export function settle(world: World, only: readonly NodeId[] | null, most: number): boolean {
+/**
+ * `polling`: nodes ask each other for a leader, which only time can end. The deliveries did not suffice
+ * for the requests of clients (`busy`), or for what nodes send by themselves (`endless`).
+ */
+export type Settling = 'settled' | 'polling' | 'busy' | 'endless';
+
+/** So many messages in a row, each caused by the one before, show that nodes poll. */
+const POLLS_MAX = 50;
+/** A client's request explains so many of the deliveries that follow it. */
+const DELIVERIES_PER_REQUEST = 1_000;
+
+/** See `World.settle`. */
+export function settle(world: World, only: readonly NodeId[] | null, most: number): Settling {
   const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
   for (const server of world.nodes) completeWrites(world, server);
+  // The built-in Raft never polls.
+  const polls = world.raft.library === undefined ? null : new Polls(world);
+  let lastRequest = -Infinity;
   /** How many of the next packets the nodes had the chance to take ahead of their turn. */
   let seen = 0;
   for (let count = 0; count <= most; count++) {
-    if (world.halted) return true;
+    if (world.halted) return 'settled';
+    if (polls?.isEndless === true && wheel.count > 0) return 'polling';
     if (world.raft.workAhead !== null && seen <= 0) {
       // What is sent from now on arrives after these.
       const last = world.now + world.network.latencyMin;
@@ -25,14 +40,47 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
       seen = lookAhead(world, { due, ticking: [], writesUntil: Infinity });
     }
     const packet = wheel.takeFirst(world.now, accepts);
-    if (packet === undefined) return true;
+    if (packet === undefined) return 'settled';
     seen -= 1;
+    if (isClient(packet.from)) lastRequest = count;
     const to = deliver(world, packet, wheel.cause);
     if (!isClient(to)) completeWrites(world, world.nodes[to]);
+    polls?.note(packet);
   }
-  return false;
+  return most - lastRequest < DELIVERIES_PER_REQUEST ? 'busy' : 'endless';
 }
 
 function completeWrites(world: World, server: Server): void {
   if (server.disk.pending.length > 0) completeDueWrites(world, server, Number.MAX_SAFE_INTEGER);
+}
+
+/** Counts the rounds in which no leader takes part, nobody votes, and nothing is committed. */
+class Polls {
+  private readonly world: World;
+  private rounds = 0;
+  /** A round delivers as many packets as were in flight when it began. */
+  private left: number;
+  private committedIndex: number;
+
+  constructor(world: World) {
+    this.world = world;
+    this.left = world.network.wheel.count;
+    this.committedIndex = world.checker.committedIndex;
+  }
+
+  get isEndless(): boolean {
+    return this.rounds >= POLLS_MAX;
+  }
+
+  note({ kind, from, to }: Packet): void {
+    const { nodes, checker, network } = this.world;
+    const leads = (end: number): boolean => !isClient(end) && nodes[end].state === 'leader';
+    const hasCommitted = checker.committedIndex > this.committedIndex;
+    if (leads(from) || leads(to) || kind.includes('vote') || hasCommitted) this.rounds = 0;
+    this.committedIndex = checker.committedIndex;
+    this.left -= 1;
+    if (this.left > 0) return;
+    this.rounds += 1;
+    this.left = network.wheel.count;
+  }
 }

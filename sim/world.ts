@@ -52,7 +52,7 @@ import { formatDisks } from './server/initial-logs.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
-import { settle } from './settle.ts';
+import { settle, type Settling } from './settle.ts';
 import { runTick, runTimer } from './tick.ts';
 import { tolerates } from './tolerance.ts';
 import { Tracer } from './trace/tracer.ts';
@@ -158,6 +158,8 @@ export class World implements WorldView {
 
   /** Id of the last request that was sent. */
   lastMessageId = 0;
+  /** @internal Requests for votes or pre-votes that were sent. */
+  voteRequests = 0;
   /** One output for all calls of nodes: it is emptied after each. */
   readonly out: Output = new Output((count) => checkOutput(this, count));
   /** The node as it was before the call. */
@@ -314,11 +316,17 @@ export class World implements WorldView {
   /**
    * Delivers what is in flight, in due order, until nothing is left, and completes writes at once.
    * No time passes: timers, held packets and clients' own timeouts stay. `only` limits it to
-   * packets addressed to some nodes. Returns false when `most` deliveries did not suffice.
+   * packets addressed to some nodes. Returns false when `most` deliveries did not suffice. It stops early,
+   * with true, if all that is left is nodes that poll for a leader.
    */
   settle(only: readonly NodeId[] | null = null, most = 10_000): boolean {
-    if (this.halted) return true;
-    return this.guarded(() => settle(this, only, most)) === true || this.halted;
+    return ['settled', 'polling'].includes(this.trySettling(only, most));
+  }
+
+  /** @internal The same, but it says why it ended. */
+  trySettling(only: readonly NodeId[] | null, most: number): Settling {
+    const end = this.halted ? undefined : this.guarded(() => settle(this, only, most));
+    return this.halted ? 'settled' : (end ?? 'endless');
   }
 
   /** Calls a node, and does what follows. */
@@ -427,6 +435,7 @@ export class World implements WorldView {
     copy.surplusEvents = this.surplusEvents;
     copy.entriesAsked = this.entriesAsked;
     copy.lastMessageId = this.lastMessageId;
+    copy.voteRequests = this.voteRequests;
     return copy;
   }
 

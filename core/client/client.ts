@@ -86,7 +86,14 @@ export interface Patience {
   readonly retry: number;
   /** Before the client repeats a request to a node that temporarily refused it. */
   readonly pause: number;
+  /**
+   * Redirects that the client follows in a row, before it pauses and asks the next node. By default
+   * ten, but none by which a node names itself.
+   */
+  readonly redirects?: number;
 }
+
+const REDIRECTS_MAX = 10;
 
 /** One client. `copy` makes another one that continues in the same way. */
 export class Client {
@@ -97,6 +104,8 @@ export class Client {
   /** The node that sent the last response, or that a refusal named as the leader. */
   likelyLeader: NodeId = NOBODY;
   private lastSequence = 0;
+  /** Redirects that it has followed since it last chose a node by itself. */
+  private redirects = 0;
 
   /** `number` identifies the client's session. No other client of the cluster may ever use it. */
   constructor(number: number) {
@@ -158,6 +167,7 @@ export class Client {
       if (outstanding.refused === null) this.likelyLeader = NOBODY;
       outstanding.chosen = nodeAfter(nodes, outstanding.chosen);
       outstanding.target = outstanding.chosen;
+      this.redirects = 0;
       this.send(outstanding, now, patience, out);
     }
   }
@@ -197,6 +207,7 @@ export class Client {
     copy.ended = this.ended.slice();
     copy.likelyLeader = this.likelyLeader;
     copy.lastSequence = this.lastSequence;
+    copy.redirects = this.redirects;
     return copy;
   }
 
@@ -219,6 +230,7 @@ export class Client {
       accepted: false,
     };
     this.outstanding = outstanding;
+    this.redirects = 0;
     this.send(outstanding, now, patience, out);
   }
 
@@ -244,7 +256,9 @@ export class Client {
       outstanding.supersededAt = now;
     }
     const leader = leaderAfter(refusal, from);
-    if (leader === NOBODY) {
+    // Hints can be stale, and lead in a circle.
+    const most = patience.redirects ?? (leader === from ? 0 : REDIRECTS_MAX);
+    if (leader === NOBODY || (refusal.reason === 'not-leader' && ++this.redirects > most)) {
       outstanding.target = from;
       outstanding.retryAt = now + patience.pause;
       return;

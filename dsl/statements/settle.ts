@@ -9,7 +9,7 @@ const SETTLE_MAX = 10_000;
 export const settle = statement({
   family: 'time',
   syntax: ['settle', { nodes: orNone(nodes) }],
-  help: 'Delivers messages in flight and completes writes. No time passes.',
+  help: 'Delivers messages in flight and completes writes. No time passes, so it gives up if nodes only poll for a leader.',
   options: { 'NODE …': 'only for these nodes' },
   example: 'settle 0 2',
   isBetweenEvents: false,
@@ -17,15 +17,20 @@ export const settle = statement({
     const { world } = run;
     const unmatched = anyUnmatched(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
-    if (world.settle(nodes.length === 0 ? null : ids, SETTLE_MAX)) return unmatched;
-    if (world.edition.stopsEndlessExchanges)
+    const end = world.trySettling(nodes.length === 0 ? null : ids, SETTLE_MAX);
+    if (end === 'polling')
+      world.note('`settle` gave up', `in tick ${world.now}, nodes kept asking for a leader`);
+    if (end === 'settled' || end === 'polling') return unmatched;
+    if (end === 'endless' && world.edition.stopsEndlessExchanges)
       reportOverrun(world, { of: 'settle', deliveries: SETTLE_MAX });
-    if (world.halted) return undefined;
+    if (world.halted || world.warnings.some(({ rule }) => rule === 'endless-exchange'))
+      return undefined;
     const most = grouped(SETTLE_MAX);
     return {
       message: `the cluster does not settle: after ${most} deliveries there are still messages`,
       expected: `no messages in flight after at most ${most} deliveries`,
       observed: `${grouped(world.network.wheel.count)} messages in flight`,
+      ...(end === 'busy' && { why: ['clients still have requests; let time pass with `tick`'] }),
     };
   },
 });

@@ -1,4 +1,4 @@
-import { faults, type Server, type World } from '../../sim/index.ts';
+import { faults, isReported, mayVote, type Server, type World } from '../../sim/index.ts';
 import { eachNode } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
@@ -35,27 +35,51 @@ export const nominate = statement({
       { kind: 'pre-vote-request', from: ids },
       { kind: 'pre-vote-response', to: ids },
     ] as const;
-    for (const filter of steps) while (!world.halted && faults.deliverByHand(world, filter));
+    for (const filter of steps) while (!world.halted && faults.deliverInTurn(world, filter));
     return problem;
   },
 });
 
 function expire(selectors: readonly Operand[], scope: Scope): Problem | undefined {
-  return eachNode(selectors, scope, 'runs and does not lead', (id) => {
-    const server = scope.world.node(id);
+  const { world } = scope;
+  let idle: Problem | undefined;
+  const problem = eachNode(selectors, scope, 'runs and does not lead', (id) => {
+    const server = world.node(id);
     if (!server.isLive || server.state === 'leader') return false;
-    runAhead(scope.world, server);
+    const observed = runAhead(world, server);
+    const { core, name } = server;
+    // Other nodes are right to do nothing.
+    if (observed === undefined || core === null || !mayVote(core.configuration, id)) return true;
+    const message = `${name} did not ask for votes or pre-votes: ${observed}`;
+    idle ??= { message, expected: `${name} begins an election`, observed };
     return true;
   });
+  if (idle === undefined || world.halted) return problem;
+  if (world.edition.failsOnIdleTimeout) return problem ?? idle;
+  world.note('a timeout had no effect', `in tick ${world.now}, ${idle.message}`);
+  return problem;
 }
 
-function runAhead(world: World, server: Server): void {
-  // With blocking storage, the write of its vote is all that a candidate shows at first.
-  const signs = (): string =>
-    [world.lastMessageId, server.core?.currentTerm, server.disk.pending.length].join();
-  const before = signs();
+/** Moves the clock of a node until it begins an election. Returns what happened instead. */
+function runAhead(world: World, server: Server): string | undefined {
+  const { about } = world.raft;
+  const { disk, core, id } = server;
+  const stands = (): boolean => server.state === 'pre-candidate' || server.state === 'candidate';
+  // With blocking storage, the write of its new term is all that a candidate shows at first.
+  const campaign = (): string =>
+    [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
+  const [before, stoodBefore] = [campaign(), stands()];
   const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
-  for (let ticks = 0; ticks < most && !world.halted && signs() === before; ticks += 1) {
-    world.tickNode(server.id);
+  for (let ticks = 0; ticks < most && !world.halted && server.core === core; ticks += 1) {
+    const [sent, writes] = [world.lastMessageId, disk.pending.length];
+    world.tickNode(id);
+    if (campaign() !== before) return undefined;
+    if (world.lastMessageId === sent && disk.pending.length === writes) continue;
+    // Where messages do not say what they are, the role must tell, and without a role nothing can.
+    if (stands() && (!stoodBefore || !isReported(about, 'messages'))) return undefined;
+    if (!isReported(about, 'status')) return undefined;
+    if (disk.pending.length > writes && !about.can.has('concurrent-writes')) break;
   }
+  if (disk.pending.length > 0) return 'it waits for a write; let that end first, with `settle`';
+  return `it is still a ${server.state} after ${TIMEOUTS_MAX} election timeouts`;
 }

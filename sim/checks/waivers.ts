@@ -9,6 +9,7 @@ export const WAIVERS = {
   'during-write': 'a write was under way, and a library may show only later what it did meanwhile',
   'storage-error': 'the test gave the library a storage error, which it may meet at any time',
   hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',
+  removed: 'the node was removed, and a library may stop it then',
   'leader-hint':
     'the library does not claim `exact-leader`, so it may name an earlier leader as a hint',
   'unknown-configuration':

@@ -21,8 +21,9 @@ import {
 } from '../common/endpoint.ts';
 import { isMember } from '../common/majority.ts';
 import { callNode } from '../call.ts';
-import { startNode } from '../server/server-lifecycle.ts';
+import { startNode, STOPPED_AT_REMOVAL } from '../server/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
+import { restart } from '../faults/nodes.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -66,6 +67,10 @@ function reusesId(world: World, change: MemberChange): boolean {
 function begin(world: World, operator: number, change: MemberChange, route: Route): void {
   const newcomers = newcomersOf(change).map((id) => roomFor(world, id));
   for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
+  for (const server of newcomers) {
+    if (server.condition !== 'down' || server.reason !== STOPPED_AT_REMOVAL) continue;
+    restart(world, server.id);
+  }
   const wiped = newcomers.find(({ condition }) => condition === 'wiped');
   if (wiped === undefined) request(world, operator, { kind: 'change', change }, route);
   else rejoin(world, operator, wiped, change, route);
@@ -186,6 +191,7 @@ function renew(world: World, server: Server): void {
   // The entry that removed the old identity may not be committed yet.
   const { committedIndex, committedConfiguration } = world.checker;
   server.options.memberAfterIndex = Math.max(committedIndex, committedConfiguration.index);
+  server.knownTo = new Map();
   forgetMessages(world, server.id);
   world.guarded(() => startNode(world, server));
 }

@@ -80,9 +80,19 @@ function advance(world: World, client: Client): void {
 export function deliverToClient(world: World, { from, to, request, answer }: ClientResponse): void {
   const client = clientOf(world, clientNumber(to));
   const out: Outbox = { requests: [], ended: [] };
-  const patience = patienceOf(world, client);
+  const usual = patienceOf(world, client);
+  const isRedirect = !answer.ok && answer.reason === 'not-leader';
+  const patience =
+    isRedirect && !world.edition.distrustsHints
+      ? { ...usual, redirects: redirectsFrom(world.nodes[from], answer.leader) }
+      : usual;
   client.receive(from, request, answer, world.now, nodesOf(world, client), patience, out);
   emptyOutbox(world, client, out);
+}
+
+/** Earlier editions followed every hint. Their clients still leave a circle, but so late that other runs stay the same. */
+function redirectsFrom({ id, state }: Server, hint: NodeId): number {
+  return hint === id && state !== 'leader' ? 10 : 300;
 }
 
 /** Sends what a client wants to send, and reports which of its requests ended. */

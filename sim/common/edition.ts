@@ -44,6 +44,12 @@ export interface Edition {
   readonly singularsPickOne: boolean;
   /** `show state` calls a learner `learner`. Otherwise it is a `follower`. */
   readonly showsLearners: boolean;
+  /** A client follows no hint by which a node names itself, and few others in a row. */
+  readonly distrustsHints: boolean;
+  /** `time out` and `nominate` fail if a voter does not ask for votes. Otherwise the test gets a note. */
+  readonly failsOnIdleTimeout: boolean;
+  /** A host that stops a removed leader stores its commit index, even if a write of it is under way. */
+  readonly storesCommitOnRemoval: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -64,6 +70,9 @@ const EDITION_0_5: Edition = {
   favoursSequences: false,
   singularsPickOne: false,
   showsLearners: false,
+  distrustsHints: false,
+  failsOnIdleTimeout: false,
+  storesCommitOnRemoval: false,
   spareEvents: 10_000_000,
 };
 
@@ -89,7 +98,13 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
   '0.6': EDITION_0_6,
-  '0.7': { ...EDITION_0_6, name: '0.7' },
+  '0.7': {
+    ...EDITION_0_6,
+    name: '0.7',
+    distrustsHints: true,
+    failsOnIdleTimeout: true,
+    storesCommitOnRemoval: true,
+  },
 };
 
 /** Oldest first. */

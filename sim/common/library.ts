@@ -28,8 +28,8 @@ export type Notice =
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
   /** The library confirms a read for which the host no longer waits. */
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
-  /** The library gives up because of an error of its storage that the test caused. */
-  | { readonly kind: 'stopped'; readonly why: string }
+  /** The library gives up. It may after an error of its storage that the test caused, or at its removal. */
+  | { readonly kind: 'stopped'; readonly why: string; readonly hasStorageError: boolean }
   /** The library stores a snapshot that it was offered. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
   | { readonly kind: 'wrote'; readonly write: LogWrite }

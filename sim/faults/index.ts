@@ -53,6 +53,7 @@ export { noteMixedOptions } from './outside-model.ts';
 export {
   addRule,
   deliverByHand,
+  deliverInTurn,
   dropInFlight,
   dropPending,
   endRule,

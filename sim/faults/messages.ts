@@ -72,6 +72,12 @@ export function deliverByHand(world: World, filter: PacketFilter): boolean {
   return true;
 }
 
+/** The same, but on a link that keeps its order, it delivers the oldest packet on the link of that one. */
+export function deliverInTurn(world: World, filter: PacketFilter): boolean {
+  const packet = world.network.order === null ? undefined : firstOnItsWay(world, filter);
+  return deliverByHand(world, packet ? { from: [packet.from], to: [packet.to] } : filter);
+}
+
 /** Loses all packets that match and are held, clogged or in flight. False when there is none. */
 export function dropPending(world: World, filter: PacketFilter): boolean {
   if (!isOnItsWay(world, filter)) return false;
@@ -97,11 +103,14 @@ function takeByHand({ network, now }: World, filter: PacketFilter): Travelling |
 }
 
 /** Whether a packet that matches is held, clogged or in flight. */
-export function isOnItsWay({ network, now }: World, filter: PacketFilter): boolean {
+export function isOnItsWay(world: World, filter: PacketFilter): boolean {
+  return firstOnItsWay(world, filter) !== undefined;
+}
+
+function firstOnItsWay({ network, now }: World, filter: PacketFilter): Packet | undefined {
   const moving = [...network.wheel.list(now), ...network.clogs.list()];
-  return [...network.held, ...moving.map(({ travelling }) => travelling)].some(({ packet }) =>
-    matches(filter, packet),
-  );
+  const all = [...network.held, ...moving.map(({ travelling }) => travelling)];
+  return all.find(({ packet }) => matches(filter, packet))?.packet;
 }
 
 /** Drops everything that matches and is held or in flight now. Returns how many. */

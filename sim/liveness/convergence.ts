@@ -90,6 +90,8 @@ export class Convergence {
   private readonly traffic = new Traffic();
   private readonly listenTicks: number;
   private isListening = false;
+  /** Once the cluster has recovered: the tick by which nodes must give the answers that are overdue. */
+  private answersDue: number | undefined;
 
   /**
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
@@ -131,6 +133,18 @@ export class Convergence {
     return this.world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
   }
 
+  /** Where a late answer was only a warning, one that never comes is still a failure. */
+  private awaitAnswers(): void {
+    const { world } = this;
+    const { requests } = world.checks;
+    if (world.failOn !== 'convention' && this.among === null && requests.hasOverdue) {
+      this.answersDue ??= world.now + usualTicks(world, this.servers);
+      if (world.now < this.answersDue) return;
+      requests.closeOverdue();
+    }
+    this.endAsConverged();
+  }
+
   private endAsConverged(): void {
     const { world } = this;
     const isBehind = ({ state, core }: Server): boolean =>
@@ -154,7 +168,8 @@ export class Convergence {
     this.world.tick();
     // A violation halts the world, so it can no longer converge. The report is about the violation.
     if (this.world.halted) this.state = 'stalled';
-    else if (this.hasConverged() && this.servesReads()) this.endAsConverged();
+    else if (this.answersDue !== undefined || (this.hasConverged() && this.servesReads()))
+      this.awaitAnswers();
     else if (this.world.now >= this.deadline) this.checkStall();
     else if (this.world.now % this.longestTimeout === 0) this.noteBacklog();
     return this.state;
@@ -223,8 +238,14 @@ export class Convergence {
   }
 
   /** The same as a stable code, with the facts that tell its causes apart. */
-  cause(): { readonly rule: string; readonly facts: readonly string[] } {
-    return { rule: this.lack().rule, facts: stallFacts(this.world, this.target, this.traffic) };
+  cause(): {
+    readonly rule: string;
+    readonly facts: readonly string[];
+    readonly evidence?: 'outcome';
+  } {
+    const facts = stallFacts(this.world, this.target, this.traffic);
+    // Users see a stall, even if its rule is only a convention before the recovery.
+    return { rule: this.lack().rule, facts, evidence: 'outcome' };
   }
 
   private lack(): { readonly rule: string; readonly message: string } {

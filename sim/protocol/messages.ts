@@ -253,7 +253,9 @@ const output = {
   ),
   transferAborted: flag('The leader has given up a transfer, and goes on leading.'),
   stopped: Type.Optional(
-    text('The library gives up because of the error that `failStorage` caused, in these words.'),
+    text(
+      'The library ends the node, in these words: because of the error that `failStorage` caused, or from version 3 on because the node was removed.',
+    ),
   ),
   log: Type.Optional(
     Type.Array(Type.String(), {

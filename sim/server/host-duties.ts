@@ -35,8 +35,20 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (world.settings.hostsHelp === false) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
   noteHelp(world, server, 'stops it, because it leads although it was removed');
+  const isStoring = server.disk.pending.some(
+    (write) => write.commitIndex >= core.configurationIndex,
+  );
   crashNode(world, server, 'it led, and applied its own removal');
+  if (!isStoring || world.edition.storesCommitOnRemoval) storeCommitIndex(server, core);
   server.restartAt = world.now + 1;
+}
+
+/** With an older commit index, the node would start as a voter, and could be elected and stopped for ever. */
+function storeCommitIndex({ disk }: Server, { commitIndex, configurationIndex, log }: Node): void {
+  const index = Math.min(commitIndex, disk.lastIndex);
+  const hasEntry = disk.entryAt(index)?.term === log.termAt(index);
+  if (hasEntry && disk.commitIndex < configurationIndex)
+    disk.commitIndex = Math.max(disk.commitIndex, index);
 }
 
 /**

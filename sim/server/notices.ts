@@ -3,8 +3,9 @@
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import type { Library } from '../common/library.ts';
 import type { World } from '../world.ts';
+import { activeConfigurations, hasLeft } from './active-configurations.ts';
 import { refuseLate } from './request-handler.ts';
-import { crashNode } from './server-lifecycle.ts';
+import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 
 export function takeNotices(world: World, server: Server, core: Node, library: Library): void {
@@ -30,15 +31,39 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.checks.rules.libraryWrote(server, notice.write);
         break;
       case 'stopped':
-        crashNode(world, server, `it gives up after an error of its storage: ${notice.why}`);
-        server.restartAt = world.now + 1;
-        return;
+        return stop(world, server, notice);
       case 'violation':
         world.reportViolation({ ...notice.violation, node: server.id });
     }
   }
   readLogEnds(world, world.out.messages);
   readLogEnds(world, world.out.messagesAfterWrite);
+}
+
+function stop(
+  world: World,
+  server: Server,
+  { why, hasStorageError }: { readonly why: string; readonly hasStorageError: boolean },
+): void {
+  if (hasStorageError) {
+    crashNode(world, server, `it gives up after an error of its storage: ${why}`);
+    server.restartAt = world.now + 1;
+  } else if (mayBeRemoved(world, server)) crashNode(world, server, STOPPED_AT_REMOVAL);
+  else {
+    world.checks.rules.crashed({
+      said: why,
+      message: `${server.name} stops, although it is not being removed and had no error of its storage: ${why}`,
+      expected:
+        'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`',
+      observed: why,
+    });
+  }
+}
+
+/** A node may act on its removal as soon as some log has it. */
+function mayBeRemoved(world: World, { id }: Server): boolean {
+  const active = activeConfigurations(world, world.nodes);
+  return active.some(({ configuration }) => hasLeft(world, configuration, id));
 }
 
 /** A response that only says where a log ends acknowledges nothing, unless the leader has that entry. */

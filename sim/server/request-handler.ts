@@ -23,6 +23,7 @@ import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { send } from '../send.ts';
 import { hasLeft } from './active-configurations.ts';
+import { introduce } from './new-identity.ts';
 import type { PendingProposal, PendingRead, Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
@@ -100,6 +101,9 @@ function serveChange(
     answer(world, server, packet, { ok: false, reason: 'refused', why: 'ids are never reused' });
     return;
   }
+  // A leader that tells nodes of their removal may still be talking to an old identity.
+  if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed'))
+    for (const id of [...members.voters, ...(members.learners ?? [])]) introduce(world, id, server);
   // An operator that asks again for the joint configuration in force has nothing to tell the node.
   const isThere =
     members.joint === 'stay' &&

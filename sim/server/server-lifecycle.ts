@@ -215,6 +215,9 @@ export function retire(
 /** Why a node is down when nothing but the scenario's will stopped it. */
 export const CRASHED_BY_SCENARIO = 'crashed by the scenario';
 
+/** Why a node is down whose library has ended it. An operator who adds it again starts it. */
+export const STOPPED_AT_REMOVAL = 'it stops, because it was removed';
+
 /** Ends a node at once. What its disk had not made durable is lost, and so is all it held in memory. */
 export function crashNode(world: World, server: Server, reason: string, isTorn = false): void {
   world.noteFault(

@@ -108,6 +108,7 @@ export interface Clock {
 }
 
 const NO_SETTINGS: SettingValues = new Map();
+const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
 
 /** Everything the world knows of one node. Plain data; copied with the world. */
 export class Server {
@@ -125,6 +126,8 @@ export class Server {
   reason = '';
   /** Times the node was started. */
   incarnation = 0;
+  /** @internal Of a wiped node: who knows its new identity, with the last message id before that. Replaced, never changed. */
+  knownTo: ReadonlyMap<NodeId, number> = KNOWN_TO_NOBODY;
   /** Tick in which it starts again by itself; 0 for never. */
   restartAt = 0;
   /** Tick in which it was paused; -1 when it runs. What arrives meanwhile waits in `backlog`. */

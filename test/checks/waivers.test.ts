@@ -65,6 +65,11 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
     },
   ],
   [
+    'unanswered-transfer',
+    'removed',
+    { given: `${LED}; client 1 sends a; remove 1; tick 10`, declares: lacking('prompt-answers') },
+  ],
+  [
     'no-voters-left',
     'recovery',
     { given: `cluster of 1 with jointConsensus off; recover 0 as sole voter; ${ELECT}` },

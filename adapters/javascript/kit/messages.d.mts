@@ -685,7 +685,10 @@ export interface Output {
   wantsSnapshot?: boolean;
   /** The leader has given up a transfer, and goes on leading. */
   transferAborted?: boolean;
-  /** The library gives up because of the error that `failStorage` caused, in these words. */
+  /**
+   * The library ends the node, in these words: because of the error that `failStorage` caused, or
+   * from version 3 on because the node was removed.
+   */
   stopped?: string;
   /** Lines that the library logged. They appear beside the events. */
   log?: string[];
@@ -750,7 +753,10 @@ export interface NodeOutput {
   wantsSnapshot?: boolean;
   /** The leader has given up a transfer, and goes on leading. */
   transferAborted?: boolean;
-  /** The library gives up because of the error that `failStorage` caused, in these words. */
+  /**
+   * The library ends the node, in these words: because of the error that `failStorage` caused, or
+   * from version 3 on because the node was removed.
+   */
   stopped?: string;
   /** Lines that the library logged. They appear beside the events. */
   log?: string[];

@@ -635,7 +635,8 @@ class Output(TypedDict, total=False):
     wantsSnapshot: bool
     # The leader has given up a transfer, and goes on leading.
     transferAborted: bool
-    # The library gives up because of the error that `failStorage` caused, in these words.
+    # The library ends the node, in these words: because of the error that `failStorage` caused, or
+    # from version 3 on because the node was removed.
     stopped: str
     # Lines that the library logged. They appear beside the events.
     log: list[str]
@@ -689,7 +690,8 @@ class NodeOutput(_NodeOutput, total=False):
     wantsSnapshot: bool
     # The leader has given up a transfer, and goes on leading.
     transferAborted: bool
-    # The library gives up because of the error that `failStorage` caused, in these words.
+    # The library ends the node, in these words: because of the error that `failStorage` caused, or
+    # from version 3 on because the node was removed.
     stopped: str
     # Lines that the library logged. They appear beside the events.
     log: list[str]

@@ -32,19 +32,24 @@ export type Wait =
     }
   /** Something that cannot be seen. A library may drop such a request, and its client repeats it. */
   | { readonly for: 'unknown' }
+  /** Nothing, for longer than a rule allows, in a run that goes on. */
+  | { readonly for: 'overdue'; readonly ended: EndedWait }
   /** The leader responds to a forwarded read. */
   | { readonly for: 'leader' }
   /** The requested members are committed, at `index` or later. */
   | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
-  /** `since`: the node's own clock when the wait ended. `after`: what it had waited for. */
-  | {
-      readonly for: 'nothing';
-      readonly since: number;
-      readonly after: string;
-      readonly because: string;
-    };
+  | EndedWait;
 
-export type EndedWait = Extract<Wait, { for: 'nothing' }>;
+export interface EndedWait {
+  readonly for: 'nothing';
+  /** The node's own clock when the wait ended. */
+  readonly since: number;
+  /** What it had waited for. */
+  readonly after: string;
+  readonly because: string;
+  /** Whether the cluster has recovered since, and the node has had its time again. */
+  readonly isFinal?: boolean;
+}
 
 /** A request without an answer. */
 export interface Open {
@@ -57,8 +62,6 @@ export interface Open {
 }
 
 export const UNKNOWN: Wait = { for: 'unknown' };
-/** Of a request that was reported, in a run that goes on. */
-export const REPORTED: Wait = { for: 'unknown' };
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
 export function endOfClearLinks(
@@ -99,7 +102,7 @@ export function endOfClearLinks(
  */
 export function locate(server: Server, node: NodeView, open: Open): void {
   const { packet, wait, ledTerm, lastIndex } = open;
-  if (wait.for === 'unknown') return;
+  if (wait.for === 'unknown' || wait.for === 'overdue') return;
   // A late refusal names no attempt, so the host may have dropped this one in place of another.
   const proposal = server.proposals.findLast((each) => each.packet === packet);
   if (proposal !== undefined) {

@@ -10,7 +10,7 @@ import { hasMajority } from '../../common/majority.ts';
 import { isSameRequest, type Packet } from '../../common/packet.ts';
 import { UNPLACED } from '../../common/raft.ts';
 import type { PeerResponse, Request } from '../../listener.ts';
-import type { PendingRead, Server } from '../../server/server.ts';
+import { isRunning, type PendingRead, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
@@ -130,6 +130,33 @@ export class Requests {
         for (const open of requests) this.look(server, core, open);
       }
     }
+  }
+
+  /** Whether a node still owes an answer that a rule has warned of. */
+  get hasOverdue(): boolean {
+    return this.overdue().length > 0;
+  }
+
+  /** The cluster has recovered, and time has passed: what is overdue now will never be answered. */
+  closeOverdue(): void {
+    for (const { server, core, open, ended } of this.overdue())
+      this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
+  }
+
+  private overdue() {
+    const { nodes, generation } = this.world;
+    const running = nodes.filter(isRunning).filter((server) => server.generation === generation);
+    return running.flatMap((server) =>
+      [...(this.open[server.id]?.values() ?? [])].flat().flatMap((open) => {
+        const { core } = server;
+        const { wait, ledTerm } = open;
+        // A library may drop what it held back when it steps down.
+        const mayBeDropped = !this.isPrompt && ledTerm > 0 && !leads(core, ledTerm);
+        return wait.for !== 'overdue' || mayBeDropped
+          ? []
+          : { server, core, open, ended: wait.ended };
+      }),
+    );
   }
 
   private close(response: Response): void {

@@ -3,9 +3,10 @@
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
 import { checkGap } from '../../common/gaps.ts';
+import { hasLeft } from '../../server/active-configurations.ts';
 import { type Need, waitsForDisk } from '../design.ts';
 import { clearTicks } from '../facts/clear-link.ts';
-import { REPORTED } from '../facts/request-waits.ts';
+import { UNKNOWN } from '../facts/request-waits.ts';
 import { kindOf } from '../facts/requests.ts';
 import { type Rule, rule } from '../rule.ts';
 
@@ -23,28 +24,36 @@ function unanswered<const Kind extends Ask['kind']>(
     property: 'responsiveness',
     code: `unanswered-${kind}`,
     evidence: 'outcome',
-    says: `A node answers or rejects ${what} within an election timeout, once it needs nothing more from other nodes or its disk.`,
+    says: `A node answers or rejects ${what} once it needs nothing more from other nodes or its disk: by convention within an election timeout, and at the latest after the final recovery.`,
     source: 'thesis 6.2, 6.4',
     needs,
-    waivers: ['during-write', 'unseen-wait'],
+    waivers: ['during-write', 'unseen-wait', 'removed'],
     on: {
-      requestOwed(check, server, { options }, open, { since, after, because }) {
+      requestOwed(check, server, { options }, open, wait) {
+        const { since, after, because, isFinal = false } = wait;
         const { world } = check;
         const { packet, arrivedAt } = open;
         const { id, name, ownTicks } = server;
         const bound = options.electionTimeoutTicksMin;
         if (kindOf(packet) !== kind || world.halted) return;
-        if (waitsForDisk(world, server)) {
+        if (waitsForDisk(world, server) && !isFinal) {
           if (world.now - arrivedAt > bound) check.waive('during-write');
           return;
         }
         if (ownTicks - since <= bound) return;
+        const { configuration } = world.checker.committedConfiguration;
+        if (!world.raft.about.can.has('prompt-answers') && hasLeft(world, configuration, id)) {
+          open.wait = UNKNOWN;
+          return check.waive('removed');
+        }
         const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
-        open.wait = REPORTED;
+        const when = isFinal ? 'after the cluster has recovered' : `within ${bound} ticks`;
+        open.wait = { for: 'overdue', ended: wait };
         check.fail(id, {
+          evidence: isFinal ? 'outcome' : 'convention',
           facts: [`after-${after}`],
           message: `${name} neither answers nor refuses the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
-          expected: `an answer or a refusal within ${bound} ticks, because ${because}`,
+          expected: `an answer or a refusal ${when}, because ${because}`,
           observed: `none after ${ownTicks - since} ticks`,
           request: packet.request,
         });

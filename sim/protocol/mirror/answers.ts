@@ -30,7 +30,9 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
   const { mirror } = node;
   const { write, stopped, statusAfterWrite } = output;
   if (mirror.hasStopped) return;
-  const panic = output.panic ?? (mirror.mayStop ? undefined : stopped);
+  // From version 3 on, a node may also stop at its removal, which only the host can judge.
+  const mayStop = mirror.mayStop || mirror.adapter.hello.protocol >= 3;
+  const panic = output.panic ?? (mayStop ? undefined : stopped);
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) {
     throw mirror.adapter.fail(
@@ -41,7 +43,7 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
   if (stopped !== undefined) {
     // It ends before any of this answer is carried out.
     mirror.hasStopped = true;
-    return mirror.notify({ kind: 'stopped', why: stopped });
+    return mirror.notify({ kind: 'stopped', why: stopped, hasStorageError: mirror.mayStop });
   }
   mirror.extent.check(node.id, output);
   const next = node.handedOutIndex + 1;

@@ -1086,7 +1086,8 @@ public final class Protocol {
     public Boolean transferAborted;
 
     /**
-     * The library gives up because of the error that {@code failStorage} caused, in these words.
+     * The library ends the node, in these words: because of the error that {@code failStorage}
+     * caused, or from version 3 on because the node was removed.
      */
     public String stopped;
 

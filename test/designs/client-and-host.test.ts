@@ -1,0 +1,170 @@
+// Whitewater's own client and host cause no failure of a correct library.
+
+import { describe, expect, test } from 'vitest';
+import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
+import { IS_LONG } from '../setup/sweep.ts';
+
+/** Changes what one node answers. Each start of a node has its own. */
+type Habit = (id: number) => (output: AdapterOutput, call: Call) => void;
+
+const LED = 'cluster of 3; campaign 0; settle; tick 3';
+const usual: Habit = () => () => undefined;
+
+function libraryWith(habit: Habit, switches: readonly Switch[]) {
+  const answer = createAdapter(switches, '1');
+  const nodes = new Map<number, ReturnType<Habit>>();
+  const outputOf = (node: number, call: Call, given: object = {}): AdapterOutput => {
+    const output = structuredClone(given);
+    nodes.get(node)?.(output, call);
+    return output;
+  };
+  return (call: Call) => {
+    if (call.call === 'hello') return { ...answer(call), protocol: 3 };
+    if (call.call === 'start') nodes.set(call.node, habit(call.id));
+    if (call.call !== 'tick') return outputOf(call.node, call, pollIn(call) ? {} : answer(call));
+    const { outputs } = answer({ ...call, count: 1 }) as { outputs: { node: number }[] };
+    const own = (node: number) => outputs.find((one) => one.node === node);
+    return {
+      ticks: 1,
+      outputs: call.nodes.map((node) => ({ node, ...outputOf(node, call, own(node)) })),
+    };
+  };
+}
+
+function run(
+  lines: string,
+  habit: Habit,
+  switches: Switch[] = [],
+  options: RunOptions = {},
+): TestResult {
+  const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
+  expect(diagnostics).toEqual([]);
+  const raft = new Adapter(() => connectionTo(() => libraryWith(habit, switches)));
+  return runTest(tests[0], { raft, trace: true, failOn: 'convention', ...options });
+}
+
+const endOf = ({ verdict, failure }: TestResult): string => failure?.message ?? verdict;
+
+function pollIn(call: Call): { from: number; left: number } | undefined {
+  const [word, from, left] = call.call === 'step' ? String(call.body).split(' ') : [];
+  return word === 'poll' ? { from: Number(from), left: Number(left) } : undefined;
+}
+
+/** On each such call, a node sends a message that is answered back and forth, `hops` times. */
+function polls(target: number, hops: number, when: Call['call']): Habit {
+  return (id) => (output, call) => {
+    const isDue = call.call === when && id !== target;
+    const { from: to, left } = pollIn(call) ?? { from: target, left: isDue ? hops + 1 : 0 };
+    const poll = { kind: 'other', term: 0, to, body: `poll ${id} ${left - 1}` } as const;
+    if (left > 0) output.messages = [...(output.messages ?? []), poll];
+  };
+}
+
+describe('`time out`', () => {
+  test('goes on past messages that ask for no vote', () => {
+    const lines = 'no convergence; cluster of 3; time out 0; check 0.state is pre-candidate';
+    expect(endOf(run(lines, polls(1, 0, 'tick')))).toBe('passed');
+  });
+
+  test('says so if a voter does not ask for votes', () => {
+    const lines = `no convergence; ${LED}; disk 1 full; client a; tick 4; time out 1`;
+    expect(endOf(run(`edition 0.7; ${lines}`, usual, ['blocking']))).toMatchInlineSnapshot(
+      `"n1 did not ask for votes or pre-votes: it waits for a write; let that end first, with \`settle\`"`,
+    );
+    const { verdict, notes } = run(lines, usual, ['blocking']);
+    expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('n1 did not ask')]);
+  });
+});
+
+test.each(['0.5', '0.7'])('in edition %s, a client leaves a node that names itself', (edition) => {
+  const namesItself: Habit = (id) => (output) => {
+    if (id === 2 && output.status?.role === 'follower') output.status.leader = 2;
+  };
+  const lines = `edition ${edition}; no convergence; ${LED}; client 1 sends a to 2; settle; eventually 0 has applied a within 15`;
+  expect(endOf(run(lines, namesItself, [], { failOn: 'outcome' }))).toBe('passed');
+});
+
+describe('`settle`', () => {
+  test('gives up without a finding while nodes poll for a leader', () => {
+    const result = run('edition 0.6; no convergence; cluster of 2; settle', polls(1, 1e9, 'start'));
+    expect([endOf(result), result.notes.join()]).toEqual([
+      'passed',
+      expect.stringContaining('gave up'),
+    ]);
+  });
+
+  test.runIf(IS_LONG)('does not blame nodes for the requests of clients', () => {
+    const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
+    const { verdict, failure } = run(lines, usual, [], { trace: false });
+    expect([verdict, failure?.property, failure?.statement]).toEqual([
+      'failed',
+      undefined,
+      'settle',
+    ]);
+  });
+});
+
+test('a wiped node hears from a node that it has called, before it is a member', () => {
+  const lines = `no convergence; ${LED}; remove 2; tick 10; wipe 2; hold client-request; add 2; tick 4`;
+  const { trace = [] } = run(lines, polls(0, 1, 'start'));
+  const last = trace.findLast(({ message }) => message?.kind === 'other' && message.to === 2);
+  expect([last?.kind, (last?.tick ?? 0) > 13]).toEqual(['deliver', true]);
+});
+
+describe('a request without an answer', () => {
+  /** A node keeps its first confirmed read to itself, until it gets the command `late`. */
+  const keepsRead: Habit = () => {
+    let kept: AdapterOutput['reads'];
+    return (output, call) => {
+      if (kept === undefined && output.reads?.length) [kept, output.reads] = [output.reads, []];
+      if (call.call === 'propose' && call.data.includes('late')) output.reads = kept ?? [];
+    };
+  };
+  const READ = `${LED}; client 1 reads x from 0 without redirects; tick 70`;
+
+  test('is a convention within the bound', () => {
+    const { finding, evidence } = run(READ, keepsRead).failure ?? {};
+    expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'convention']);
+  });
+
+  test('only warns under `act` if the answer comes', () => {
+    const result = run(`${READ}; client 2 sends late; tick 5`, keepsRead, [], { failOn: 'act' });
+    expect([endOf(result), result.warnings?.map(({ rule }) => rule)]).toEqual([
+      'passed',
+      ['unanswered-read'],
+    ]);
+  });
+
+  test('is an outcome after the recovery', () => {
+    const { finding, evidence } = run(READ, keepsRead, [], { failOn: 'outcome' }).failure ?? {};
+    expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'outcome']);
+  });
+});
+
+describe('a node that stops', () => {
+  const stopsAtSecondEntry: Habit = (id) => (output) => {
+    if (id === 2 && output.write?.entries?.at(-1)?.index === 2) output.stopped = 'goodbye';
+  };
+
+  test('may do so at its removal', () => {
+    const lines = `no convergence; ${LED}; remove 2; eventually 2.state is down`;
+    expect(endOf(run(lines, stopsAtSecondEntry, ['tells-removed']))).toBe('passed');
+  });
+
+  test('is a finding while it is a member', () => {
+    expect(endOf(run(`${LED}; client a; tick 5`, stopsAtSecondEntry))).toMatchInlineSnapshot(
+      `"n2 stops, although it is not being removed and had no error of its storage: goodbye"`,
+    );
+  });
+});
+
+test('a removed leader that its host has stopped starts with the commit index that it had', () => {
+  let commit = 0;
+  const watches: Habit = (id) => (_, call) => {
+    if (call.call === 'start' && id === 0) ({ commit } = call);
+  };
+  const { verdict } = run(`no convergence; ${LED}; remove 0; tick 10`, watches, ['keeps-leading']);
+  expect([verdict, commit]).toEqual(['passed', 2]);
+});
