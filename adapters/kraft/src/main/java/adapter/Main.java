@@ -40,6 +40,7 @@ public final class Main {
     Contract contract =
         new Contract()
             .configuration(Contract.Configuration.APPEND)
+            .joiners(Contract.Joiners.EMPTY)
             .snapshots(Contract.Snapshots.LIBRARY)
             .rpcTimeout(2);
     Adapter.run(
