@@ -6,7 +6,7 @@ import {
   type EditionName,
   type MachineDefinition,
   setupProblems,
-  type Strictness,
+  type EvidenceKind,
 } from '../sim/index.ts';
 import type { AdapterOption } from './adapter.ts';
 import { described, mustBeObject, withDefaults } from './arguments.ts';
@@ -16,7 +16,7 @@ import type { ClusterInvariant } from './views.ts';
 export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex'>>;
 
 /** How a cluster begins. */
-export interface ClusterOptions extends Strictness {
+export interface ClusterOptions {
   /** The number of voters, from n0. With the learners, from 1 to 1,001. Default 3. */
   readonly nodes?: number;
   /** The number of learners, which follow the voters. Default 0. */
@@ -43,6 +43,10 @@ export interface ClusterOptions extends Strictness {
   readonly invariants?: readonly ClusterInvariant[];
   /** Keeps failures in `failures` instead of throwing them. Default false. */
   readonly collect?: boolean;
+  /** The weakest evidence that fails. Weaker findings are in `warnings`. Default: the adapter's, or 'convention'. */
+  readonly failOn?: EvidenceKind;
+  /** Codes of rules that do not apply. Outcomes cannot be waived. */
+  readonly waive?: readonly string[];
 }
 
 const DEFAULTS = {

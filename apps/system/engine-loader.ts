@@ -16,6 +16,7 @@ import type {
 import type * as Storms from '../../fuzz/index.ts';
 import type { Implementation, RaftFactory, TraceEvent } from '../../sim/index.ts';
 import type { Tested } from '../../sim/view/index.ts';
+import type { openAdapter } from './adapter/command.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
@@ -99,6 +100,13 @@ export type Modules = typeof Language &
     readonly patterns?: readonly KnownPattern[];
     readonly known?: KnownFindings;
   };
+
+/** Starts the program of `--adapter`. Tests put one in its place that needs no process. */
+export const ADAPTERS = {
+  async open(...given: Parameters<typeof openAdapter>): Promise<RaftFactory> {
+    return (await import('./adapter/command.ts')).openAdapter(...given);
+  },
+};
 
 /** The real language, or one that tests something else. Errors: as `loadModules`. */
 export async function loadEngine(tested?: Tested, folder?: string): Promise<Engine> {
@@ -187,9 +195,8 @@ async function modulesOf(
       ...(await import('../../fuzz/index.ts')),
     };
     if (adapter === undefined) return real;
-    const { openAdapter } = await import('./adapter/command.ts');
     const options = { adapter, adapterTimeout, stderrPath, sharesCore };
-    return { ...real, raft: openAdapter(options, isStopped) };
+    return { ...real, raft: await ADAPTERS.open(options, isStopped) };
   }
   const bug = resolve(folder, typedBug);
   const { bugHint, loadBug, plantBug } = await loadPlanting();

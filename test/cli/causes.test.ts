@@ -1,0 +1,72 @@
+// Failures with one cause are reported once, and a cause of many leads the report.
+
+import { expect, test } from 'vitest';
+import { IS_LONG } from '../setup/sweep.ts';
+import { objectsOf, useOddLibrary } from './odd-library.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+const TOP_LINES = 12;
+const RUN = ['run', '--adapter', 'odd', '--no-cause'];
+
+/** `c.raft` is the smallest. */
+function testsWith(last: string): string {
+  const text = (lines: string): string => `cluster of 1\n${lines}tick 40\n${last}no convergence\n`;
+  return folderWith({
+    'a.raft': text('tick\n'),
+    'b.raft': text('tick\ntick\n'),
+    'c.raft': text(''),
+    'd.raft': 'cluster of 1\nno convergence\n',
+  });
+}
+
+test('a rule that fails most tests leads, with the smallest case and the line to add', async () => {
+  useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
+  const folder = testsWith('');
+  const { out } = await whitewater(folder, RUN);
+  expect(out.split('\n').slice(0, TOP_LINES).join('\n')).toMatchInlineSnapshot(`
+    "tests the core 1; not checked: learner catch-up
+
+    ✗ 3 of 4 tests fail by one rule: vote-cleared (convention)
+      The smallest case is c.raft:1: n0 voted for n0 in term 1 and now has no vote
+        cluster of 1
+        tick 40
+      If the library is safe all the same, add this to the adapter’s answer to \`hello\`:
+        "waivers": [{ "rule": "vote-cleared", "reason": "WHY IT IS SAFE" }]
+      To try without the rule:
+        whitewater run . --adapter odd --waive vote-cleared
+
+    ✗ c.raft:2: n0 voted for n0 in term 1 and now has no vote"
+  `);
+  expect(out.match(/^ {2}reproduce .*/gm)).toEqual([expect.stringContaining('c.raft')]);
+  const objects = objectsOf(await whitewater(folder, [...RUN, '--json']));
+  expect(objects.filter(({ type }) => type === 'test')).toHaveLength(4);
+  const { command, hello } = objects.at(-1)?.commonCause as Record<string, string>;
+  expect((await whitewater(folder, command.split(' ').slice(1))).status).toBe(0);
+  useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention', ...JSON.parse(`{${hello}}`) });
+  expect((await whitewater(folder, RUN)).status).toBe(0);
+});
+
+test('a missing declaration is named if the tests pass with it, and only that one', async () => {
+  useOddLibrary('no-entry');
+  const folder = testsWith('tick until all follow 0 within 5\n');
+  const { commonCause } = objectsOf(await whitewater(folder, [...RUN, '--json'])).at(-1) ?? {};
+  expect(commonCause).toMatchObject({
+    count: 3,
+    total: 4,
+    declarations: [{ name: 'fixed.noOp' }],
+    checked: { cases: 3, passed: 3 },
+    hello: '"fixed": { "noOp": false }',
+    smallest: { place: 'c.raft:1' },
+  });
+});
+
+test.runIf(IS_LONG)(
+  'a wrong declaration is not blamed for failures that remain with the right one',
+  async () => {
+    useOddLibrary('no-entry');
+    const folder = testsWith('check 0.term is 7\n');
+    const { commonCause } = objectsOf(await whitewater(folder, [...RUN, '--json'])).at(-1) ?? {};
+    expect(commonCause).toMatchObject({ count: 3, command: 'whitewater check-adapter odd' });
+    expect(commonCause).not.toHaveProperty('hello');
+  },
+);
