@@ -22,8 +22,13 @@ export {
   type FaultModel,
   isOutside,
   isReported,
+  nextSteps,
+  readsThroughLog,
   type Report,
+  reportFor,
   REPORTS,
+  reportsLess,
+  withReport,
 } from './common/model.ts';
 export {
   EVIDENCE_KINDS,
@@ -57,6 +62,7 @@ export {
   commandText,
   decodeCommand,
   encodeCommand,
+  readCommand,
 } from './common/command.ts';
 export { Convergence, type ConvergenceState } from './liveness/convergence.ts';
 export { Coverage, type CoverageData, type Receiver, RECEIVERS } from './coverage/coverage.ts';
@@ -127,11 +133,13 @@ export {
   EXCUSES,
   type Gap,
   gapsOf,
-  modelGap,
   type Lack,
   lackIn,
   lackOf,
+  modelGap,
   OMISSIONS,
+  type Requirement,
+  requireReport,
   skipGap,
   uncheckedOn,
 } from './common/gaps.ts';
@@ -233,3 +241,5 @@ export {
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun } from './bounds.ts';
+export { presumedLeader } from './server/presumed-leader.ts';
+export { UNREPORTED_TERM } from './common/describe-entry.ts';

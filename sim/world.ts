@@ -18,6 +18,7 @@ import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
 import { Checks } from './checks/checks.ts';
 import type { ClientHistory } from './checks/facts/client-history.ts';
+import { unreportedRules } from './checks/unreported.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
@@ -28,6 +29,7 @@ import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.t
 import { NEVER } from './common/latency.ts';
 import { RollingHash } from './common/hash.ts';
 import { type Departure, isOutside } from './common/model.ts';
+import { isReported } from './common/model.ts';
 import type { Packet } from './common/packet.ts';
 import { derivedOptions, ImplementationFailure, Unsupported } from './common/implementation.ts';
 import { IS_PLANTED } from './common/planted.ts';
@@ -203,6 +205,7 @@ export class World implements WorldView {
     formatDisks(this.nodes, this.setup.logs ?? [], designOf(this.raft.about));
     for (const { disk } of this.nodes) this.entriesAsked += disk.lastIndex;
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
+    for (const gap of unreportedRules(this.raft.about)) this.noteGap(gap);
     for (const [name, value] of this.setup.ownSettings ?? []) noteSetting(this, name, value);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
     if (isOutside(this.raft.about, 'reordering')) this.network.order = new LinkOrder();
@@ -223,6 +226,7 @@ export class World implements WorldView {
     Object.assign(options, derivedOptions(options, this.raft.about));
     const server = new Server(id, options, initial);
     server.seed(this.seed);
+    server.hasOpaqueDisk = !isReported(this.raft.about, 'writes');
     server.ownSettings = this.setup.ownSettings ?? server.ownSettings;
     return server;
   }

@@ -1,11 +1,12 @@
 // `one leader`, `2 followers`, `at least 3 nodes have committed foo`
 
 import {
-  whereIsCommand,
+  isReported,
   newestConfiguration,
-  whyNode,
   type Server,
+  whereIsCommand,
   whyLeading,
+  whyNode,
 } from '../../sim/index.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -216,8 +217,11 @@ function countSentence(predicate: Counted, scope: Scope): string {
   }
   const role = noun === 'node' ? 'running node' : noun;
   if (servers.length === 0) return `there is no ${role}`;
-  const names = servers.map(
-    ({ name, core, disk }) => `${name} in term ${core?.currentTerm ?? disk.term}`,
+  const hasStatus = isReported(scope.world.raft.about, 'status');
+  const names = servers.map(({ name, core, disk, hasOpaqueDisk }) =>
+    !hasStatus || (core === null && hasOpaqueDisk)
+      ? name
+      : `${name} in term ${core?.currentTerm ?? disk.term}`,
   );
   return servers.length === 1
     ? `the only ${role} is ${names.join('')}`

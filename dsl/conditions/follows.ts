@@ -40,13 +40,17 @@ function whyNot({ name, core }: Server, leader: Server, { raft }: World): string
   if (leader.core?.role.kind !== 'leader') return `${leader.name} is not a leader`;
   const { log, currentTerm, commitIndex } = leader.core;
   const hasOwnEntry = log.lastTerm === currentTerm;
-  if (!hasOwnEntry && (raft.about.fixed.noOp ?? leader.options.noOp)) {
+  if (!hasOwnEntry && !leader.hasOpaqueDisk && (raft.about.fixed.noOp ?? leader.options.noOp)) {
     return `${leader.name} has no entry of its term`;
   }
   if (core === null) return `${name} is down`;
   if (core.currentTerm !== currentTerm) return `${name} is not in the term of ${leader.name}`;
   if (core !== leader.core && core.leaderId !== leader.id) {
     return `${name} does not name ${leader.name} as its leader`;
+  }
+  if (leader.hasOpaqueDisk) {
+    const { lastApplied } = leader.core;
+    return core.lastApplied < lastApplied ? `${name} has not applied command ${lastApplied}` : null;
   }
   if (core.log.lastIndex !== log.lastIndex || core.log.lastTerm !== log.lastTerm) {
     return `the logs of ${name} and ${leader.name} end differently`;

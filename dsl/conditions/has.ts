@@ -86,6 +86,9 @@ export function possesses(
   text: string,
   stage: Possession['stage'],
 ): boolean {
+  const applied = world.checks.commands?.all.slice(0, server.core?.lastApplied ?? 0);
+  if (applied !== undefined)
+    return applied.some(({ entry }) => commandText(entry.command) === text);
   const limit = stage === null ? Infinity : lastIndexAt(stage, server, world);
   const isIt = (entry: Entry | undefined): boolean =>
     entry?.kind === 'command' && entry.index <= limit && commandText(entry.command) === text;

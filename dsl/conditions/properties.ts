@@ -9,7 +9,14 @@ import {
   type Options,
   staleTicks,
 } from '../../core/index.ts';
-import { type Capability, faults, type Server, type Topic, type World } from '../../sim/index.ts';
+import {
+  type Capability,
+  faults,
+  type Report,
+  type Server,
+  type Topic,
+  type World,
+} from '../../sim/index.ts';
 
 /** What a property holds when it is read. */
 export type ReadKind = 'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range';
@@ -47,6 +54,8 @@ export interface NodeProperty extends Property {
   readonly ofPeer?: (server: Server, peer: number) => Value;
   /** What an implementation must be able to do, so that it can be read. */
   readonly needs?: Capability;
+  /** What an adapter must report for it; null for nothing. Default: `writes`. */
+  readonly report?: Report | null;
   /** What explains its value. */
   readonly topic?: Topic | 'members';
 }
@@ -60,6 +69,7 @@ export interface WorldProperty extends Property {
 const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   {
     name: 'state',
+    report: 'status',
     reads: 'role',
     help: 'follower, pre-candidate, candidate, leader or read-only; or why the node is down',
     topic: 'role',
@@ -67,11 +77,13 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   },
   {
     name: 'term',
+    report: 'status',
     aliases: ['currentTerm'],
     reads: 'number',
     help: 'the latest term the node has seen',
     topic: 'term',
-    read: ({ core, disk }) => core?.currentTerm ?? disk.term,
+    read: ({ core, disk, hasOpaqueDisk }) =>
+      core?.currentTerm ?? (hasOpaqueDisk ? undefined : disk.term),
   },
   {
     name: 'votedFor',
@@ -83,6 +95,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   },
   {
     name: 'leader',
+    report: 'status',
     reads: 'node',
     help: 'the leader of this term, as far as the node knows, or `nobody`',
     topic: 'leader',
@@ -212,12 +225,14 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   },
   {
     name: 'data',
+    report: null,
     reads: 'text',
     help: 'the value of the last command its state machine applied',
     read: ({ core, machine }) => (core === null ? undefined : machine.data),
   },
   {
     name: 'leaderTimeout',
+    report: null,
     reads: 'number',
     sets: 'ticks',
     help: 'ticks until it campaigns, only this once',
@@ -227,6 +242,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   },
   {
     name: 'electionTimeout',
+    report: null,
     reads: 'range',
     sets: 'ticks-range',
     help: 'the range of its election timeouts: both of the next two options',
@@ -285,7 +301,7 @@ export const NODE_PROPERTIES: readonly NodeProperty[] = [
       const value = options[name];
       return typeof value === 'number' ? value : value ? 'on' : 'off';
     };
-    return { name, aliases, help, reads, sets, read };
+    return { name, aliases, help, reads, sets, read, report: null };
   }),
 ];
 

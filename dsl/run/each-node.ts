@@ -3,10 +3,11 @@
 import type { NodeId } from '../../core/index.ts';
 import {
   clause,
-  whyNoLeader,
   endpointName,
-  whyNode,
+  isReported,
   type Server,
+  whyNode,
+  whyNoLeader,
   type World,
 } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -47,7 +48,7 @@ export function eachNode(
       if (act(id)) continue;
       const name = endpointName(id);
       const server = scope.world.node(id);
-      const observed = `${name} is ${describeState(server)}`;
+      const observed = `${name} is ${describeState(server, scope.world)}`;
       problem ??= {
         message: `this needs a node that ${state}, but ${observed}`,
         expected: `${name} ${state}`,
@@ -84,9 +85,10 @@ export function whyOfRole(world: World, server: Server): Why {
 }
 
 /** A node's state after `is`: `a follower that knows no leader`, `down`. */
-function describeState(server: Server): string {
+function describeState(server: Server, { raft }: World): string {
   if (server.pausedSince >= 0) return 'paused';
   if (server.core === null) return server.state;
+  if (!isReported(raft.about, 'status')) return 'running';
   const knows = server.core.leaderId < 0 ? ' that knows no leader' : '';
   return `a ${server.state}${server.state === 'follower' ? knows : ''}`;
 }

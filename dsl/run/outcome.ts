@@ -38,6 +38,7 @@ import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
 import { consequenceOf, unreachedText, warnOfClaim } from './suite-lines.ts';
 
+const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const SILENT =
   'if it loops or waits for ever, --calls-out calls.jsonl saves its calls for a debugger; if it is only slow, raise --adapter-timeout';
 
@@ -212,7 +213,12 @@ export class Outcome {
 
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
   private reportImplementation(failure: ImplementationFailure): void {
-    const { message, lastOutput, isSilent, ownWords } = failure;
+    const { message, lastOutput, isSilent, ownWords, isOfAdapter } = failure;
+    if (isOfAdapter) {
+      this.failure = null;
+      const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
+      return this.fail('broken', this.state.frames.current(), problem);
+    }
     const crash = {
       said: ownWords,
       message,

@@ -1,7 +1,13 @@
 // Every kind of fault and operation in random runs, each as one record. They are here because the language names
 // them; `fuzz/` has the function that chooses the steps of each.
 
-import type { Capability, ExcludableFault, Implementation, World } from '../../sim/index.ts';
+import {
+  type ExcludableFault,
+  type Implementation,
+  readsThroughLog,
+  type Requirement,
+  type World,
+} from '../../sim/index.ts';
 
 /** Faults and operations of one family are chosen together. */
 export type FaultFamily = 'network' | 'nodes' | 'disks' | 'clocks' | 'operators' | 'clients';
@@ -16,7 +22,7 @@ export interface FaultRecord {
   /** Whether it is several faults in a row. */
   readonly isSequence?: boolean;
   /** What an implementation must be able to do for it to have its effect. */
-  readonly needs?: readonly Capability[] | ((about: Implementation) => boolean);
+  readonly needs?: readonly Requirement[] | ((about: Implementation) => boolean);
   /** What it does that a library's model may exclude. It is not drawn then, unless a test names it. */
   readonly causes?: readonly ExcludableFault[];
   /** Only editions with this switch draw it, unless a test names it. */
@@ -163,6 +169,7 @@ const RECORDS = {
     family: 'nodes',
     likelihood: 15,
     weight: 3,
+    needs: ['writes'],
   },
   outages: {
     help: 'Crashes a node for a long time.',
@@ -181,6 +188,7 @@ const RECORDS = {
     family: 'nodes',
     likelihood: 12,
     weight: 1,
+    needs: ['status'],
   },
   'step-downs': {
     help: 'Makes the leader step down.',
@@ -215,6 +223,7 @@ const RECORDS = {
     family: 'nodes',
     likelihood: 15,
     weight: 2,
+    needs: ['status'],
   },
   'slow-disks': {
     help: 'Slows down a disk.',
@@ -252,6 +261,7 @@ const RECORDS = {
     family: 'disks',
     likelihood: 12,
     weight: 2,
+    needs: ['writes'],
   },
   'skewed-clocks': {
     help: 'Makes a clock run too fast or too slow.',
@@ -330,7 +340,7 @@ const RECORDS = {
     family: 'clients',
     likelihood: 45,
     weight: 6,
-    needs: ['reads'],
+    needs: (about: Implementation): boolean => about.can.has('reads') || readsThroughLog(about),
   },
   'lease-reads': {
     help: 'Clients read from a leader that relies on its lease.',
@@ -438,6 +448,7 @@ const RECORDS = {
     likelihood: 20,
     weight: 4,
     isSequence: true,
+    needs: ['writes'],
   },
   'near-timeouts': {
     help: 'Messages are held back until just before their receiver times out.',
@@ -445,6 +456,7 @@ const RECORDS = {
     likelihood: 20,
     weight: 4,
     isSequence: true,
+    needs: ['messages'],
   },
   'lost-acknowledgements': {
     help: 'A follower compacts its log while its acknowledgements are lost.',
@@ -478,6 +490,7 @@ const RECORDS = {
     family: 'disks',
     likelihood: 30,
     weight: 4,
+    needs: ['writes'],
     drawnIf: 'variesHosts',
   },
   'unapplied-changes': {
@@ -494,6 +507,7 @@ const RECORDS = {
     family: 'disks',
     likelihood: 20,
     weight: 4,
+    needs: ['writes'],
     drawnIf: 'variesHosts',
   },
   'storage-errors': {
@@ -537,6 +551,7 @@ const RECORDS = {
     family: 'operators',
     likelihood: 15,
     weight: 3,
+    needs: ['writes'],
     drawnIf: 'variesHosts',
   },
   'overtaken-writes': {
@@ -553,6 +568,7 @@ const RECORDS = {
     likelihood: 25,
     weight: 5,
     isSequence: true,
+    needs: ['status'],
     drawnIf: 'variesHosts',
   },
 } as const satisfies Record<string, FaultRecord>;

@@ -3,15 +3,21 @@
 
 import { DEFAULT_OPTIONS, type Options } from '../../core/index.ts';
 import {
-  type Capability,
   DEFAULT_EDITION,
   EDITIONS,
+  findProperty,
   type Gap,
   type Implementation,
   type Lack,
   lackOf,
   lackOfSetting,
+  nextSteps,
+  type Report,
+  REPORTS,
+  reportsLess,
+  type Requirement,
   skipGap,
+  withReport,
 } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
@@ -20,6 +26,7 @@ import type { Span } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { assumptionsOf } from './assumptions.ts';
+import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
 
 /**
@@ -31,16 +38,22 @@ export function* lacksFor(
   about: Implementation,
   isPlan: boolean,
 ): Generator<Lack & { readonly line: number }, undefined> {
-  const missing = (needs: readonly Capability[]) => needs.map((need) => lackOf([need], about));
+  const missing = (needs: readonly Requirement[]) => needs.map((need) => lackOf([need], about));
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
     lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
   for (const { text, span } of test.needs)
-    yield* at(span, missing([text.toLowerCase() as Capability]));
+    yield* at(span, missing([text.toLowerCase() as Requirement]));
   if (isPlan) {
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
     if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));
     return;
   }
+  // The violation may be one that only a rule sees which is off.
+  if (test.expectedViolation !== null)
+    yield* at(
+      test.expectedViolation.span,
+      missing(isOutcome(test.expectedViolation.name) ? [] : REPORTS),
+    );
   yield* at(test.clusterSpan, [lackOfSetup(setupFor(test, about), about)]);
   const statements = reachable(test.statements, test.define).filter(
     ({ action }) => action.kind !== 'check' || action.isForCore !== true,
@@ -50,7 +63,7 @@ export function* lacksFor(
   for (const [offset, { action, span }] of statements.entries()) {
     mayBeDown ||= action.kind === 'crash' || action.kind === 'wipe';
     // A node that is down gets its options as it starts, so only the run can tell.
-    const needs = (kinds.get(action.kind)?.needs?.(action) ?? []).filter(
+    const needs = needsOf(action, about).filter(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
@@ -59,6 +72,10 @@ export function* lacksFor(
       ...missing(assumptions[offset]),
     ]);
   }
+}
+
+function isOutcome(property: string): boolean {
+  return findProperty(property)?.level === 'harm';
 }
 
 /** The cluster of a test, without the options that are asked for `if possible` and are not. */
@@ -115,8 +132,24 @@ export function lackForStatement(
   about: Implementation,
   mayBeDown = false,
 ): Lack | undefined {
-  const needs = kinds.get(action.kind)?.needs?.(action) ?? [];
+  const needs = needsOf(action, about);
   return lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about);
+}
+
+function needsOf(action: Action, about: Implementation): readonly Requirement[] {
+  const own = kinds.get(action.kind)?.needs?.(action, about) ?? [];
+  return reportsLess(about) ? [...own, ...reportsNeeded(action)] : own;
+}
+
+/** The one further report with which nothing would be lacking for a test, if there is one. */
+export function stepFor(
+  test: TestCase,
+  about: Implementation,
+  isPlan: boolean,
+): Report | undefined {
+  return nextSteps(about).find(
+    (report) => lacksFor(test, withReport(about, report), isPlan).next().done,
+  );
 }
 
 function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true): Lack | undefined {

@@ -6,6 +6,7 @@ import {
   type Endpoint,
   newestConfiguration,
   NODES_MAX,
+  requireReport,
   rpcTicksOf,
   type Server,
   type World,
@@ -38,7 +39,10 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   return nodesCalled(operand.text.toLowerCase(), world).map((server) => server.id);
 }
 
+const OF_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
+
 function nodesCalled(word: string, world: World): readonly Server[] {
+  if (OF_STATUS.includes(word)) requireReport(world.raft.about, 'status');
   switch (word) {
     case 'running':
       return world.nodes.filter(({ isLive }) => isLive);

@@ -11,6 +11,7 @@ export const pauseApply = statement({
   help: 'Keeps nodes from applying what they commit, also after a restart. All else goes on.',
   options: FOR,
   example: 'pause apply on 1',
+  needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause),
   act: ({ nodes }, run) =>
     eachNode(nodes, run, 'applies entries', (id) => faults.pauseApply(run.world, id), whyPaused),
@@ -21,6 +22,7 @@ export const resumeApply = statement({
   syntax: ['resume apply on', { nodes }],
   help: 'Lets nodes apply at once again: what has waited, and all that follows.',
   example: 'pause apply on 1\nresume apply on 1',
+  needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause, applyLag),
   act: ({ nodes }, run) =>
     eachNode(nodes, run, 'applies late', (id) => faults.resumeApply(run.world, id), whyPrompt),
@@ -32,6 +34,7 @@ export const applyLags = statement({
   help: 'Sets how many ticks after its commit an entry is applied. With 0, that is after the reads of the same tick.',
   options: FOR,
   example: 'apply on 0 lags 2..5',
+  needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes([nodes], run, applyLag),
   act: ({ nodes, ticks }, run) =>
     always([nodes], run, (id) => faults.lagApply(run.world, id, rangeOf(ticks, run))),
@@ -47,6 +50,7 @@ export const applyNext = statement({
   ],
   help: 'Applies the next N committed entries now, on nodes that lag or pause.',
   example: 'pause apply on 1\ntick until 1.commitIndex is 1\napply next 1 entry on 1',
+  needs: () => ['writes'],
   act: ({ count, nodes }, run) => {
     const apply = (id: number): boolean => faults.applyEntries(run.world, id, numberOf(count, run));
     return eachNode(nodes, run, 'has so many entries waiting', apply, whyNoEntries);

@@ -15,6 +15,7 @@ export const chaos = statement({
   help: 'Stops the leader again and again, until `calm`.',
   options: FOR,
   example: 'chaos leader dies every 50..80 ticks',
+  needs: () => ['status'],
   changes: (_, run) => {
     const before = run.world.chaos && { ...run.world.chaos };
     return [

@@ -15,6 +15,7 @@ import {
 } from '../syntax/index.ts';
 import { REDIRECTS } from './shared-options.ts';
 import { operandText } from '../syntax/operands.ts';
+import { readsThroughLog } from '../../sim/index.ts';
 
 export const clientReads = statement({
   family: 'clients',
@@ -60,8 +61,9 @@ export const clientReads = statement({
     const hint = `leave it out, and wait on a later line with \`eventually client ${client.text} got ${operandText(expecting)}\``;
     by.accept('not-after-colon', expecting.span, message, hint);
   },
-  needs: ({ how }) => {
+  needs: ({ how }, about) => {
     if (how?.kind === 'stale') return ['inner-state'];
+    if (how === null && readsThroughLog(about)) return [];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
   act: (said, run) => {

@@ -31,7 +31,7 @@ export const corruptEntry = statement({
       { 'corrupt GROUP entry 1': 'for the first entry' },
     ),
   },
-  needs: ({ how }) => (how === null ? ['damaged-memory'] : []),
+  needs: ({ how }) => (how === null ? ['damaged-memory'] : ['writes']),
   act: ({ nodes, index, how }, run) => {
     const { world } = run;
     const ids = nodesOf(nodes, run);
@@ -58,6 +58,7 @@ export const corruptRecord = statement({
     'with stale data': 'brings back the record that it replaced',
   },
   example: 'tick until 0.state is leader\ncorrupt 0 vote',
+  needs: () => ['writes'],
   also: {
     'corrupt GROUP WORD DAMAGE': 'corrupt GROUP WORD DAMAGE',
   },

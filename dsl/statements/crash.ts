@@ -43,6 +43,7 @@ export const crash = statement({
     ...FOR,
   },
   example: 'crash leader',
+  needs: ({ how, kept }) => (how === 'with torn tail' || kept ? ['writes'] : []),
   also: {
     '(crash/kill/stop/fail/terminate/halt/shutdown | shut/take/bring down | power off) NODES [FOR] | NODES (crash~/die~/fail~ | go~ down | is/are killed) [FOR]':
       'crash NODES FOR',

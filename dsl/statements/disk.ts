@@ -76,6 +76,7 @@ export const diskLoses = statement({
   ],
   help: 'Loses the last N entries, although they were reported durable.',
   example: 'disk 0 loses 3 entries',
+  needs: () => ['writes'],
   act: ({ nodes, count }, run) => {
     const lose = (id: number): boolean => faults.loseSynced(run.world, id, numberOf(count, run));
     return eachNode([nodes], run, 'has durable entries to lose', lose, whyNoEntries);

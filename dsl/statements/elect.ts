@@ -24,6 +24,7 @@ export const elect = statement({
   help: 'Lets time pass until a node is the leader, and keeps others from winning. Works with every implementation.',
   options: { 'within N': 'fails after N ticks instead of 45 times the longest election timeout' },
   example: 'elect 1',
+  needs: () => ['status'],
   also: {
     'elect/make NODE [as] [new] leader [WITHIN] | elect leader ID | set leader to/= ID': ({
       NODE,

@@ -6,7 +6,7 @@ import {
   refusalOf,
   type Scope,
 } from '../../sim/explore/index.ts';
-import type { Capability } from '../../sim/index.ts';
+import { type Capability, REPORTS } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
 import type { RandomStream } from '../run/random-port.ts';
 import type { Run } from '../run/run.ts';
@@ -57,7 +57,11 @@ export const explore = statement({
   },
   example: 'explore 1 campaign, 1 command, 1 crash',
   isBetweenEvents: false,
-  needs: ({ limits }) => limits.flatMap(({ what }) => NEEDS[limitNamed(what)] ?? []),
+  // It tells states apart by all that nodes report.
+  needs: ({ limits }) => [
+    ...REPORTS,
+    ...limits.flatMap(({ what }) => NEEDS[limitNamed(what)] ?? []),
+  ],
   check: ({ limits }, by) => {
     for (const [at, { most, what }] of limits.entries()) {
       const limit = limitNamed(what);

@@ -1,10 +1,13 @@
-import { CAPABILITIES } from '../../sim/index.ts';
+import { CAPABILITIES, REPORTS } from '../../sim/index.ts';
 import { name, statement } from '../syntax/index.ts';
 
 export const needs = statement({
   family: 'files and tests',
-  syntax: ['needs', { capability: name('CAPABILITY', 'capability', Object.keys(CAPABILITIES)) }],
-  help: 'Skips the next test if the implementation cannot do this. Most needs follow from the statements.',
+  syntax: [
+    'needs',
+    { capability: name('CAPABILITY', 'capability', [...Object.keys(CAPABILITIES), ...REPORTS]) },
+  ],
+  help: 'Skips the next test if the implementation cannot do this, or its adapter does not report it. Most needs follow from the statements.',
   example: 'needs pre-vote',
   describe: ({ capability }, { header }, span) => {
     header.needs.push(capability);

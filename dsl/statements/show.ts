@@ -3,11 +3,13 @@ import {
   configurationText,
   endpointName,
   eventLines,
+  isReported,
   packetText,
   pathLines,
   positionName,
   RequestPath,
   roleText,
+  type StateRow,
   stateRows,
   type World,
 } from '../../sim/index.ts';
@@ -21,6 +23,9 @@ import { cutLines } from '../conditions/link.ts';
 
 /** Events that `show trace` prints when no number says otherwise. */
 const TRACE_DEFAULT = 10;
+
+/** What only a reported log shows. */
+const OF_LOG: readonly string[] = ['log', 'config'];
 
 const NOT_COMPARED = {
   kind: 'skipped',
@@ -65,6 +70,7 @@ export const show = statement({
     'for core': 'at the end: the expected output is not compared with an adapter',
   },
   example: 'show state',
+  needs: ({ shown, isForCore }) => (OF_LOG.includes(shown.kind) && !isForCore ? ['writes'] : []),
   also: {
     'show/print/dump [cluster/nodes] [state~/status]': 'show state',
     status: 'show state',
@@ -81,6 +87,8 @@ export const show = statement({
 /** The lines that a `show` prints. */
 export function shownLines(shown: Shown, scope: Scope): readonly string[] {
   const { world } = scope;
+  if (OF_LOG.includes(shown.kind) && !isReported(world.raft.about, 'writes'))
+    return [`the ${shown.kind} is not reported`];
   switch (shown.kind) {
     case 'state':
       return stateLines(world);
@@ -127,6 +135,7 @@ function stateLines(world: World): readonly string[] {
   const rows = stateRows(world).map((row) =>
     world.edition.showsLearners ? { ...row, state: roleText(row) } : row,
   );
+  if (!isReported(world.raft.about, 'writes')) return rows.map(opaqueLine);
   const heads = rows.map((row) => `${row.node}@${row.term}`);
   const head = widest(heads);
   const state = widest(rows.map((row) => row.state));
@@ -142,6 +151,12 @@ function stateLines(world: World): readonly string[] {
       .join('  ')
       .trimEnd(),
   );
+}
+
+/** `n0@1 leader  applied 3`, without what is not reported. */
+function opaqueLine({ node, term, state, applied, remark }: StateRow): string {
+  const head = term === '' || term === '-' ? node : `${node}@${term}`;
+  return `${head} ${state}  applied ${applied}  ${remark}`.trimEnd();
 }
 
 function widest(texts: readonly string[]): number {

@@ -13,6 +13,7 @@ export const timeOut = statement({
   syntax: ['time out', { nodes }],
   help: 'Advances only the clocks of some nodes, until each asks for votes or pre-votes. Works with every implementation.',
   example: 'time out 1',
+  needs: () => ['status'],
   also: {
     'timeout/time-out NODES | NODES (time~ out) | expire/trigger/fire [election] timeout/timer of/on NODES':
       'time out NODES',
@@ -26,6 +27,7 @@ export const nominate = statement({
   syntax: ['nominate', { nodes }],
   help: 'Like `time out`, and delivers their pre-votes at once, so that they ask for real votes if the others agree.',
   example: 'nominate 1 2',
+  needs: () => ['messages'],
   isBetweenEvents: false,
   act: ({ nodes }, run) => {
     const { world } = run;

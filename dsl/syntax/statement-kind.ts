@@ -1,6 +1,6 @@
 // All there is to say about a kind of statement. Each has a file in `dsl/statements/`.
 
-import type { Capability } from '../../sim/index.ts';
+import type { Implementation, Requirement } from '../../sim/index.ts';
 import type { Change } from '../run/changes.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
@@ -50,8 +50,8 @@ export interface StatementKind<T> {
   ask?(fields: T, run: Scope): number | Problem;
   /** What it is about to change, so that this can be undone when its field `duration` is over. */
   changes?(fields: T, run: Scope): readonly Change[];
-  /** What an implementation must be able to do for it. */
-  needs?(fields: T): readonly Capability[];
+  /** What an implementation must be able to do for it, or its adapter must report. */
+  needs?(fields: T, about: Implementation): readonly Requirement[];
   /** Nodes that it brings into the cluster. */
   brings?(fields: T): readonly Operand[];
   /** False if it lets time pass or changes the seed, so that it cannot run between two events. Default true. */

@@ -2,6 +2,7 @@
 
 import { quoted } from '../../dsl/index.ts';
 import { type Context, ids, present, type Step } from './context.ts';
+import { presumedLeader } from '../../sim/index.ts';
 
 /** A request by a random client, sometimes sent to a random node. */
 function request(context: Context, words: string): string {
@@ -42,7 +43,7 @@ export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => st
     const words = `reads ${key(context)}${manner}`;
     const client = dice.between(1, profile.clients);
     const isAimed = by !== 'index' || dice.chance(60);
-    const leader = world.leader()?.id;
+    const leader = presumedLeader(world)?.id;
     const node =
       leader !== undefined && dice.chance(50) ? leader : dice.pick(ids(present(context)));
     const from = isAimed ? ` from ${node}` : '';
@@ -54,7 +55,7 @@ export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => st
 export function cas(context: Context): string {
   const { dice, world, newValue } = context;
   const name = key(context);
-  const value = world.leader()?.machine.valueOf(name) ?? '';
+  const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
   // The scenario may have written any text before the random run.
   const current = /^v[\w-]+$/.test(value) ? value : quoted(value);
   const expected = value === '' || dice.chance(20) ? 'v0' : current;

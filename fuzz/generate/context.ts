@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { RandomFault } from '../../dsl/index.ts';
-import { newestConfiguration, type Server, type World } from '../../sim/index.ts';
+import { newestConfiguration, presumedLeader, type Server, type World } from '../../sim/index.ts';
 import type { Dice } from './dice.ts';
 import type { Profile } from './profile.ts';
 
@@ -46,7 +46,7 @@ export function ids(servers: readonly Server[]): NodeId[] {
 
 /** The leader, if it runs, and the other running nodes; null unless there are some of both. */
 export function leaderAndOthers(context: Context) {
-  const leader = context.world.leader();
+  const leader = presumedLeader(context.world);
   if (leader?.isLive !== true) return null;
   const others = ids(running(context)).filter((id) => id !== leader.id);
   return others.length === 0 ? null : { leader, others };
@@ -59,7 +59,7 @@ export function group(nodes: readonly NodeId[]): string {
 
 /** One of the running nodes, more often the leader; null when none runs. */
 export function victim(context: Context): NodeId | null {
-  const leader = context.world.leader();
+  const leader = presumedLeader(context.world);
   if (leader?.isLive === true && context.dice.chance(35)) return leader.id;
   const alive = running(context);
   return alive.length === 0 ? null : context.dice.pick(alive).id;
@@ -70,7 +70,7 @@ export function pair(context: Context): readonly [NodeId, NodeId] | null {
   const { dice, world } = context;
   const all = ids(present(context));
   if (all.length < 2) return null;
-  const leader = world.leader()?.id;
+  const leader = presumedLeader(world)?.id;
   const first = leader !== undefined && dice.chance(35) ? leader : dice.pick<NodeId>(all);
   const second = dice.pick(all.filter((id) => id !== first));
   return dice.chance(50) ? [first, second] : [second, first];
@@ -79,7 +79,7 @@ export function pair(context: Context): readonly [NodeId, NodeId] | null {
 /** Whether the cluster still recovers when this node, too, loses what is on its disk. */
 export function canLoseDisk({ world, profile }: Context, id: NodeId): boolean {
   if (profile.unrestricted) return true;
-  const newest = world.leader()?.core?.configuration ?? newestConfiguration(world);
+  const newest = presumedLeader(world)?.core?.configuration ?? newestConfiguration(world);
   return [newest.voters, newest.outgoing].every((half) => {
     if (!half.includes(id)) return true;
     const lost = half.filter((other) => other !== id && hasLostData(world, other)).length;

@@ -8,7 +8,7 @@ import {
   type RandomFault,
   type RandomProfile,
 } from '../../dsl/index.ts';
-import { type Implementation, isOutside, lacking, type World } from '../../sim/index.ts';
+import { type Implementation, isOutside, lackOf, type World } from '../../sim/index.ts';
 import { cas, commands, reads, retriedReads, retries, writes } from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
@@ -119,7 +119,7 @@ export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolea
 /** Whether an implementation can do a kind of fault or operation. */
 export function canDoFault(about: Implementation, fault: RandomFault): boolean {
   const { needs = [] } = FAULT_RECORDS[fault];
-  return typeof needs === 'function' ? needs(about) : lacking(needs, about) === undefined;
+  return typeof needs === 'function' ? needs(about) : lackOf(needs, about) === undefined;
 }
 
 /** Whether the model of an implementation has room for a kind of fault. */

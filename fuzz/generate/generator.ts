@@ -8,6 +8,7 @@ import {
   checkGap,
   drawIsolatedQuorum,
   modelGap,
+  reportsLess,
   saltOf,
   SITUATIONS,
   type World,
@@ -21,6 +22,7 @@ import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
 import { keepingOrder, profileWithin } from './within-model.ts';
+import { aimed, load, opening, withinReports } from './unreported.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const TRIES = 4;
@@ -47,7 +49,8 @@ export function createRandomPort(
       const { about } = world.raft;
       const gap = modelGap(about);
       if (gap !== undefined) world.noteGap(gap);
-      return new Generator(order, seed, profileWithin(about, profile, order.words), onFault);
+      const possible = withinReports(profile, about, order.words);
+      return new Generator(order, seed, profileWithin(about, possible, order.words), onFault);
     },
   };
 }
@@ -99,7 +102,8 @@ export class Generator implements RandomStream {
       } else if (typeof step === 'string' || typeof step === 'number') {
         this.statements += 1;
         if (typeof step === 'number') return tickTo(step);
-        return this.profile.keepsOrder ? keepingOrder(statementOf(step)) : statementOf(step);
+        const statement = statementOf(aimed(step, world));
+        return this.profile.keepsOrder ? keepingOrder(statement) : statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;
         this.queue.unshift(step(this.context(world, this.laterSteps.at(this.laterDecisions))));
@@ -125,6 +129,7 @@ export class Generator implements RandomStream {
     this.decisions += 1;
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
+      if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
       this.queue.push(this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       this.queue.push(until);

@@ -2,9 +2,10 @@
 
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
 import {
-  HELLO_DEFAULTS,
   canLeave,
+  HELLO_DEFAULTS,
   partsOf,
+  presumedLeader,
   type Server,
   type WriteParts,
 } from '../../sim/index.ts';
@@ -98,7 +99,7 @@ export function unreachablePeers(context: Context): Step {
   const { dice, world } = context;
   const two = pair(context);
   if (two === null) return null;
-  const id = (dice.chance(70) ? world.leader()?.id : undefined) ?? two[0];
+  const id = (dice.chance(70) ? presumedLeader(world)?.id : undefined) ?? two[0];
   const peer = id === two[1] ? two[0] : two[1];
   return [
     dice.chance(30) && `cut ${id} -> ${peer} for ${dice.between(2, 12)}`,

@@ -12,6 +12,7 @@ import {
   type Step,
   victim,
 } from './context.ts';
+import { isReported } from '../../sim/index.ts';
 
 /** Shares of the messages, in percent; small ones are more common. */
 const PERCENTS = [1, 1, 1, 5, 5, 5, 5, 10, 10, 10, 10, 25, 25, 25, 50, 50, 100];
@@ -179,7 +180,8 @@ function filter(
   const isOfClient = drawn.startsWith('client');
   const hasFrom = dice.chance(55) && drawn !== 'client-request';
   const hasTo = dice.chance(hasFrom ? 45 : receiverPercent) && drawn !== 'client-response';
-  const kind = dice.chance(isOfClient ? 0 : 12) ? null : drawn;
+  const isOpaque = !isOfClient && !isReported(context.world.raft.about, 'messages');
+  const kind = dice.chance(isOfClient ? 0 : 12) || isOpaque ? null : drawn;
   const isSeveral = dice.chance(20);
   const from = ends === null || !hasFrom ? '' : ` from ${ends[0]}`;
   if (ends === null || !hasTo) return { kind, ends: from };

@@ -20,6 +20,7 @@ import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
 import { profileWithin } from '../generate/within-model.ts';
 import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
+import { withinReports } from '../generate/unreported.ts';
 
 export class RandomRun {
   /** With the `failOn` and `waive` that are in effect, so that its replay id has them. */
@@ -84,7 +85,7 @@ export class RandomRun {
   planText(comments: readonly string[] = []): string {
     const { seed, profile, overrides } = this.spec;
     const { edition, raft } = this.run.scope.world;
-    const drawn = drawProfile(seed, [profile], 1, overrides, edition);
+    const drawn = withinReports(drawProfile(seed, [profile], 1, overrides, edition), raft.about);
     const lines = profileLines(profileWithin(raft.about, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }

@@ -8,6 +8,7 @@ import type { Violation } from '../common/violation.ts';
 import { lackOfNeeds, type Need } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
+import { type Report, REPORTS } from '../common/model.ts';
 
 export type RuleCode = (typeof declared)[keyof typeof declared]['code'];
 
@@ -56,5 +57,10 @@ export function needsOf({ property, needs = [] }: Rule): readonly Need[] {
 
 /** Why a rule is off on an implementation; undefined if it is on. */
 export function whyOff(rule: Rule, about: Implementation): string | undefined {
-  return lackOfNeeds(needsOf(rule), about);
+  return lackOfNeeds([...reportsOf(rule), ...needsOf(rule)], about);
+}
+
+/** What an adapter must report for a rule. */
+export function reportsOf({ reports = REPORTS }: Rule): readonly Report[] {
+  return reports;
 }

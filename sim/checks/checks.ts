@@ -19,6 +19,7 @@ import type {
 } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
+import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Events, PeerResponse, Request } from '../listener.ts';
@@ -27,6 +28,7 @@ import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
+import { AppliedCommands } from './facts/applied-commands.ts';
 import { SafetyChecker } from './facts/checker.ts';
 import { ClientHistory } from './facts/client-history.ts';
 import { CommitStalls } from './facts/commit-stalls.ts';
@@ -56,6 +58,8 @@ export class Checks implements Partial<Events> {
   readonly staleReads: StaleReads;
   readonly receivers: Receivers;
   readonly reads: Reads;
+  /** Null if the log is reported. */
+  readonly commands: AppliedCommands | null;
   private readonly world: World;
 
   /** The checks of a new world, or with `other` those of a copy. */
@@ -74,6 +78,9 @@ export class Checks implements Partial<Events> {
     this.staleReads = other?.staleReads.copy(world) ?? new StaleReads(world);
     this.receivers = other?.receivers.copy(world, rules) ?? new Receivers(world, rules);
     this.reads = other?.reads.copy(world, rules) ?? new Reads(world, rules);
+    this.commands = isReported(world.raft.about, 'writes')
+      ? null
+      : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
   }
 
   nodeAdded(id: NodeId): void {
@@ -206,6 +213,7 @@ export class Checks implements Partial<Events> {
   }
 
   requested(server: Server, node: NodeView, request: Request): void {
+    this.commands?.requested(request);
     this.checker.requested(server, node, request);
     this.requests.requested(server, node, request);
     this.staleReads.requested(server, node, request);
@@ -282,6 +290,7 @@ export class Checks implements Partial<Events> {
   }
 
   applying(server: Server, node: NodeView, entry: Entry): void {
+    if (this.commands !== null) return this.commands.applying(server, entry, false);
     this.checker.applying(server, node, entry);
   }
 

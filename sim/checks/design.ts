@@ -3,13 +3,14 @@
 
 import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
-import { lackOf } from '../common/gaps.ts';
-import type { Capability, Implementation } from '../common/implementation.ts';
+import { lackOf, type Requirement } from '../common/gaps.ts';
+import type { Implementation } from '../common/implementation.ts';
 import { hasMajority } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import { stores } from './facts/disks.ts';
+import { isReported } from '../common/model.ts';
 
 /** Designs that some rules are about, and why such a rule is off on any other. */
 export const DESIGNS = {
@@ -20,6 +21,10 @@ export const DESIGNS = {
   'own-host': {
     has: ({ can }: Implementation) => can.has('core'),
     otherwise: 'Whitewater does this itself for a library, so the library cannot break it',
+  },
+  'opaque-writes': {
+    has: (about: Implementation) => !isReported(about, 'writes'),
+    otherwise: 'its log is known, so the rules about entries cover this',
   },
   'members-on-apply': {
     has: ({ membersCountOn }: Implementation) => membersCountOn === 'apply',
@@ -32,7 +37,7 @@ export const DESIGNS = {
 } as const;
 
 /** What a rule may need of an implementation. */
-export type Need = Capability | keyof typeof DESIGNS;
+export type Need = Requirement | keyof typeof DESIGNS;
 
 /** Why an implementation does not meet all needs; undefined if it does. */
 export function lackOfNeeds(needs: readonly Need[], about: Implementation): string | undefined {

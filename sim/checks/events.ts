@@ -25,6 +25,7 @@ import type { Request } from '../listener.ts';
 import type { Stall } from '../liveness/convergence.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
+import type { Application } from './facts/applied-commands.ts';
 import type { WrongAnswer } from './facts/client-history.ts';
 import type { CommitStall } from './facts/commit-stalls.ts';
 import type { DoubtfulCommit } from './facts/commits.ts';
@@ -148,6 +149,10 @@ export interface RuleEvents {
 
   // From the other keepers of facts.
 
+  /** Without a reported log: a node applies a command that was not proposed, or another than was applied there. */
+  commandInDoubt(server: Server, application: Application): void;
+  /** Without a reported log: a state machine is about to be replaced by a library's snapshot of so many commands. */
+  restoringCommands(server: Server, count: number): void;
   /** A node adopts a term from a candidate, although it leads or is in contact with the leader. */
   heedsCandidate(server: Server, node: NodeView, candidate: NodeId, contacts: Contacts): void;
   /** A node enters a term by its own campaign, or before any campaign for it. */
@@ -256,6 +261,8 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   applyInDoubt: true,
   stateReached: false,
   tookEffect: false,
+  commandInDoubt: false,
+  restoringCommands: false,
   heedsCandidate: false,
   termRaised: false,
   steppedDown: false,

@@ -13,6 +13,7 @@ import type { Need } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
 import type { WaiverName } from './waivers.ts';
+import type { Report } from '../common/model.ts';
 
 /** What a rule says when it is broken. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
@@ -52,6 +53,8 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
   readonly level?: Level;
   /** Without all of these, and those of its property, the rule is off, and reports say why. */
   readonly needs?: readonly Need[];
+  /** What an adapter must report for it, or else the rule is off. Default: everything. */
+  readonly reports?: readonly Report[];
   /** What it may pass to `waive`. */
   readonly waivers?: readonly Waiver[];
   /** The parts of a run in which it is checked, if these can be left out as a whole. */

@@ -33,6 +33,17 @@ export function commandAsk(command: Command): Ask {
   return { kind: 'command', command: encodeCommand(command) };
 }
 
+const READ = [SEPARATOR, 'read', ''].join(SEPARATOR);
+
+/** A read that goes through the log. It changes nothing, and is answered where it is applied. */
+export function readCommand(key: string): string {
+  return `${READ}${key}`;
+}
+
+export function isReadCommand(text: string): boolean {
+  return text.startsWith(READ);
+}
+
 /** Whether an encoded command is a plain value, which is carried as it is. */
 export function isPlainValue(text: string): boolean {
   return text === '' || text[0] !== SEPARATOR;
@@ -58,6 +69,7 @@ function splitCommand(text: string): Command {
 
 /** A command in words: `foo`, `x = 5`, `x from 5 to 6`. */
 export function commandText(text: string): string {
+  if (isReadCommand(text)) return `read ${text.slice(READ.length)}`;
   const command = decodeCommand(text);
   switch (command.kind) {
     case 'value':

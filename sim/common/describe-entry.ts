@@ -5,8 +5,13 @@ import { commandText } from './command.ts';
 import { configurationText } from './describe-requests.ts';
 import { positionName } from './endpoint.ts';
 
-/** An entry: `4@2 foo`, `3@2 no-op`. */
+/** The term of a command whose entry is not reported. No leader has it. Its index counts only commands. */
+export const UNREPORTED_TERM = 0;
+
+/** An entry: `4@2 foo`, `3@2 no-op`; or `command 3: foo`, if only the order of commands is known. */
 export function entryText(entry: Entry): string {
+  if (entry.term === UNREPORTED_TERM && entry.kind === 'command')
+    return `command ${entry.index}: ${contentText(entry)}`;
   return `${positionName(entry.index, entry.term)} ${contentText(entry)}`;
 }
 

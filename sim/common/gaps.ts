@@ -5,10 +5,11 @@ import {
   type Capability,
   type Implementation,
   lacking,
-  type Unsupported,
+  Unsupported,
 } from './implementation.ts';
-import { OutsideModel } from './model.ts';
+import { OutsideModel, reportFor } from './model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
+import { isReported, type Report, REPORT_TEXTS, REPORTS } from './model.ts';
 
 /** Something that a run did not test. */
 export interface Gap {
@@ -111,18 +112,47 @@ export interface Lack {
   readonly general?: string;
 }
 
-/** The first of `needs` that an implementation cannot do. */
-export function lackOf(needs: readonly Capability[], about: Implementation): Lack | undefined {
-  const missing = lacking(needs, about);
-  return missing && { code: `needs-${missing}`, reason: `it cannot ${CAPABILITIES[missing]}` };
+/** Something that an implementation must be able to do, or that its adapter must report. */
+export type Requirement = Capability | Report;
+
+/** The first of `needs` that an implementation cannot do, or that its adapter does not report. */
+export function lackOf(needs: readonly Requirement[], about: Implementation): Lack | undefined {
+  const missing = needs.find(
+    (need) => !(isReport(need) ? isReported(about, need) : about.can.has(need)),
+  );
+  if (missing === undefined) return undefined;
+  if (isReport(missing)) return reportLack(missing, about);
+  // The library may well be able to, but its adapter cannot say so yet.
+  const report = reportFor(missing);
+  if (report !== undefined && !isReported(about, report)) return reportLack(report, about);
+  return { code: `needs-${missing}`, reason: `it cannot ${CAPABILITIES[missing]}` };
+}
+
+function reportLack(report: Report, about: Implementation): Lack {
+  const first = report === 'status' || isReported(about, 'status') ? '' : '`status` and ';
+  return {
+    code: `needs-${report}`,
+    reason: `its adapter does not report ${REPORT_TEXTS[report]}: add ${first}\`${report}\` to \`reports\` in \`hello\``,
+  };
+}
+
+function isReport(need: string): need is Report {
+  return REPORTS.includes(need as Report);
 }
 
 /** What an implementation turned out to lack while it ran. */
 export function lackIn(error: Unsupported): Lack {
-  const { message: reason, capability } = error;
+  const { message: reason, capability, report } = error;
+  if (report !== undefined) return { code: `needs-${report}`, reason };
   if (error instanceof OutsideModel) return { code: `model-${error.departure}`, reason };
   if (capability !== undefined) return { code: `needs-${capability}`, reason };
   return { code: 'refused', reason, general: 'it refused to do what was asked' };
+}
+
+/** Errors: throws `Unsupported` unless the adapter reports this. For what only a run can tell. */
+export function requireReport(about: Implementation, report: Report): void {
+  const lack = lackOf([report], about);
+  if (lack !== undefined) throw Object.assign(new Unsupported(lack.reason), { report });
 }
 
 /** That a whole test, some of its statements or some of its options were left out. */

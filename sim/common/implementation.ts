@@ -142,6 +142,8 @@ export function nameOf({ name, version }: Pick<Implementation, 'name' | 'version
 export class Unsupported extends Error {
   /** What it lacks, if that is a capability. */
   capability?: Capability;
+  /** The same if it is something that its adapter does not report. */
+  report?: Report;
 
   static of(capability: Capability): Unsupported {
     return Object.assign(new Unsupported(`it cannot ${CAPABILITIES[capability]}`), { capability });
@@ -156,6 +158,8 @@ export class ImplementationFailure extends Error {
   lastOutput = '';
   /** Its own words for a crash, which tell one crash from another. */
   ownWords = '';
+  /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
+  isOfAdapter = false;
 
   constructor(message: string, isSilent: boolean) {
     super(message);

@@ -1,6 +1,7 @@
 // What a host and a library exchange besides the calls of `Raft` and their `Output`.
 
 import type {
+  Entry,
   LogIndex,
   NodeId,
   Node,
@@ -32,6 +33,8 @@ export type Notice =
   | { readonly kind: 'stopped'; readonly why: string; readonly hasStorageError: boolean }
   /** The library stores a snapshot that it was offered. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
+  /** A library that does not report its writes has loaded a snapshot with these commands. */
+  | { readonly kind: 'restored'; readonly entries: readonly Entry[] }
   | { readonly kind: 'wrote'; readonly write: LogWrite }
   /** A `Raft` of a program has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };

@@ -1,6 +1,6 @@
 // What an adapter reports of its library, and which faults the library is made to bear.
 
-import { type Implementation, Unsupported } from './implementation.ts';
+import { type Capability, type Implementation, Unsupported } from './implementation.ts';
 
 /** What an adapter can report beyond a black box. `messages` and `writes` each need `status`. */
 export const REPORTS = ['status', 'messages', 'writes'] as const;
@@ -9,6 +9,76 @@ export type Report = (typeof REPORTS)[number];
 
 export function isReported({ reports }: Implementation, report: Report): boolean {
   return reports?.has(report) ?? true;
+}
+
+/** The reports that an adapter leaves out, in the order in which it can add them. */
+export function missingReports(about: Implementation): readonly Report[] {
+  return REPORTS.filter((report) => !isReported(about, report));
+}
+
+/** The reports that an adapter can add next. */
+export function nextSteps(about: Implementation): readonly Report[] {
+  return isReported(about, 'status') ? missingReports(about) : ['status'];
+}
+
+/** An implementation as it would be with one more report, and no other change of its adapter. */
+export function withReport(about: Implementation, report: Report): Implementation {
+  const can = new Set<Capability>(about.can);
+  if (report === 'writes') can.add('given-logs');
+  return { ...about, can, reports: new Set([...(about.reports ?? REPORTS), report]) };
+}
+
+/** Whether an adapter leaves out any report. */
+export function reportsLess({ reports }: Implementation): boolean {
+  return reports !== undefined && reports.size < REPORTS.length;
+}
+
+/** Whether a read is proposed like a command, and answered when that is applied. */
+export function readsThroughLog(about: Implementation): boolean {
+  return !isReported(about, 'writes') && !about.can.has('reads');
+}
+
+/** What each report shows, as it reads in "does not report …". */
+export const REPORT_TEXTS: Readonly<Record<Report, string>> = {
+  status: 'roles and terms',
+  messages: 'what messages say',
+  writes: 'logs and what is stored',
+};
+
+/** The capabilities that make no sense without a report. */
+const CAPABILITIES_WITH: Readonly<Record<Report, readonly Capability[]>> = {
+  status: [
+    'campaign',
+    'timeouts',
+    'transfer',
+    'forced-campaigns',
+    'step-down',
+    'forget-leader',
+    'exact-leader',
+    'aborted-transfers',
+    'steady-quorum-checks',
+  ],
+  messages: [],
+  writes: [
+    'changes',
+    'joint-consensus',
+    'learners',
+    'explicit-joint',
+    'snapshots',
+    'exact-snapshots',
+    'progress',
+    'given-logs',
+    'slow-apply',
+    'durable-state-machine',
+    'stalled-disks',
+    'probing-heartbeats',
+    'prompt-answers',
+  ],
+};
+
+/** What an adapter must report before it can have a capability, if anything. */
+export function reportFor(capability: string): Report | undefined {
+  return REPORTS.find((report) => CAPABILITIES_WITH[report].includes(capability as Capability));
 }
 
 /** Faults that a library may declare to be outside its model. */

@@ -36,6 +36,8 @@ export interface OtherMessage {
   /** What the library calls it. */
   readonly name: string;
   readonly body: unknown;
+  /** Set if its adapter describes no message, so that `term` means nothing. */
+  readonly isOpaque?: boolean;
 }
 
 /** Anything on the network. */

@@ -11,12 +11,14 @@ import type { World } from '../world.ts';
 import { endOf } from './clients.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { commitOf, type Seen } from './seen.ts';
+import { lagOf } from './unreported.ts';
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
 export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
   if (!isRunning(server) || world.setup.machine !== undefined) return [];
+  if (server.hasOpaqueDisk) return separately(lagOf(world, server));
   const { lastApplied: applied } = server.machine;
   const { committedIndex: committed } = world.checker;
   const writes = writesOf(world, server);

@@ -10,9 +10,12 @@ import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links
 import { halvesOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { roleEvent, type Seen } from './seen.ts';
+import { whyStuck } from './unreported.ts';
+import { isReported } from '../common/model.ts';
 
 /** What keeps the cluster from electing a leader. */
 export function whyNoLeader(world: World): readonly Reason[] {
+  if (!isReported(world.raft.about, 'messages')) return whyStuck(world);
   const members = newestConfiguration(world);
   const missing = whyNoQuorum(world, members);
   const running: readonly Seen[] = world.nodes.filter(isRunning);

@@ -16,6 +16,8 @@ import { nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { followerObstacle } from './replication.ts';
 import { commitOf, roleEvent, type Seen } from './seen.ts';
+import { roleOf } from './unreported.ts';
+import { isReported } from '../common/model.ts';
 
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
@@ -28,6 +30,10 @@ export function whyNode(world: World, id: NodeId, topic: Topic): readonly Reason
 }
 
 function factsOf(world: World, server: Seen, topic: Topic): readonly Reason[] {
+  const isOfLog = topic === 'log' || topic === 'commit' || topic === 'vote';
+  if (!isReported(world.raft.about, isOfLog ? 'writes' : 'messages'))
+    return isOfLog ? [] : separately(roleOf(world, world.node(server.id)));
+  if (topic === 'vote' && !isReported(world.raft.about, 'messages')) return [];
   switch (topic) {
     case 'role':
     case 'leader':

@@ -7,9 +7,12 @@ import { sameTimeouts, whyNoLeader } from './elections.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, distinct, type Reason } from './reason.ts';
 import { whyPowerless, whyUnreplicated } from './replication.ts';
+import { whyStuck } from './unreported.ts';
+import { reportsLess } from '../common/model.ts';
 
 /** What keeps the cluster from making progress, most important first; empty when nothing does. */
 export function whyStalled(world: World): readonly Reason[] {
+  if (reportsLess(world.raft.about)) return distinct([...whyStuck(world), ...whyWaiting(world)]);
   const leader = world.leader();
   const reasons = leader?.isLive === true ? whyUnreplicated(world, leader) : whyNoLeader(world);
   return distinct([...reasons, ...whyWaiting(world)]);
@@ -18,6 +21,6 @@ export function whyStalled(world: World): readonly Reason[] {
 /** What blocks the whole cluster; undefined if nothing does. */
 export function clusterObstacle(world: World): Clause | undefined {
   const leader = world.leader();
-  if (leader !== undefined) return whyPowerless(world, leader)?.[0];
+  if (leader !== undefined && !leader.hasOpaqueDisk) return whyPowerless(world, leader)?.[0];
   return whyNoQuorum(world, newestConfiguration(world))?.[0] ?? sameTimeouts(world);
 }

@@ -5,8 +5,9 @@ import { endpointName, positionName } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { isReported } from '../common/model.ts';
 
-/** One node, as text. */
+/** One node, as text. What its adapter does not report is empty. */
 export interface StateRow {
   readonly node: string;
   /** Role or condition; `paused` is added where it applies. */
@@ -32,7 +33,10 @@ export interface StateRow {
 
 /** A row per node, in order of their numbers. */
 export function stateRows(world: World): readonly StateRow[] {
-  return world.nodes.filter(({ condition }) => condition !== 'absent').map(stateRow);
+  const { about } = world.raft;
+  const servers = world.nodes.filter(({ condition }) => condition !== 'absent');
+  if (isReported(about, 'writes')) return servers.map(stateRow);
+  return servers.map((server) => opaqueRow(server, isReported(about, 'status')));
 }
 
 /** The state of a row, in which a learner is not called a follower. */
@@ -64,6 +68,19 @@ function stateRow(server: Server): StateRow {
     disk: `${stored}${pending}`,
     remark: remarkText(server),
   };
+}
+
+/** `applied` counts commands here. */
+function opaqueRow(server: Server, hasStatus: boolean): StateRow {
+  const { core, disk, pausedSince } = server;
+  const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
+  const { length } = disk.pending;
+  const pending = {
+    disk: length === 0 ? '' : `${length} ${length === 1 ? 'write' : 'writes'} pending`,
+  };
+  if (hasStatus) return { ...row, ...pending, term: core === null ? '-' : row.term };
+  const state = core === null ? row.state : pausedSince >= 0 ? 'paused' : 'up';
+  return { ...row, ...pending, state, term: '', leader: '' };
 }
 
 function timerText(core: NodeView | null): string {

@@ -184,6 +184,8 @@ const REPLICATION = {
     commit === undefined
       ? `${node} has entries up to ${last} on its disk, and the leader ${leader} has ${leaderLast}`
       : `${node} has entries up to ${last} and commitIndex ${commit}, and the leader ${leader} has ${leaderLast} and ${leaderCommit}`,
+  'fewer-commands': ([node, by]: Names, { count, all, tick }: Numbers<'count' | 'all' | 'tick'>) =>
+    `${node} has applied ${count} of ${all} commands, and ${by} applied the next one in tick ${tick}`,
   reachable: ([node]: Names) => `${node} is reachable`,
   'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
     `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,

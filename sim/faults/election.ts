@@ -5,8 +5,9 @@
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/network.ts';
-import { isRunning, type RunningServer } from '../server/server.ts';
+import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { isReported } from '../common/model.ts';
 
 /** Ticks in which an undisturbed node times out and is elected, with room to spare. */
 export function electionRound({ nodes }: World): number {
@@ -20,10 +21,12 @@ export function favour(world: World, id: NodeId, ticks: number): void {
   const rivals = nodes.filter((server) => server.id !== id);
   const to = rivals.map((server) => server.id);
   // Their requests still arrive, so that the node learns which term it has to beat.
-  const lost: PacketFilter[] = [
-    { kind: 'pre-vote-response', to },
-    { kind: 'vote-response', to },
-  ];
+  const lost: PacketFilter[] = isReported(world.raft.about, 'messages')
+    ? [
+        { kind: 'pre-vote-response', to },
+        { kind: 'vote-response', to },
+      ]
+    : againstCandidates(world, id, rivals);
   for (const rival of rivals.filter(isRunning)) {
     if (rival.state === 'leader') lost.push(...againstLeader(world, id, rival.core, round));
     else if (mustWait(rival, round)) {
@@ -38,6 +41,20 @@ export function favour(world: World, id: NodeId, ticks: number): void {
   world.lastFaultAt = now;
 }
 
+/** Where votes cannot be told from other messages, a rival that asks for them hears nobody but a candidate that beats it. */
+function againstCandidates(world: World, id: NodeId, rivals: readonly Server[]): PacketFilter[] {
+  const { core } = world.node(id);
+  const asks = core !== null && core.role.kind !== 'follower';
+  return rivals.filter(isRunning).flatMap(({ id: rival, core: { role, currentTerm } }) => {
+    if (role.kind !== 'candidate' && role.kind !== 'pre-candidate') return [];
+    const isBeaten = asks && core.currentTerm >= currentTerm;
+    const from = world.nodes.filter(
+      (other) => other.state !== 'leader' && !(other.id === id && isBeaten),
+    );
+    return { from: from.map((other) => other.id), to: [rival] };
+  });
+}
+
 /** Ends what `favour` began. The faults of the scenario stay. */
 export function endFavour({ network, nodes, now }: World): void {
   network.rules = network.rules.filter(({ isOfElection }) => isOfElection !== true);
@@ -49,8 +66,20 @@ function againstLeader(world: World, id: NodeId, leader: Node, round: number): P
   const requests = { kind: 'client-request', to: [leader.id] } as const;
   const { core } = world.node(id);
   if (core === null || !mayVote(core.configuration, id)) return [requests];
-  const hasAll = !isAhead(leader, core) && core.commitIndex >= leader.configurationIndex;
-  if (!hasAll && !(round > 0 && hasLogToWin(world, core))) return [requests];
+  const { hasOpaqueDisk, roleSince } = world.node(leader.id);
+  // A log that is not reported gets some time to arrive.
+  const hasAll = hasOpaqueDisk
+    ? core.leaderId === leader.id &&
+      core.lastApplied >= leader.lastApplied &&
+      world.now - roleSince > leader.options.electionTimeoutTicksMin
+    : !isAhead(leader, core) && core.commitIndex >= leader.configurationIndex;
+  const mayWin =
+    round > 0 &&
+    (hasOpaqueDisk
+      ? round % 2 === 0 || (core.currentTerm >= leader.currentTerm && core.leaderId !== leader.id)
+      : hasLogToWin(world, core));
+  if (!hasAll && !mayWin) return [requests];
+  if (!isReported(world.raft.about, 'messages')) return [requests, { from: [leader.id] }];
   const kinds = ['append-request', 'snapshot-request'] as const;
   return [requests, ...kinds.map((kind) => ({ kind, from: [leader.id] }))];
 }

@@ -31,6 +31,8 @@ import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallFacts } from './stall-facts.ts';
 import { Traffic } from './traffic.ts';
 import { unrecoverable } from './unrecoverable.ts';
+import { isReported } from '../common/model.ts';
+import { presumedLeader } from '../server/presumed-leader.ts';
 
 /**
  * The time for a new write and a read through a lagging follower, far more than they need: in
@@ -273,6 +275,7 @@ export class Convergence {
 
   private hasConverged(): boolean {
     const { world, among } = this;
+    if (world.checks.commands !== null) return this.hasAppliedAll();
     const leader = world.currentLeader();
     if (leader === undefined) return false;
     if (this.needsOtherWrite(leader.core)) this.writeAgain(leader.id);
@@ -283,6 +286,24 @@ export class Convergence {
     if (this.target === 0) this.write(leader.id);
     if (this.target === 0 || !this.hasEqualLogs()) return false;
     return among !== null || (this.stagedMembers(leader).length === 0 && this.arePeersUpToDate());
+  }
+
+  /** `hasConverged`, if the log is not reported. The client finds a node that accepts its write. */
+  private hasAppliedAll(): boolean {
+    const { world } = this;
+    const live = this.servers.filter(({ isLive }) => isLive);
+    const to = (live.find((server) => server === presumedLeader(world)) ?? live.at(0))?.id;
+    if (to === undefined) return false;
+    if (this.target === 0) this.write(to);
+    if (this.target > 0 && this.hasEqualLogs()) return true;
+    // Without a no-op, a later leader may need a write of its own, and nothing shows when.
+    const isDue = (world.now - this.startedAt) % (2 * this.longestTimeout) === 0;
+    if (this.target > 0 && isDue && live.some(({ options }) => !options.noOp)) {
+      if (clientOf(world, this.probe).outstanding !== null) return false;
+      this.sequence = 0;
+      this.write(to);
+    }
+    return false;
   }
 
   /**
@@ -311,7 +332,7 @@ export class Convergence {
       const ended = clientOf(world, this.probe).outcomeOf(this.sequence);
       if (ended === undefined) return;
       if (ended.outcome.status === 'ok') {
-        this.target = world.checker.committedIndex;
+        this.target = world.checks.commands?.all.length ?? world.checker.committedIndex;
         return;
       }
       this.probe = this.probe === PROBE ? PROBES_LAST : this.probe - 1;
@@ -335,6 +356,8 @@ export class Convergence {
    */
   private hasEqualLogs(): boolean {
     const { world, target } = this;
+    if (!isReported(world.raft.about, 'status'))
+      return this.servers.every(({ core }) => core === null || core.lastApplied >= target);
     const leader = world.currentLeader()?.core;
     if (leader === undefined || isChanging(leader)) return false;
     const members = this.servers.filter(
@@ -344,10 +367,10 @@ export class Convergence {
     return (
       hasMajority(leader.configuration, (id) => members.some((member) => member.id === id)) &&
       members.every(
-        ({ core }) =>
+        ({ core, hasOpaqueDisk }) =>
           core?.currentTerm === leader.currentTerm &&
           core.leaderId === leader.id &&
-          core.commitIndex >= target &&
+          (hasOpaqueDisk || core.commitIndex >= target) &&
           core.lastApplied >= target,
       )
     );

@@ -7,6 +7,7 @@ import { rpcTicksOf } from '../checks/design.ts';
 import { drawBetween } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import type { AppliedCommands } from '../checks/facts/applied-commands.ts';
 
 /** The usual bound, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;
@@ -31,6 +32,9 @@ const TERMS_MAX = 10;
 
 /** A follower may need the snapshot in transit, a newer one, and an earlier leader's. */
 const SNAPSHOTS = 3;
+
+/** What a command takes in a library's own snapshot besides its text, in characters. */
+const COMMAND_OVERHEAD = 30;
 
 /** Ticks that a message, and the write that follows it, take at most by the settings. */
 export function tripTicks({ network, settings }: World): number {
@@ -115,6 +119,8 @@ function timeoutLeft(node: NodeView, given: number): number {
 /** A round trip for each window of entries, piece of a snapshot, and conflicting term. */
 export function catchUpTicks(world: World, servers: readonly Server[]): number {
   const cores = servers.flatMap(({ core }) => core ?? []);
+  const { commands } = world.checks;
+  if (commands !== null) return opaqueCatchUpTicks(world, cores, commands);
   // Between two leaders, the longest log stands in for that of the next one.
   const leader =
     world.currentLeader()?.core ?? cores.sort((a, b) => b.log.lastIndex - a.log.lastIndex).at(0);
@@ -150,6 +156,27 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
   // Read-only peers may form a chain, in which each waits for its source.
   return (
     turns * (1 + readOnly) * (pause + 2 * Math.max(1, latency.max) + world.settings.diskLatency.max)
+  );
+}
+
+/** The same if logs are not reported. Any command that was proposed may be an entry that a node lacks. */
+function opaqueCatchUpTicks(
+  world: World,
+  cores: readonly NodeView[],
+  commands: AppliedCommands,
+): number {
+  if (cores.length === 0) return 0;
+  const applied = Math.min(...cores.map(({ lastApplied }) => lastApplied));
+  const { all, proposedCount } = commands;
+  const size = all.reduce((sum, { entry }) => sum + entry.command.length + COMMAND_OVERHEAD, 0);
+  const piece = Math.min(...cores.map(({ options }) => options.snapshotChunkSize));
+  const pieces = applied < all.length ? SNAPSHOTS * Math.trunc(size / piece) : 0;
+  const turns = Math.max(all.length, proposedCount) - applied + pieces;
+  return (
+    turns *
+    (cores[0].options.heartbeatTicks +
+      2 * Math.max(1, world.network.latency.max) +
+      world.settings.diskLatency.max)
   );
 }
 

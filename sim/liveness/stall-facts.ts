@@ -11,6 +11,7 @@ import { liveServers } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
 import { longestTimeout } from './recovery-time.ts';
 import type { Traffic } from './traffic.ts';
+import { reportsLess } from '../common/model.ts';
 
 /** A leader is new for so many of the longest election timeouts. */
 const NEW_TIMEOUTS = 5;
@@ -18,12 +19,25 @@ const NEW_TIMEOUTS = 5;
 /** The facts of a stalled world, sorted. `target`: the index that all members must have applied. */
 export function stallFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
   const live = liveServers(world);
+  if (reportsLess(world.raft.about)) return reportedFacts(world, target, traffic);
   const leader = world.currentLeader();
   const facts =
     leader === undefined
       ? electionFacts(world, live, traffic)
       : leaderFacts(world, live, leader, target, traffic);
   return sorted(facts);
+}
+
+/** Where messages or logs are not reported, little more is known than what clients get. */
+function reportedFacts({ nodes }: World, target: LogIndex, traffic: Traffic): readonly string[] {
+  if (target > 0) return ['member-does-not-apply'];
+  const refuses = ({ id }: Server): boolean =>
+    traffic.from(id).some((one) => one.kind === 'client-response' && !one.answer.ok);
+  return [
+    nodes.every((server) => !server.isLive || refuses(server))
+      ? 'all-refuse'
+      : 'write-is-not-applied',
+  ];
 }
 
 function sorted(facts: Facts): readonly string[] {

@@ -7,6 +7,7 @@ import type { NodeView } from '../common/node-view.ts';
 import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { isReported } from '../common/model.ts';
 
 /**
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.
@@ -29,7 +30,8 @@ export function timingExcuse(
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-export function isIdle({ now }: World, servers: readonly Server[]): boolean {
+export function isIdle({ now, raft }: World, servers: readonly Server[]): boolean {
+  if (!isReported(raft.about, 'status')) return false;
   const since = now - RECENT_TIMEOUTS * longestTimeout(servers);
   return servers.every(
     ({ state, roleSince, disk }) =>
@@ -92,7 +94,11 @@ function tieReason(
     const own = recentCampaigns(one, world.now);
     const other = tying.find((each) => {
       const apart = isUnheard(one, each) ? one.options.electionTimeoutTicksMin : ticks;
-      return each.id > one.id && haveMet(own, recentCampaigns(each, world.now), apart);
+      // The campaigns of a black box cannot be seen, so they may have met.
+      const isUnseen = !isReported(world.raft.about, 'status');
+      return (
+        each.id > one.id && (isUnseen || haveMet(own, recentCampaigns(each, world.now), apart))
+      );
     });
     if (other === undefined) continue;
     return `the election timeouts of ${one.name} and ${other.name}, ${timeoutOf(one)} and ${timeoutOf(other)}, vary so little that the two tie again and again, because a vote request may take ${ticks === 1 ? '1 tick' : `${ticks} ticks`} (paper section 5.2)`;

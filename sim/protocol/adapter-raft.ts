@@ -25,6 +25,7 @@ import {
   type Ahead,
   designOf,
   type Implementation,
+  isReported,
   isSameRequest,
   type Library,
   type Raft,
@@ -151,6 +152,8 @@ export class AdapterRaft implements Raft {
   propose(node: Node, command: string, request: RequestId, out: Output) {
     const { lastIndex } = node.log;
     const refused = act(node, proposalOf(command, request), out, request);
+    if (refused !== undefined && !isReported(this.about, 'status'))
+      return { ok: false, reason: 'refused', why: refused } as const;
     if (refused !== undefined) return refusalOf(node, refused);
     const index = placeOf(node, lastIndex, (entry) => isSameRequest(entry.request, request));
     return { ok: true, index, term: node.currentTerm } as const;
@@ -202,7 +205,8 @@ export class AdapterRaft implements Raft {
     remote.endRead(request);
     // During a write, the status may be held back, so the node may have stepped down unseen.
     const isWriting = mirror.writesAsked > mirror.writesDurable;
-    if (node.role.kind !== 'leader' || (isWriting && mirror.guessesRejections))
+    const follows = node.role.kind !== 'leader' && isReported(this.about, 'status');
+    if (follows || (isWriting && mirror.guessesRejections))
       return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may refuse reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });

@@ -3,7 +3,7 @@
 import type { TSchema } from '@sinclair/typebox';
 import { type TypeCheck, TypeCompiler } from '@sinclair/typebox/compiler';
 import { ValueErrorType } from '@sinclair/typebox/errors';
-import { AdapterFailure } from './connection.ts';
+import { AdapterFailure, adapterFault } from './connection.ts';
 import {
   type AnswerTo,
   type Call,
@@ -32,9 +32,16 @@ export function checkAnswer<C extends Call>({ call }: C, answer: unknown): Answe
   const check =
     call === 'hello' ? compiled.hello : call === 'tick' ? compiled.tick : compiled.other;
   if (check.Check(answer)) return answer as AnswerTo<C['call']>;
+  const { adapterError } = (answer ?? {}) as { readonly adapterError?: unknown };
+  if (typeof adapterError === 'string') throw ownError(`in \`${call}\``, adapterError);
   const meant = withoutNulls(check.Schema(), answer);
   if (!check.Check(meant)) throw new AdapterFailure('unclear', problemOf(call, check, meant));
   return meant as AnswerTo<C['call']>;
+}
+
+/** What the field `adapterError` says. */
+export function ownError(where: string, text: string): AdapterFailure {
+  return adapterFault(`the adapter’s own code fails ${where}: ${text}`);
 }
 
 function problemOf(call: string, check: TypeCheck<TSchema>, answer: unknown): string {

@@ -43,3 +43,8 @@ export class AdapterFailure extends ImplementationFailure {
     this.ownWords = ownWords;
   }
 }
+
+/** The adapter's own code is wrong, whatever its library does. `message` says what to change. */
+export function adapterFault(message: string): AdapterFailure {
+  return Object.assign(new AdapterFailure('unclear', message), { isOfAdapter: true });
+}

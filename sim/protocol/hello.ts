@@ -11,6 +11,7 @@ import {
 } from '../index.ts';
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
+import { contradictionInReports } from './reports.ts';
 
 /** Events that neither the status of a node nor its messages and writes show. */
 const UNREPORTED = [
@@ -87,7 +88,7 @@ function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation
 }
 
 function capabilitiesOf(
-  { can, options }: HelloAnswer,
+  { can, options, reports }: HelloAnswer,
   contract: Contract,
   fixed: Implementation['fixed'],
 ): ReadonlySet<Capability> {
@@ -102,7 +103,8 @@ function capabilitiesOf(
   if (fixed.noOp !== false) all.add('no-op');
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
-  if (contract.firstEntry !== 'members') all.add('given-logs');
+  if (contract.firstEntry !== 'members' && (reports?.includes('writes') ?? true))
+    all.add('given-logs');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');
   if (contract.removedNodes === 'told') all.add('telling-removed');
@@ -143,13 +145,13 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
 }
 
 function contradictionInVersion3(hello: HelloAnswer): string | undefined {
-  const { protocol, reports = REPORTS, waivers = [] } = hello;
+  const { protocol, waivers = [] } = hello;
   const fields = ['reports', 'failOn', 'waivers', 'model'] as const;
   const early = fields.find((field) => protocol < 3 && hello[field] !== undefined);
   if (early !== undefined)
     return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 3\``;
-  if (reports.length > 0 && !reports.includes('status'))
-    return `has \`${reports[0]}\` in \`reports\`, but not \`status\`: report the status first`;
+  const ofReports = contradictionInReports(hello);
+  if (ofReports !== undefined) return ofReports;
   for (const { rule, reason } of waivers) {
     const problem = waiverProblem(rule);
     if (problem !== undefined) return `has a waiver, but ${problem}: remove it from \`waivers\``;

@@ -38,7 +38,11 @@ export function startNode(
   extent.addNodes(members);
   extent.addNodes({ voters: [id] });
   extent.addIndex(Math.max(covered, (entries.at(-1) ?? base).index));
-  const { refused, committed = [] } = remote.ask({
+  const {
+    refused,
+    committed = [],
+    status,
+  } = remote.ask({
     call: 'start',
     id,
     seed,
@@ -75,6 +79,8 @@ export function startNode(
       }),
     },
   );
+  // Only the library can read its term from an opaque disk.
+  if (!node.mirror.hasLog) node.currentTerm = status?.term ?? 0;
   node.mirror.appliedAtStart = applied;
   node.mirror.guessesRejections = isFirstVersion && boot.edition?.guessesRejections === true;
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)

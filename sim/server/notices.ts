@@ -4,6 +4,7 @@ import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import type { Library } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { activeConfigurations, hasLeft } from './active-configurations.ts';
+import { restoreCommands } from './own-snapshots.ts';
 import { refuseLate } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
@@ -26,6 +27,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'taken':
         world.checks.snapshotStored(server, core, notice.snapshot);
+        break;
+      case 'restored':
+        restoreCommands(world, server, core, notice.entries);
         break;
       case 'wrote':
         world.checks.rules.libraryWrote(server, notice.write);

@@ -18,7 +18,9 @@ import {
   type Snapshot,
   staleTicks,
 } from '../../core/index.ts';
+import { readCommand } from '../common/command.ts';
 import { leasesAllReads } from '../common/implementation.ts';
+import { isReported, readsThroughLog } from '../common/model.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { send } from '../send.ts';
@@ -35,14 +37,11 @@ export function serveRequest(
   core: Node,
   packet: ClientRequest,
 ): void {
-  const { ask, request } = packet;
+  const { ask } = packet;
   switch (ask.kind) {
-    case 'command': {
-      const outcome = world.raft.propose(core, ask.command, request, world.out);
-      if (outcome.ok) expectEntry(server, outcome.index, { packet, term: outcome.term });
-      else answer(world, server, packet, outcome);
+    case 'command':
+      serveCommand(world, server, core, packet, ask.command);
       return;
-    }
     case 'read':
       serveRead(world, server, core, packet, ask);
       return;
@@ -56,6 +55,19 @@ export function serveRequest(
   }
 }
 
+function serveCommand(
+  world: World,
+  server: Server,
+  core: Node,
+  packet: ClientRequest,
+  command: string,
+): void {
+  const outcome = world.raft.propose(core, command, packet.request, world.out);
+  if (!outcome.ok) return answer(world, server, packet, outcome);
+  server.acceptedAt = world.now;
+  expectEntry(server, outcome.index, { packet, term: outcome.term });
+}
+
 function serveRead(
   world: World,
   server: Server,
@@ -67,6 +79,8 @@ function serveRead(
     answerRead(world, server, packet, query, staleTicks(core));
     return;
   }
+  if (readsThroughLog(world.raft.about))
+    return serveCommand(world, server, core, packet, readCommand(query));
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
   server.reads.push(read);
@@ -173,7 +187,8 @@ export function refuseLate(
   if (server.unplaced.some(isIt) || server.proposals.some(isIt)) return;
   server.reads = server.reads.filter((read) => !isIt(read));
   server.changes = server.changes.filter((change) => !isIt(change));
-  if (role.kind === 'leader') answer(world, server, packet, { ok: false, reason: 'refused', why });
+  if (role.kind === 'leader' || !isReported(world.raft.about, 'status'))
+    answer(world, server, packet, { ok: false, reason: 'refused', why });
   else answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }
 
@@ -293,6 +308,8 @@ function answerProposal(
       (change) => !isSameRequest(change.packet.request, packet.request),
     );
     answer(world, server, packet, { ok: false, reason: 'superseded' });
+  } else if (packet.ask.kind === 'read') {
+    answerRead(world, server, packet, packet.ask.query, -1);
   } else if (result.outcome === 'expired') {
     answer(world, server, packet, { ok: false, reason: 'session-expired' });
   } else if (entry.kind === 'command') {

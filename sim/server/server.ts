@@ -142,6 +142,9 @@ export class Server {
   /** What it starts with of the library's own settings. */
   ownSettings: SettingValues = NO_SETTINGS;
 
+  /** Whether its disk holds only a library's opaque `state`, and neither a term nor a log. */
+  hasOpaqueDisk = false;
+
   disk = new Disk();
   clock: Clock = { ratePercent: 100, carry: 0, stoppedUntil: 0 };
   machine = new StateMachine();
@@ -177,6 +180,8 @@ export class Server {
   campaigns: readonly number[] = [];
   /** By kind of core event: how often it happened here. */
   eventCounts = new Map<CoreEvent['kind'] | 'vote-granted', number>();
+  /** Tick in which it last accepted a command; -1 before the first. */
+  acceptedAt = -1;
   /** Tick in which the present role began. */
   roleSince = 0;
 

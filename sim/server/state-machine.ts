@@ -5,7 +5,14 @@
 
 import type { Applied } from '../../core/client/index.ts';
 import { type Entry, type RequestId, SessionTable } from '../../core/index.ts';
-import { appended, commandText, decodeCommand, isPlainValue } from '../common/command.ts';
+import {
+  appended,
+  commandText,
+  decodeCommand,
+  isPlainValue,
+  isReadCommand,
+} from '../common/command.ts';
+import { UNREPORTED_TERM } from '../common/describe-entry.ts';
 import { isProbe } from '../common/endpoint.ts';
 import { foldNumber, foldText } from '../common/hash.ts';
 import {
@@ -69,6 +76,7 @@ export class StateMachine {
   apply(entry: Entry): ApplyResult {
     this.lastApplied = entry.index;
     if (entry.kind !== 'command') return DONE;
+    if (entry.term === UNREPORTED_TERM && isReadCommand(entry.command)) return DONE;
     const { request } = entry;
     const check = this.sessions.check(request);
     if (check.kind === 'duplicate') return resultOf(check.response);

@@ -2,7 +2,7 @@
 // nothing.
 
 import type { CoreEvent, Entry, SnapshotPiece, StepDownReason } from '../../core/index.ts';
-import { entryText } from '../common/describe-entry.ts';
+import { entryText, UNREPORTED_TERM } from '../common/describe-entry.ts';
 import { endpointName, positionName, requestName } from '../common/endpoint.ts';
 import { answerText, askText, configurationText } from '../common/describe-requests.ts';
 import type { Packet } from '../common/packet.ts';
@@ -14,12 +14,22 @@ export function isHeartbeat(packet: Packet): boolean {
 
 /** What a packet says, with its ends: `n0 -> n1 vote-request term 3, log ends at 4@2`. */
 export function packetText(packet: Packet): string {
-  return `${endpointName(packet.from)} -> ${endpointName(packet.to)} ${packet.kind} ${packetBody(packet)}`;
+  return `${endpointName(packet.from)} -> ${endpointName(packet.to)} ${kindText(packet)} ${packetBody(packet)}`.trimEnd();
+}
+
+/** The kind of a packet. `other` would suggest that an adapter tells kinds apart. */
+export function kindText(packet: Packet): string {
+  return isOpaque(packet) ? 'message' : packet.kind;
+}
+
+/** Whether nothing is known of a packet but its ends. */
+export function isOpaque(packet: Packet): boolean {
+  return packet.kind === 'other' && packet.isOpaque === true;
 }
 
 /** The same without its ends and its kind. */
 export function packetBody(packet: Packet): string {
-  return `${'term' in packet ? `term ${packet.term}, ` : ''}${packetDetails(packet)}`;
+  return `${'term' in packet && !isOpaque(packet) ? `term ${packet.term}, ` : ''}${packetDetails(packet)}`;
 }
 
 /** The same without its term. */
@@ -81,6 +91,7 @@ function fullDetails(packet: Packet): string {
     case 'timeout-now':
       return 'campaign now';
     case 'other':
+      if (isOpaque(packet) && packet.name === '') return '';
       return JSON.stringify(packet.name.slice(0, 80));
     case 'read-request':
       return `${requestName(packet.request)} from which index?`;
@@ -121,6 +132,10 @@ function appendText(packet: Extract<Packet, { kind: 'append-request' }>): string
 export function entriesText(entries: readonly Entry[]): string {
   const last = entries.at(-1);
   if (last === undefined) return 'heartbeat';
+  if (last.term === UNREPORTED_TERM && last.kind === 'command')
+    return entries.length === 1
+      ? `entry ${last.index}`
+      : `${entries.length} entries to ${last.index}`;
   return entries.length === 1
     ? entryText(last)
     : `${entries.length} entries to ${positionName(last.index, last.term)}`;

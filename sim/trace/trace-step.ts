@@ -133,7 +133,12 @@ function traceLog(
 }
 
 /** Tells how a node starts, unless it is new and knows nothing. */
-export function traceStart(trace: TraceLog, server: Server, core: NodeView): void {
+export function traceStart(
+  trace: TraceLog,
+  server: Server,
+  core: NodeView,
+  hasStatus: boolean,
+): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);
   const isFirst = server.incarnation === 1;
@@ -142,13 +147,13 @@ export function traceStart(trace: TraceLog, server: Server, core: NodeView): voi
   const change: TraceChange = {
     kind: 'start',
     role: role.kind,
-    term,
+    term: hasStatus ? term : -1,
     votedFor,
     end,
     commitIndex,
     log: logShape(core),
   };
-  const text = `starts in term ${term} with ${entries}`;
+  const text = `starts${hasStatus ? ` in term ${term}` : ''}${server.hasOpaqueDisk ? '' : ` with ${entries}`}`;
   trace.note(server.id, isFirst ? 'note' : 'fault', text, change);
 }
 

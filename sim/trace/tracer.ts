@@ -28,6 +28,7 @@ import {
   traceStep,
 } from './trace-step.ts';
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
+import { isReported } from '../common/model.ts';
 
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
@@ -43,7 +44,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   started(server: Server, core: NodeView): void {
-    traceStart(this, server, core);
+    traceStart(this, server, core, isReported(this.world.raft.about, 'status'));
   }
 
   retired({ id, reason, condition }: Server): void {
@@ -129,12 +130,18 @@ export class Tracer extends TraceLog implements Listener {
 
   /** Records a write, with the requests whose entries are in it. */
   private recordWrite(
-    { id }: Server,
+    { id, hasOpaqueDisk }: Server,
     core: NodeView,
     kind: 'write' | 'sync',
     fromIndex: LogIndex,
     { term, votedFor }: Pick<PendingWrite, 'term' | 'votedFor'>,
   ): number {
+    if (hasOpaqueDisk)
+      return this.record({
+        kind,
+        node: id,
+        text: kind === 'write' ? 'starts a write' : 'makes a write durable',
+      });
     const { lastIndex } = core.log;
     // A library may write its term and its vote one after the other.
     const vote = votedFor === core.votedFor ? ', its vote' : '';
@@ -144,7 +151,15 @@ export class Tracer extends TraceLog implements Listener {
     return this.record({ kind, node: id, text, requests, change: { kind, term, lastIndex } });
   }
 
-  written({ id }: Server, _core: NodeView, { term, lastIndex, entries }: PendingWrite): void {
+  written(
+    { id, hasOpaqueDisk }: Server,
+    _core: NodeView,
+    { term, lastIndex, entries }: PendingWrite,
+  ): void {
+    if (hasOpaqueDisk) {
+      this.world.cause = this.record({ kind: 'sync', node: id, text: 'a write is durable' });
+      return;
+    }
     this.world.cause = this.record({
       kind: 'sync',
       node: id,

@@ -2,9 +2,16 @@
 
 import * as core from '../../core/index.ts';
 import { parseFile, type RunOptions, type TestResult, TestRun } from '../../dsl/index.ts';
-import { CORE, type Implementation, type PropertyId, type World } from '../../sim/index.ts';
+import {
+  CORE,
+  type Implementation,
+  type PropertyId,
+  type Report,
+  type World,
+} from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
+import { partialAdapter } from '../protocol/partial-adapter.ts';
 
 /** Calls that replace those of the core. */
 export type Bug = Partial<typeof core>;
@@ -23,6 +30,8 @@ export interface Case {
   readonly declares?: Partial<Implementation>;
   /** Set if it needs an adapter. Changes the answers of that. */
   readonly adapter?: (answer: object, call: Call) => object;
+  /** Set if its adapter reports only this. */
+  readonly reports?: readonly Report[];
   /** The core's own assertions stop the run. Otherwise only the rules can find the bug. */
   readonly isStrict?: boolean;
 }
@@ -32,7 +41,14 @@ export type Path = 'fast' | 'general' | 'adapter';
 export const UNCHANGED = (answer: object): object => answer;
 
 /** The implementation for a case, and the object whose calls a bug replaces. */
-function implementationOf({ declares, adapter }: Case, path: Path): [RunOptions['raft'], object] {
+function implementationOf(
+  { declares, adapter, reports }: Case,
+  path: Path,
+): [RunOptions['raft'], object] {
+  if (reports !== undefined) {
+    const calls = { ...core };
+    return [partialAdapter(reports, { core: calls }), calls];
+  }
   if (path === 'adapter' || adapter !== undefined) {
     const calls = { ...core };
     const create = () => {

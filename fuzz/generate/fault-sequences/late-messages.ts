@@ -15,6 +15,7 @@ import {
   requests,
   wait,
 } from './parts.ts';
+import { isReported, presumedLeader } from '../../../sim/index.ts';
 
 /** Rare kinds of messages do more harm when they are late, so they are drawn more often here. */
 const LATE_WEIGHTS = Object.entries(MESSAGE_WEIGHTS).map(
@@ -25,12 +26,13 @@ export function lateMessages(context: Context): Step {
   const { dice, world } = context;
   const all = ids(present(context));
   if (all.length < 2) return null;
-  const leader = world.leader()?.id ?? dice.pick(all);
+  const leader = presumedLeader(world)?.id ?? dice.pick(all);
   const others = all.filter((id) => id !== leader);
   const kind = dice.weighted(LATE_WEIGHTS);
   const other = dice.pick(others);
   const ends = kind.startsWith('client') ? '' : dice.pick(linksBetween(leader, other));
-  const messages = `${kind}${ends}`;
+  const isOpaque = !kind.startsWith('client') && !isReported(world.raft.about, 'messages');
+  const messages = `${isOpaque ? 'other' : kind}${ends}`;
   const arrival = dice.chance(50)
     ? 'release'
     : `deliver ${dice.chance(40) ? 'all' : 'next'} ${messages}`;

@@ -3,7 +3,7 @@
 // single faults seldom do.
 
 import type { NodeId } from '../../../core/index.ts';
-import { faults } from '../../../sim/index.ts';
+import { faults, isReported, presumedLeader, type Server } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, ids, running, type Step } from '../context.ts';
 
@@ -47,6 +47,22 @@ export function requestsToLeader(context: Context): readonly string[] {
   );
 }
 
+/** Clients from this number on send bursts, so that those wait for no other request. */
+const BURST_CLIENT = 20;
+
+/** So many writes at once, each by a client of its own. */
+export function burst(count: number): Step {
+  return (context) => {
+    const { world, newValue } = context;
+    const idle = Array.from({ length: 2 * count + 4 }, (_, offset) => BURST_CLIENT + offset).filter(
+      (client) => (world.clients.get(client)?.outstanding ?? null) === null,
+    );
+    return idle
+      .slice(0, count)
+      .map((client) => `client ${client} writes ${key(context)} = ${newValue()} to leader`);
+  };
+}
+
 export function slowDisk({ dice }: Context, nodes: string): Step {
   return `disk ${nodes} slow ${dice.pick([5, 10, 20, 50])}`;
 }
@@ -54,9 +70,15 @@ export function slowDisk({ dice }: Context, nodes: string): Step {
 /** One of these nodes compacts as much of its log as it can; the leader, if it is among them. */
 export function compaction(among: readonly NodeId[]): Step {
   return ({ dice, world }) => {
+    // Such a library compacts by itself, once it has enough entries.
+    if (!isReported(world.raft.about, 'writes'))
+      return Array.from({ length: dice.pick([1, 2, 3, 5]) }, () => [
+        burst(dice.between(2, 6)),
+        `tick ${dice.between(3, 8)}`,
+      ]);
     const able = among.filter((id) => (world.node(id).core?.lastApplied ?? 0) > 0);
     if (able.length === 0) return null;
-    const leader = world.leader()?.id;
+    const leader = presumedLeader(world)?.id;
     const id = leader !== undefined && able.includes(leader) ? leader : dice.pick(able);
     const last = world.node(id).core?.lastApplied ?? 1;
     return `compact ${id} to ${Math.max(1, last - dice.between(0, 2))}`;
@@ -69,6 +91,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     const able = among.filter((id) => world.node(id).isLive && world.node(id).state !== 'leader');
     if (able.length === 0) return null;
     const id = dice.pick(able);
+    if (!isReported(world.raft.about, 'status')) return unseenElection(world.node(id));
     if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
       return `elect ${id} within ${faults.electionRound(world)}`;
     }
@@ -81,10 +104,23 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   };
 }
 
+/** The others have time to give up their leader, and one node's timer runs out first. A command shows who has won. */
+function unseenElection({ id, options }: Server): Step {
+  const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
+  return [
+    `tick ${least}`,
+    `tick ${id} ${most} times`,
+    'settle',
+    'tick 2',
+    (later) => `client ${idleClient(later, 1)} sends ${later.newValue()} to ${id}`,
+    'tick 4',
+  ];
+}
+
 /** Elects a leader first if there is none, because many short runs would never have one. */
 export function withLeader(sequence: Fault): Fault {
   return (context) =>
-    context.world.leader() === undefined
+    presumedLeader(context.world) === undefined
       ? [election(ids(running(context)), 0), sequence]
       : sequence(context);
 }

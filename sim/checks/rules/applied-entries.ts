@@ -13,6 +13,7 @@ export const uncommittedEntryApplied = rule({
   guardsSafety: true,
   says: 'A node applies only what it knows to be committed.',
   source: 'paper 5.3',
+  reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, node, entry) {
       if (!isCommitted(check.ledger, node, entry.index))
@@ -27,6 +28,7 @@ export const otherEntryApplied = rule({
   evidence: 'act',
   says: 'At each index, a node applies the entry that was committed there.',
   source: 'paper 5.4.3',
+  reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, node, entry) {
       const { committed, seen } = check.ledger;

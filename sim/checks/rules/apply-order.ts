@@ -8,6 +8,7 @@ export const entrySkipped = rule({
   evidence: 'outcome',
   says: 'A node skips no entry when it applies its log.',
   source: 'paper Figure 2',
+  reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, _node, { index }) {
       if (index > server.machine.lastApplied + 1) check.fail(server.id, outOfOrder(server, index));
@@ -21,6 +22,7 @@ export const entryAppliedAgain = rule({
   evidence: 'outcome',
   says: 'Until it restarts, a node applies each index once.',
   source: 'paper Figure 2',
+  reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, _node, { index }) {
       if (index <= server.machine.lastApplied) check.fail(server.id, outOfOrder(server, index));

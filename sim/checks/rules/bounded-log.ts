@@ -10,6 +10,7 @@ export const logGrows = rule({
   evidence: 'convention',
   says: 'With a snapshot policy, a node with an intact disk compacts its log in memory.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   on: {
     logStaysLong(check, server, node, limit) {
       const { baseIndex } = node.log;
@@ -25,6 +26,7 @@ export const diskGrows = rule({
   evidence: 'convention',
   says: 'With a snapshot policy, a node with an intact disk compacts its log on disk.',
   source: 'thesis 5.1.2',
+  reports: ['status', 'writes'],
   on: {
     logStaysLong(check, server, node, limit) {
       const baseIndex = newestBase(server.disk).index;

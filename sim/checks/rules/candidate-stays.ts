@@ -6,6 +6,7 @@ export const candidateStays = rule({
   evidence: 'convention',
   says: 'A candidate that accepts the leader of its term becomes a follower.',
   source: 'paper 5.2',
+  reports: ['status', 'messages'],
   waivers: ['during-write', 'hurried'],
   on: {
     candidateAccepted(check, { id, name, disk }, { currentTerm }, term, mayHurry) {

@@ -9,6 +9,7 @@ export const commitFalls = rule({
   evidence: 'convention',
   says: 'Until a node restarts, its commitIndex never decreases.',
   source: 'paper Figure 2',
+  reports: ['status', 'writes'],
   on: {
     commitIndexChanged(check, server, node, before) {
       if (node.commitIndex < before.commitIndex) check.fail(server.id, fall(server, node, before));

@@ -8,6 +8,7 @@ export const crash = rule({
   evidence: 'outcome',
   says: 'The implementation does not panic, throw, or fail an assertion.',
   source: 'the implementation',
+  reports: [],
   on: {
     crashed(check, { said, ...words }) {
       check.fail(WORLD, { facts: crashFacts(said), ...words });

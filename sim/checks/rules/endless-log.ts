@@ -10,6 +10,7 @@ export const endlessLog = rule({
   evidence: 'outcome',
   says: 'A log has no more entries than the requests, elections and ticks so far can explain.',
   source: 'the bounds of a run',
+  reports: ['status', 'writes'],
   on: {
     logsDue(check) {
       const { now, nodes, entriesAsked, edition } = check.world;

@@ -14,6 +14,7 @@ export const endlessCall = rule({
   evidence: 'outcome',
   says: 'One call gives no more output than the logs and the requests can explain.',
   source: 'the bounds of a run',
+  reports: [],
   on: {
     overran(check, { of }) {
       if (of !== 'call') return;
@@ -40,6 +41,7 @@ export const endlessTick = rule({
   evidence: 'outcome',
   says: 'One tick has no more events than the cluster and its logs can explain.',
   source: 'the bounds of a run',
+  reports: [],
   on: {
     overran(check, { of }) {
       if (of !== 'tick') return;
@@ -60,6 +62,7 @@ export const endlessExchange = rule({
   evidence: 'outcome',
   says: 'While no time passes, nodes stop answering each other.',
   source: 'the bounds of a run',
+  reports: [],
   on: {
     overran(check, overrun) {
       if (overrun.of !== 'settle') return;
@@ -83,6 +86,7 @@ export const flood = rule({
   evidence: 'outcome',
   says: 'Messages do not multiply without end.',
   source: 'the bounds of a run',
+  reports: [],
   on: {
     overran(check, { of }) {
       if (of !== 'traffic') return;

@@ -9,6 +9,7 @@ export const entryRemoved = rule({
   evidence: 'act',
   says: 'No node removes a committed entry from its log.',
   source: 'paper 5.4',
+  reports: ['status', 'writes'],
   on: {
     entryRemoved(check, server, _node, removal) {
       if (removal.isCommitted && removal.entry === undefined) reportRemoval(check, server, removal);
@@ -22,6 +23,7 @@ export const entryReplaced = rule({
   evidence: 'act',
   says: 'No node replaces a committed entry by another.',
   source: 'paper 5.4',
+  reports: ['status', 'writes'],
   on: {
     entryRemoved(check, server, _node, removal) {
       if (removal.isCommitted && removal.entry !== undefined) reportRemoval(check, server, removal);

@@ -8,6 +8,7 @@ export const leaderIgnoresRead = rule({
   evidence: 'outcome',
   says: 'After all faults end, the leader answers a new read.',
   source: 'thesis 6.4',
+  reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
   on: {
@@ -23,6 +24,7 @@ export const memberIgnoresRead = rule({
   evidence: 'outcome',
   says: 'After all faults end, every member answers or rejects a new read.',
   source: 'thesis 6.4',
+  reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
   on: {
@@ -38,6 +40,7 @@ export const leaderRefusesRead = rule({
   evidence: 'outcome',
   says: 'After all faults end, the leader does not reject a new read.',
   source: 'thesis 6.4',
+  reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
   on: {

@@ -7,6 +7,7 @@ export const gapBeforeLog = rule({
   evidence: 'act',
   says: 'A node’s snapshot covers all entries before the start of its log.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   on: {
     logBegins(check, server, { log: { baseIndex } }, covered) {
       if (baseIndex <= covered) return;

@@ -35,6 +35,7 @@ export const voteNotAskedFor = rule({
   evidence: 'act',
   says: 'A vote answers a request of its term.',
   source: 'paper Figure 2',
+  reports: ['status', 'messages'],
   on: {
     granted(check, server, grant) {
       if (!grant.isPre && !grant.isSound && grant.requests.length === 0)
@@ -50,6 +51,7 @@ export const voteInOldTerm = rule({
   guardsSafety: true,
   says: 'A node rejects a RequestVote of an earlier term.',
   source: 'paper 5.1',
+  reports: ['status', 'messages'],
   on: {
     granted(check, server, grant) {
       if (!grant.isSound && grant.requests.at(-1)?.objection === 'old-term')

@@ -9,6 +9,7 @@ export const leaderHeedsCandidate = rule({
   guardsSafety: true,
   says: 'With check-quorum, a leader ignores candidates, unless their campaign is forced.',
   source: 'thesis 4.2.3',
+  reports: ['status', 'messages'],
   needs: ['check-quorum'],
   waivers: ['during-write'],
   on: {
@@ -33,6 +34,7 @@ export const followerHeedsCandidate = rule({
   guardsSafety: true,
   says: 'With check-quorum, a follower in contact with its leader ignores candidates, unless their campaign is forced.',
   source: 'thesis 4.2.3',
+  reports: ['status', 'messages'],
   needs: ['check-quorum'],
   waivers: ['during-write'],
   on: {

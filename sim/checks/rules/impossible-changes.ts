@@ -13,6 +13,7 @@ export const noVotersLeft = rule({
   evidence: 'outcome',
   says: 'A leader rejects a membership change that leaves no voter.',
   source: 'thesis 4.1',
+  reports: ['status', 'writes'],
   // No node can be elected again.
   level: 'harm',
   waivers: ['recovery'],
@@ -36,6 +37,7 @@ export const jointLeftUnasked = rule({
   evidence: 'convention',
   says: 'A configuration that is to stay joint does so until an operator asks to leave it.',
   source: 'thesis 4.3',
+  reports: ['status', 'writes'],
   waivers: ['recovery'],
   state: () => ({ wasAsked: false }),
   on: {
@@ -63,6 +65,7 @@ export const nothingToLeave = rule({
   evidence: 'convention',
   says: 'A leader rejects a request to leave a joint configuration if it has none.',
   source: 'thesis 4.3',
+  reports: ['status', 'writes'],
   needs: ['explicit-joint'],
   on: {
     leaveAppended(check, { id, name, configurations }, { log }, index) {

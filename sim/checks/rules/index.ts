@@ -31,6 +31,7 @@ export * from './snapshot-behind-applied.ts';
 export * from './gap-before-log.ts';
 export * from './apply-order.ts';
 export * from './applied-entries.ts';
+export * from './applied-commands.ts';
 export * from './states-differ.ts';
 export * from './request-applied-twice.ts';
 export * from './one-change.ts';

@@ -15,6 +15,7 @@ export const jointStepMissing = rule({
   guardsSafety: true,
   says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
   source: 'paper 6, thesis 4.3',
+  reports: ['status', 'writes'],
   on: {
     configurationFollows(check, server, node, { configuration: old }, next) {
       if (isJoint(old)) return;
@@ -45,6 +46,7 @@ export const jointLeftWrongly = rule({
   evidence: 'act',
   says: 'A joint configuration is followed by its new voters, or, if an operator asked for that, by its old ones or another joint one.',
   source: 'paper 6, thesis 4.3',
+  reports: ['status', 'writes'],
   on: {
     configurationFollows(check, server, node, { configuration: old }, next) {
       const { configuration } = next;

@@ -11,6 +11,7 @@ export const leaderNeverElected = rule({
   evidence: 'convention',
   says: 'A follower names as its leader only a node that has been elected.',
   source: 'paper 5.2',
+  reports: ['status'],
   on: {
     followerChanged(check, server, node) {
       const { ledger } = check;
@@ -26,6 +27,7 @@ export const leaderOfEarlierTerm = rule({
   evidence: 'convention',
   says: 'A follower names the leader of its own term. A hint from an earlier term ends with its first commit in the new one.',
   source: 'paper 5.2',
+  reports: ['status', 'writes'],
   waivers: ['leader-hint'],
   on: {
     followerChanged(check, server, node, before) {

@@ -10,6 +10,7 @@ export const leaderLacksEntry = rule({
   evidence: 'act',
   says: 'A leader has every entry that was committed in a lower term.',
   source: 'paper 5.4',
+  reports: ['status', 'writes'],
   on: {
     becameLeader(check, server, term) {
       const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);

@@ -11,6 +11,7 @@ export const leaderReplacesEntries = rule({
   guardsSafety: true,
   says: 'A leader only appends to its log.',
   source: 'paper Figure 3',
+  reports: ['status', 'writes'],
   on: {
     overwriting(check, server, node, before, from) {
       if (ledBefore(node, before)) check.fail(server.id, replacement(server, node, before, from));

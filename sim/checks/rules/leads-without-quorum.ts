@@ -12,6 +12,7 @@ export const leadsWithoutQuorum = rule({
   evidence: 'convention',
   says: 'With check-quorum, a leader steps down if no quorum answers it for two election timeouts.',
   source: 'thesis 6.2',
+  reports: ['status', 'messages'],
   level: 'expectation',
   needs: ['check-quorum'],
   waivers: ['during-write'],

@@ -8,6 +8,7 @@ export const conflictKeptAfterSnapshot = rule({
   evidence: 'act',
   says: 'A node that installs a snapshot keeps the rest of its log only if that follows the snapshot.',
   source: 'paper Figure 13',
+  reports: ['status', 'writes'],
   needs: ['adapter'],
   on: {
     libraryWrote(check, { id, name }, write) {
@@ -28,6 +29,7 @@ export const coveredEntryReplaced = rule({
   evidence: 'act',
   says: 'A node may store entries again that its snapshot covers, but no others in their place.',
   source: 'paper 5.4, 7',
+  reports: ['status', 'writes'],
   needs: ['adapter'],
   on: {
     libraryWrote(check, { id, name }, write) {
@@ -51,6 +53,7 @@ export const termFallsAlongLog = rule({
   evidence: 'act',
   says: 'Terms never decrease along a log.',
   source: 'paper 5.3',
+  reports: ['status', 'writes'],
   needs: ['adapter'],
   on: {
     libraryWrote(check, { id, name }, write) {
@@ -71,6 +74,7 @@ export const compactedBeyondSnapshot = rule({
   evidence: 'act',
   says: 'A node compacts only the entries that a stored snapshot covers.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   // An application notices only if the node crashes before the snapshot is stored.
   level: 'rule',
   needs: ['adapter'],

@@ -12,6 +12,7 @@ export const positionReused = rule({
   evidence: 'act',
   says: 'An index and a term name one entry, once that was sent, stored or committed.',
   source: 'paper 5.3',
+  reports: ['status', 'writes'],
   on: {
     logsDiverge(check, server, node, divergence) {
       if (divergence.own.term === divergence.other.term)
@@ -26,6 +27,7 @@ export const earlierEntriesDiffer = rule({
   evidence: 'act',
   says: 'Two logs with the same index and term have the same entries before it.',
   source: 'paper 5.3',
+  reports: ['status', 'writes'],
   on: {
     logsDiverge(check, server, node, divergence) {
       if (divergence.own.term !== divergence.other.term)

@@ -6,6 +6,7 @@ export const staysJoint = rule({
   evidence: 'outcome',
   says: 'After all faults end, a leader finishes a joint configuration, unless that is to stay joint.',
   source: 'paper 6',
+  reports: ['status', 'writes'],
   parts: ['recover-alone'],
   on: {
     stalled(check, { isChanging }) {
@@ -20,11 +21,18 @@ export const memberBehind = rule({
   evidence: 'outcome',
   says: 'After all faults end, every running member follows the leader, and applies the new write.',
   source: 'paper 5.6',
+  reports: [],
   parts: ['recover-alone'],
   on: {
     // It is the last in the list, and names every stall that no other rule does.
     stalled(check) {
-      reportMissing(check, 'the logs of the members are not equal and committed');
+      const hasLogs = check.world.checks.commands === null;
+      reportMissing(
+        check,
+        hasLogs
+          ? 'the logs of the members are not equal and committed'
+          : 'not all members have applied the new write',
+      );
     },
   },
 });

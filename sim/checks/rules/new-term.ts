@@ -16,6 +16,7 @@ export const termWithoutCampaign = rule({
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node enters a term for which nobody has campaigned.',
   source: 'thesis 9.6',
+  reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
@@ -35,6 +36,7 @@ export const campaignWithoutPreVotes = rule({
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node campaigns without asking for pre-votes.',
   source: 'thesis 9.6',
+  reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
   waivers: ['during-write'],
   on: {
@@ -53,6 +55,7 @@ export const preVotesAgainstLeader = rule({
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node wins a pre-vote.',
   source: 'thesis 9.6',
+  reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
   waivers: ['during-write'],
   on: {

@@ -12,6 +12,7 @@ export const noQuorum = rule({
   evidence: 'act',
   says: 'When a leader commits an entry, a quorum has it on disk.',
   source: 'paper 5.3',
+  reports: ['status', 'writes'],
   on: {
     commitInDoubt(check, server, node, commit) {
       if (!commit.isDurable && !lacksOnlyOwn(server, commit))
@@ -26,6 +27,7 @@ export const ownWriteCountedEarly = rule({
   evidence: 'act',
   says: 'A leader counts itself for a commit only once its own write is durable.',
   source: 'thesis 10.2.1',
+  reports: ['status', 'writes'],
   on: {
     commitInDoubt(check, server, node, commit) {
       if (!commit.isDurable && lacksOnlyOwn(server, commit))

@@ -6,6 +6,7 @@ export const noLeader = rule({
   evidence: 'outcome',
   says: 'After all faults end, the cluster elects a leader.',
   source: 'paper 5.6',
+  reports: ['status'],
   parts: ['recover-alone'],
   on: {
     stalled(check, { leader }) {
@@ -20,6 +21,7 @@ export const noWrite = rule({
   evidence: 'outcome',
   says: 'After all faults end, a new write succeeds.',
   source: 'paper 5.6',
+  reports: [],
   parts: ['recover-alone'],
   on: {
     stalled(check, { hasWritten }) {

@@ -49,6 +49,7 @@ export const earlierTermCounted = rule({
   evidence: 'act',
   says: 'A leader commits an entry of an earlier term only with one of its own, unless all voters have that entry.',
   source: 'paper 5.4.2, Figure 8',
+  reports: ['status', 'writes'],
   on: {
     commitInDoubt(check, { id, name }, node, commit) {
       const tally = tallyOf(check.ledger, node, commit);

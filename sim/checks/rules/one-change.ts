@@ -12,6 +12,7 @@ export const earlierChangeOpen = rule({
   evidence: 'act',
   says: 'A leader appends a membership change only once the one before is committed.',
   source: 'thesis 4.1',
+  reports: ['status', 'writes'],
   on: {
     changeAppended(check, server, _node, { entry, before, earlierIndex, commitIndex }) {
       if (earlierIndex <= commitIndex) return;
@@ -33,6 +34,7 @@ export const noCommitInTerm = rule({
   evidence: 'act',
   says: 'A leader with other voters commits an entry of its term before it appends a change of one voter that takes effect at once.',
   source: 'thesis 4.1, as corrected',
+  reports: ['status', 'writes'],
   on: {
     changeAppended(
       check,

@@ -12,6 +12,7 @@ export const learnerCampaigns = rule({
   guardsSafety: true,
   says: 'A learner does not campaign, once its demotion is committed.',
   source: 'thesis 4.2.1',
+  reports: ['status', 'writes'],
   waivers: ['during-write'],
   on: {
     campaigning(check, server, node, before) {
@@ -26,6 +27,7 @@ export const nonMemberCampaigns = rule({
   evidence: 'convention',
   says: 'A node outside its own configuration does not campaign, once its removal is committed.',
   source: 'thesis 4.2.2',
+  reports: ['status', 'writes'],
   waivers: ['during-write'],
   on: {
     campaigning(check, server, node, before) {

@@ -12,6 +12,7 @@ export const otherEntryCommitted = rule({
   guardsSafety: true,
   says: 'All nodes commit the same entry at an index.',
   source: 'paper 5.4',
+  reports: ['status', 'writes'],
   on: {
     commitIndexChanged(check, server, { commitIndex }, before) {
       const { chain } = check.ledger.committed;

@@ -10,6 +10,7 @@ export const voteRestartsNoTimer = rule({
   evidence: 'convention',
   says: 'A follower gives the candidate for which it has voted a whole election timeout.',
   source: 'paper Figure 2',
+  reports: ['status', 'messages'],
   // A library that takes no timeouts from its host may watch only its leader, and have no such timer.
   needs: ['timeouts'],
   waivers: ['hurried'],
@@ -34,6 +35,7 @@ export const timesOutEarly = rule({
   evidence: 'convention',
   says: 'A follower gives a leader that is a voter a whole election timeout.',
   source: 'paper 5.2',
+  reports: ['status', 'messages'],
   waivers: ['hurried'],
   on: {
     followerTimedOut(check, server, node, { leader, acceptedAt, mayHurry }) {

@@ -10,6 +10,7 @@ export const matchFalls = rule({
   evidence: 'convention',
   says: 'Within a term, a leader’s matchIndex of a peer never decreases.',
   source: 'paper Figure 2',
+  reports: ['status', 'writes'],
   on: {
     progressed(check, server, peer, progress) {
       if (progress.match < progress.earlier) check.fail(server.id, fallen(server, peer, progress));
@@ -23,6 +24,7 @@ export const nextNotAboveMatch = rule({
   evidence: 'convention',
   says: 'A leader’s nextIndex of a peer is above its matchIndex.',
   source: 'thesis 3.5',
+  reports: ['status', 'writes'],
   on: {
     progressed(check, server, peer, progress) {
       if (progress.next <= progress.match && progress.match >= progress.earlier)

@@ -16,6 +16,7 @@ export const removedLeaderLeads = rule({
   evidence: 'convention',
   says: 'A leader steps down when it commits its own removal, or within a bound if its design is `steps-down-later`.',
   source: 'thesis 4.2.2',
+  reports: ['status', 'writes'],
   waivers: ['left-to-host', 'during-write'],
   // By leader that has committed its removal: since when, by its own clock, it could step down.
   state: () => ({ since: new Map<NodeId, number>() }),

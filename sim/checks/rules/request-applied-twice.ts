@@ -10,6 +10,7 @@ export const requestAppliedTwice = rule({
   evidence: 'outcome',
   says: 'A client’s request takes effect at one index.',
   source: 'thesis 6.3',
+  reports: [],
   on: {
     tookEffect(check, server, entry, first) {
       if (entry.index !== first) check.fail(server.id, secondEffect(server, entry, first));

@@ -10,6 +10,7 @@ export const restartLosesTerm = rule({
   guardsSafety: true,
   says: 'A node restarts in the term that its disk had, or in a later one.',
   source: 'paper Figure 2',
+  reports: ['status', 'writes'],
   on: {
     restarted(check, server, node, durable) {
       if (node.currentTerm < durable.term) check.fail(server.id, loss(server, node, durable));

@@ -6,7 +6,16 @@ export const snapshotBehindApplied = rule({
   evidence: 'outcome',
   says: 'A snapshot never takes a state machine back.',
   source: 'paper Figure 13',
+  reports: [],
   on: {
+    restoringCommands(check, { id, name, machine: { lastApplied } }, count) {
+      if (count >= lastApplied) return;
+      check.fail(id, {
+        message: `${name} loads a snapshot that ends at command ${count}, although it has applied command ${lastApplied}`,
+        expected: `a snapshot up to command ${lastApplied} or later`,
+        observed: `its state machine goes back to command ${count}`,
+      });
+    },
     restoring(check, { id, name, machine: { lastApplied } }, { index }) {
       if (index >= lastApplied) return;
       check.fail(id, {

@@ -10,6 +10,7 @@ export const otherIndex = rule({
   evidence: 'outcome',
   says: 'A snapshot ends at the index at which it was taken.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   on: {
     usesSnapshot(check, server, { index }, { verb, taken }) {
       if (taken.length > 0) return;
@@ -28,6 +29,7 @@ export const otherContent = rule({
   evidence: 'outcome',
   says: 'A snapshot has the content that was taken at its index.',
   source: 'paper 7, Figure 13',
+  reports: ['status', 'writes'],
   on: {
     usesSnapshot(check, server, { index, data }, { verb, taken }) {
       const last = taken.at(-1);

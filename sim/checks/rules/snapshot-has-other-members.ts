@@ -9,6 +9,7 @@ export const snapshotHasOtherMembers = rule({
   evidence: 'act',
   says: 'A snapshot has the configuration that held at its last index.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   waivers: ['unknown-configuration'],
   on: {
     holdsSnapshot(check, { id, name }, snapshot) {

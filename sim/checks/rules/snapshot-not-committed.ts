@@ -8,6 +8,7 @@ export const snapshotNotCommitted = rule({
   evidence: 'act',
   says: 'A snapshot covers only committed entries.',
   source: 'paper 7',
+  reports: ['status', 'writes'],
   on: {
     holdsSnapshot(check, { id, name }, snapshot) {
       if (isCommittedSnapshot(check.ledger, snapshot)) return;

@@ -9,6 +9,7 @@ export const statesDiffer = rule({
   evidence: 'outcome',
   says: 'All state machines have the same state after the same index.',
   source: 'paper 5.4.3',
+  reports: [],
   on: {
     stateReached(check, server, index, first) {
       if (server.machine.digest !== first) check.fail(server.id, otherState(server, index));

@@ -6,6 +6,7 @@ export const termFalls = rule({
   evidence: 'act',
   says: 'A node’s term never decreases, in memory or on disk.',
   source: 'paper Figure 2',
+  reports: ['status'],
   on: {
     termOrVoteChanged(check, { id, name, disk }, before, now) {
       if (now.term >= before.term) return;

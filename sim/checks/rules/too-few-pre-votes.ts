@@ -10,6 +10,7 @@ export const tooFewPreVotes = rule({
   evidence: 'convention',
   says: 'A node that has asked for pre-votes raises its term only once those of a quorum have arrived.',
   source: 'thesis 9.6',
+  reports: ['status', 'messages'],
   waivers: ['hurried'],
   on: {
     preVoteEnded(check, { id, name }, { currentTerm: term, configuration }, mayHurry) {

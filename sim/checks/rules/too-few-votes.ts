@@ -9,6 +9,7 @@ export const tooFewVotes = rule({
   evidence: 'act',
   says: 'A quorum of a leader’s newest configuration has voted for it.',
   source: 'paper 5.2, 6',
+  reports: ['status', 'messages'],
   on: {
     votesCounted(check, { id, name }, _node, { term, configuration, voted, hasQuorum }) {
       if (hasQuorum) return;

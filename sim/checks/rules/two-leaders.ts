@@ -8,6 +8,7 @@ export const twoLeaders = rule({
   evidence: 'act',
   says: 'At most one node is elected in a term.',
   source: 'paper 5.2',
+  reports: ['status'],
   on: {
     elected(check, { id, name, core }, term, first) {
       if (first === id) return;

@@ -7,6 +7,7 @@ export const twoVotes = rule({
   evidence: 'act',
   says: 'A node votes for one candidate in a term. A vote for the winner decides nothing more, so it may follow.',
   source: 'paper 5.2',
+  reports: ['status', 'messages'],
   on: {
     voted(check, voter, term, candidate, first) {
       if (first === candidate) return;

@@ -10,6 +10,7 @@ export const votesNotArrived = rule({
   evidence: 'act',
   says: 'A candidate leads only once the votes of a quorum have reached it.',
   source: 'paper 5.2',
+  reports: ['status', 'messages'],
   on: {
     votesCounted(check, { id, name }, _node, { term, configurations, configuration, hasQuorum }) {
       const { evidence, nodes } = check.ledger.world;

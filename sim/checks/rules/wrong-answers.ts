@@ -7,6 +7,7 @@ export const staleRead = rule({
   evidence: 'outcome',
   says: 'A read sees every write that ended before it began.',
   source: 'paper 8',
+  reports: [],
   parts: ['lease-reads'],
   on: {
     answeredWrongly(check, answer) {
@@ -21,6 +22,7 @@ export const unexplainedAnswer = rule({
   evidence: 'outcome',
   says: 'Some order of all requests explains every answer.',
   source: 'Herlihy and Wing, 1990',
+  reports: [],
   on: {
     // Without facts the cause is unknown, so the finding is like no other.
     answeredWrongly(check, answer) {

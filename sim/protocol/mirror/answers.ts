@@ -5,8 +5,10 @@ import { isInFormerName } from '../../index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
+import { checkComplete, checkFields } from './declared.ts';
 import { adoptMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
+import { commandFrom, numbered, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
@@ -26,8 +28,10 @@ export function handOut(node: MirroredNode, out: Output, taken?: Message): void 
   noteResponses(node, out, taken);
 }
 
-function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
+function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   const { mirror } = node;
+  checkFields(node, answer);
+  const output = mirror.hasLog ? answer : withoutLog(answer);
   const { write, stopped, statusAfterWrite } = output;
   if (mirror.hasStopped) return;
   // From version 3 on, a node may also stop at its removal, which only the host can judge.
@@ -45,6 +49,7 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
     mirror.hasStopped = true;
     return mirror.notify({ kind: 'stopped', why: stopped, hasStorageError: mirror.mayStop });
   }
+  checkComplete(node, output);
   mirror.extent.check(node.id, output);
   const next = node.handedOutIndex + 1;
   const { leaderId } = node;
@@ -52,15 +57,19 @@ function take(node: MirroredNode, output: AdapterOutput, out: Output): void {
   if (status !== undefined) takeStatus(node, status, out);
   if (write !== undefined) {
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
-    mirror.stored = { currentTerm: term, votedFor: vote, state };
+    mirror.stored = mirror.hasLog
+      ? { currentTerm: term, votedFor: vote, state }
+      : { ...mirror.stored, state };
   }
   takeProgress(node, output.progress);
   send(node, output.messages, out.messages);
   send(node, output.messagesAfterWrite, out.messagesAfterWrite);
   // Entries up to the snapshot were to be applied before it, so they are part of it.
   const covered = write?.snapshot?.index ?? 0;
-  const committed =
-    output.committed?.filter(({ index }, at) => index > covered || index !== next + at) ?? [];
+  if (output.restored !== undefined) takeRestored(node, output.restored, out);
+  const committed = mirror.hasLog
+    ? (output.committed?.filter(({ index }, at) => index > covered || index !== next + at) ?? [])
+    : numbered(node, output.applied);
   const awaited =
     statusAfterWrite === undefined ? (mirror.waiting.at(-1)?.write ?? 0) : mirror.writesAsked;
   if (awaited <= mirror.writesDurable) takeCommit(node, status?.commit, committed, out);
@@ -119,6 +128,10 @@ function takeCommit(
 /** An entry is to be applied: the one in the log, unless the implementation hands out another. */
 function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output): void {
   const { index, members } = committed;
+  if (!node.mirror.hasLog) {
+    node.handedOutIndex = index;
+    return out.committed.push(commandFrom(committed));
+  }
   const own = node.log.entryAt(index);
   const wasAdopted = own !== undefined && own.configuration !== null;
   const entry = entryFrom(node.log.checksumAt(index - 1) ?? 0, committed, wasAdopted);
@@ -144,7 +157,8 @@ function takeOutcomes(
   const { remote, mirror } = node;
   // With version 1, a read that is confirmed as its leader changes is refused.
   if (hasNewLeader && mirror.adapter.hello.protocol === 1) refuseReads(node, out);
-  for (const { request: name, index } of output.reads ?? []) {
+  for (const { request: name, index: given } of output.reads ?? []) {
+    const index = mirror.hasLog ? given : mirror.commandCount;
     // A read that was asked for again may be confirmed more than once.
     const request = remote.endRead(name);
     if (request !== undefined) out.reads.push({ request, ok: true, readIndex: index });

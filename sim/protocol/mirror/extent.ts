@@ -10,6 +10,10 @@ export class Extent {
   private lastId: NodeId = 0;
   private lastIndex: LogIndex = 0;
 
+  get hasEntries(): boolean {
+    return this.lastIndex > 0;
+  }
+
   /** Takes note of nodes that the host has named. */
   addNodes({ voters, learners = [], outgoing = [] }: Nodes): void {
     this.lastId = Math.max(this.lastId, ...voters, ...learners, ...outgoing);

@@ -2,7 +2,7 @@
 // conditions and diagrams work as usual. What the protocol does not report stays empty.
 
 import type { LogIndex, Message, Node, Output } from '../../../core/index.ts';
-import type { Notice, Stored } from '../../index.ts';
+import { isReported, type Notice, type Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
@@ -28,6 +28,8 @@ export class Mirror {
   readonly extent: Extent;
   /** How often the node was started, including this time. */
   readonly incarnation: number;
+  /** Whether its adapter reports its writes. */
+  readonly hasLog: boolean;
   stored: Stored;
   /** How many writes it has asked for, and how many of them are durable. */
   writesAsked = 0;
@@ -37,6 +39,8 @@ export class Mirror {
   /** How often the end of a write has led to another, since any other call. */
   writesInRow = 0;
   waiting: readonly WaitingCommit[] = [];
+  /** If its writes are not reported: how many commands it has applied, or loaded with a snapshot. */
+  commandCount = 0;
   /** The last requests that it has not responded to, oldest first. */
   unanswered: readonly Message[] = [];
   /** The id of the newest request that it has got. */
@@ -53,6 +57,10 @@ export class Mirror {
   /** Whether it was told of a storage error, and whether it has given up because of one. */
   mayStop = false;
   hasStopped = false;
+  /** Whether it has reported a status, and sent a message of the kind `other` and of another, since it started. */
+  hasStatus = false;
+  hasSentOther = false;
+  hasSentKind = false;
   /** The node that it was last asked to hand over to. */
   transferTarget = -1;
   /** Where the last offers of a snapshot and of a compaction ended. Neither is repeated. */
@@ -63,6 +71,7 @@ export class Mirror {
     this.adapter = adapter;
     this.extent = extent;
     this.incarnation = incarnation;
+    this.hasLog = isReported(adapter.about, 'writes');
     this.stored = stored;
   }
 

@@ -5,11 +5,12 @@ import {
   configurationOf,
   type Entry,
   type Log,
+  makeEntry,
   type Message,
   NO_REQUEST,
   type Term,
 } from '../../../core/index.ts';
-import type { OtherMessage } from '../../index.ts';
+import { isReported, type OtherMessage, UNREPORTED_TERM } from '../../index.ts';
 import type { AdapterMessage } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 
@@ -26,7 +27,7 @@ export type Carried = (Message | OtherMessage) & {
 
 /** A message of an adapter as the simulator's checks, rules and diagrams see it. */
 export function messageFrom(
-  { id: from, log, mirror: { incarnation, newestRequest } }: MirroredNode,
+  { id: from, log, mirror: { incarnation, newestRequest, hasLog, adapter } }: MirroredNode,
   message: AdapterMessage,
 ): Carried {
   const { kind, to, term, index = 0, logTerm = 0, refused = false, body } = message;
@@ -73,7 +74,9 @@ export function messageFrom(
         prevLogIndex: index,
         prevLogTerm: logTerm,
         prevLogChecksum: 0,
-        entries: entriesAfter(log, index, message.entries ?? 0),
+        entries: hasLog
+          ? entriesAfter(log, index, message.entries ?? 0)
+          : unseenEntries(index, message.entries ?? 0),
         leaderCommit: message.commit ?? 0,
         round: 0,
         body,
@@ -144,6 +147,7 @@ export function messageFrom(
         id: 0,
         term,
         name: message.name ?? '',
+        ...(!isReported(adapter.about, 'messages') && { isOpaque: true }),
         body,
         incarnation,
       };
@@ -173,4 +177,20 @@ function entriesAfter(log: Log, index: number, count: number): readonly Entry[] 
     if (entry !== undefined) entries.push(entry);
   }
   return entries;
+}
+
+/** More entries than this in one message are not told apart. */
+const UNSEEN_MAX = 1000;
+
+/** Entries of a log that is not reported. Only their indexes are known. */
+function unseenEntries(index: number, count: number): readonly Entry[] {
+  const content = {
+    kind: 'command',
+    command: '',
+    configuration: null,
+    request: NO_REQUEST,
+  } as const;
+  return Array.from({ length: Math.min(count, UNSEEN_MAX) }, (_, offset) =>
+    makeEntry(0, index + 1 + offset, UNREPORTED_TERM, content),
+  );
 }

@@ -47,8 +47,10 @@ export class LaneStates {
     readonly from: Endpoint;
     readonly kind: string;
     readonly term?: number;
+    readonly isOpaque?: boolean;
   }): void {
     const { from, kind, term = -1 } = packet;
+    if (packet.isOpaque === true) return;
     // The term of a pre-vote is one higher than the sender's.
     if (isClient(from) || kind.startsWith('pre-vote') || this.of(from).term >= 0) return;
     this.states.set(from, { ...this.of(from), term });

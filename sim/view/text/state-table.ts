@@ -63,7 +63,7 @@ function bearsOn({ properties, words }: Relevance, topic: Topic): boolean {
 
 function markState(row: StateRow, style: Style): (text: string) => string {
   if (row.state.startsWith('leader')) return style.strong;
-  return row.commit === '-' ? style.remark : (text) => text;
+  return row.applied === '-' ? style.remark : (text) => text;
 }
 
 /**
@@ -77,7 +77,13 @@ export function renderState(
   width = Infinity,
 ): string[] {
   const shown = rows.slice(0, ROWS_MAX);
-  const columns = COLUMNS.filter(({ only }) => only === undefined || bearsOn(only, topic));
+  // Without a log, the commands that were applied are all that shows progress.
+  const hasLog = shown.some(({ log }) => log !== '');
+  const columns = COLUMNS.filter(
+    ({ only, cell }) =>
+      shown.some((row) => cell(row) !== '') &&
+      (only === undefined || bearsOn(only, topic) || (only === APPLIED && !hasLog)),
+  );
   const fits = renderTable(columns, shown).every((line) => cellsOf(line) <= width);
   const lines = fits
     ? renderTable(columns, shown, style)

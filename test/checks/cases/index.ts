@@ -1,5 +1,6 @@
 import type { RuleCode } from '../../../sim/index.ts';
 import type { Case } from '../case.ts';
+import { BLACK_BOXES } from './black-box.ts';
 import { BOUNDS } from './bounds.ts';
 import { CLIENTS } from './clients.ts';
 import { ELECTIONS } from './elections.ts';
@@ -15,4 +16,5 @@ export const CASES: Readonly<Record<RuleCode, Case>> = {
   ...MEMBERS,
   ...CLIENTS,
   ...BOUNDS,
+  ...BLACK_BOXES,
 };

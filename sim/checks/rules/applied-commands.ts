@@ -1,0 +1,82 @@
+import type { Entry } from '../../../core/index.ts';
+import { commandText } from '../../common/command.ts';
+import { endpointName, requestName } from '../../common/endpoint.ts';
+import { isSameRequest } from '../../common/packet.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import type { AppliedCommand, Application } from '../facts/applied-commands.ts';
+import { type Breach, rule } from '../rule.ts';
+
+export const commandNotProposed = rule({
+  property: 'state-machine-safety',
+  code: 'command-not-proposed',
+  evidence: 'outcome',
+  says: 'A node applies only commands that a client has proposed.',
+  source: 'paper 2',
+  reports: [],
+  needs: ['opaque-writes'],
+  on: {
+    commandInDoubt(check, server, { entry, wasProposed, isRestored }) {
+      if (wasProposed) return;
+      const verb = isRestored ? 'loads a snapshot with' : 'applies';
+      check.fail(server.id, {
+        facts: [isRestored ? 'from-snapshot' : 'from-log'],
+        message: `${server.name} ${verb} ${nameOf(entry)}, which no client has proposed`,
+        expected: 'only the `data` of a call `propose`',
+        observed: nameOf(entry),
+        why: [
+          `if that is an entry of the library’s own, such as a no-op, the adapter must leave it out of \`${isRestored ? 'restored' : 'applied'}\``,
+        ],
+      });
+    },
+  },
+});
+
+export const commandsDiffer = rule({
+  property: 'state-machine-safety',
+  code: 'commands-differ',
+  evidence: 'outcome',
+  says: 'All nodes apply the same commands in the same order, also after a restart or from a snapshot.',
+  source: 'paper 5.4.3',
+  reports: [],
+  needs: ['opaque-writes'],
+  on: {
+    commandInDoubt(check, server, application) {
+      const { first, wasProposed } = application;
+      if (first !== undefined && wasProposed)
+        check.fail(server.id, otherCommand(check.world, server, application, first));
+    },
+  },
+});
+
+function otherCommand(
+  world: World,
+  { id, name }: Server,
+  { entry, isRestored }: Application,
+  first: AppliedCommand,
+): Breach {
+  const verb = isRestored ? 'loads a snapshot with' : 'applies';
+  const who = first.by === id ? 'it' : endpointName(first.by);
+  const { request } = first.entry;
+  const answer = world.history.records.find(
+    ({ ended }) => isSameRequest(ended.request, request) && ended.outcome.status === 'ok',
+  )?.ended;
+  return {
+    facts: [isRestored ? 'from-snapshot' : 'from-log'],
+    about: { nodes: [first.by], index: entry.index, requests: [request, entry.request] },
+    message: `${name} ${verb} ${nameOf(entry)} as command ${entry.index}, but ${who} applied ${nameOf(first.entry)} there in tick ${first.tick}`,
+    expected: nameOf(first.entry),
+    observed: nameOf(entry),
+    why:
+      answer === undefined
+        ? []
+        : [
+            `${endpointName(answer.answeredBy)} acknowledged ${requestName(request)} in tick ${answer.endedAt}`,
+          ],
+  };
+}
+
+function nameOf({ command, request }: Entry): string {
+  const text = `\`${commandText(command).slice(0, 80)}\``;
+  return request.sequence === 0 ? text : `${text} (${requestName(request)})`;
+}

@@ -1,0 +1,66 @@
+// Notices an adapter of version 3 that reports less than it has declared, before a rule takes that for a
+// fault of the library.
+
+import { isReported } from '../../index.ts';
+import { ownError } from '../check-answer.ts';
+import { adapterFault } from '../connection.ts';
+import type { AdapterOutput } from '../messages.ts';
+import { undeclaredIn } from '../reports.ts';
+import type { Mirror, MirroredNode } from './mirror.ts';
+
+/** Errors: throws if an answer has a field that is not declared, or says that the adapter has failed. */
+export function checkFields(
+  { id, mirror: { adapter } }: MirroredNode,
+  output: AdapterOutput,
+): void {
+  const problem = undeclaredIn(output, adapter.hello, adapter.about);
+  if (problem !== undefined) throw adapter.fail(adapterFault(`an answer of n${id} ${problem}`));
+  if (output.adapterError !== undefined)
+    throw adapter.fail(ownError(`on n${id}`, output.adapterError));
+}
+
+/** Takes an answer before the mirror does. Errors: throws if it shows that something is left out. */
+export function checkComplete(node: MirroredNode, output: AdapterOutput): void {
+  const { adapter } = node.mirror;
+  if (adapter.hello.protocol < 3) return;
+  const problem =
+    missingStatus(node.mirror, output) ??
+    missingKinds(node, output) ??
+    missingEntries(node.mirror, output);
+  if (problem !== undefined) throw adapter.fail(adapterFault(`n${node.id} ${problem}`));
+}
+
+function missingStatus(
+  mirror: Mirror,
+  { status, statusAfterWrite, write }: AdapterOutput,
+): string | undefined {
+  mirror.hasStatus ||= (status ?? statusAfterWrite) !== undefined;
+  // A node that blocks in a write as it starts has no status until that has ended.
+  const isWriting = write !== undefined || mirror.writesAsked > mirror.writesDurable;
+  if (mirror.hasStatus || isWriting || !isReported(mirror.adapter.about, 'status'))
+    return undefined;
+  return 'has started without a `status`: report one in the answer to `start` and after each change, or answer `hello` with `"reports": []`';
+}
+
+/** A node that is elected has asked for votes. */
+function missingKinds(node: MirroredNode, output: AdapterOutput): string | undefined {
+  const { mirror, role, configuration } = node;
+  if (mirror.hasSentKind || !isReported(mirror.adapter.about, 'messages')) return undefined;
+  for (const { kind } of [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])]) {
+    if (kind === 'other') mirror.hasSentOther = true;
+    else mirror.hasSentKind = true;
+  }
+  const status = output.status ?? output.statusAfterWrite;
+  const isElected = role.kind !== 'leader' && status?.role === 'leader';
+  if (!isElected || !mirror.hasSentOther || mirror.hasSentKind || configuration.voters.length < 2)
+    return undefined;
+  return 'is elected, but all of its messages have the kind `other`: say which ones are a `vote-request`, an `append-request` or a response, or leave `messages` out of `reports` in `hello`';
+}
+
+function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): string | undefined {
+  const { write, committed, status } = output;
+  if (extent.hasEntries || !isReported(adapter.about, 'writes')) return undefined;
+  if (write?.snapshot !== undefined || (write?.entries ?? []).length > 0) return undefined;
+  if ((committed ?? []).length === 0 && (status?.commit ?? 0) === 0) return undefined;
+  return 'commits, but no node has reported an entry in a `write`: report them in `write.entries`, or leave `writes` out of `reports` in `hello`';
+}

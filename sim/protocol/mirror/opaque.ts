@@ -1,0 +1,58 @@
+// The answers of an adapter that does not report its writes. The mirror's log stays empty, and the commands
+// that the node applies are handed out as entries that are numbered in that order.
+
+import { type Entry, makeEntry, NO_REQUEST, NOBODY, type Output } from '../../../core/index.ts';
+import { UNREPORTED_TERM } from '../../index.ts';
+import type { AdapterEntry, AdapterOutput, Status } from '../messages.ts';
+import { entryFrom } from '../translate.ts';
+import type { MirroredNode } from './mirror.ts';
+
+/** How every command begins that Whitewater proposes. */
+const PROPOSED = /^\d+\.\d+ /;
+
+/** An answer without the parts of its status that mean nothing without a log. */
+export function withoutLog(output: AdapterOutput): AdapterOutput {
+  const { status, statusAfterWrite } = output;
+  if (statusAfterWrite !== undefined)
+    return { ...output, statusAfterWrite: roleOf(statusAfterWrite) };
+  return status === undefined ? output : { ...output, status: roleOf(status) };
+}
+
+function roleOf(status: Status): Status {
+  return { ...status, vote: NOBODY, commit: 0 };
+}
+
+/** Takes `restored`. What was to be applied before is part of the snapshot. */
+export function takeRestored(node: MirroredNode, commands: readonly string[], out: Output): void {
+  const { mirror } = node;
+  out.committed.clear();
+  mirror.waiting = [];
+  mirror.commandCount = node.handedOutIndex = commands.length;
+  const entries = commands.map((data, offset) =>
+    commandFrom({ index: offset + 1, term: UNREPORTED_TERM, data }),
+  );
+  mirror.notify({ kind: 'restored', entries });
+}
+
+/** The commands of `applied`, each with its place. */
+export function numbered(
+  { mirror }: MirroredNode,
+  commands: readonly string[] = [],
+): readonly AdapterEntry[] {
+  return commands.map((data) => ({
+    index: (mirror.commandCount += 1),
+    term: UNREPORTED_TERM,
+    data,
+  }));
+}
+
+export function commandFrom(entry: AdapterEntry): Entry {
+  const { index, term, data = '' } = entry;
+  if (PROPOSED.test(data)) return entryFrom(0, entry, false);
+  return makeEntry(0, index, term, {
+    kind: 'command',
+    command: data,
+    configuration: null,
+    request: NO_REQUEST,
+  });
+}

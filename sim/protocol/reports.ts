@@ -1,0 +1,82 @@
+// Whether an adapter reports what its `reports` declare, no more and no less. If not, the checks would
+// blame the library for what the adapter leaves out.
+
+import { type Implementation, isReported, type Report, reportFor, REPORTS } from '../index.ts';
+import type { AdapterOutput, HelloAnswer } from './messages.ts';
+
+const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
+const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot'] as const;
+
+/** How `reports` contradicts the rest of the answer to `hello`, as the end of a sentence about that. */
+export function contradictionInReports({
+  reports = [...REPORTS],
+  can,
+  contract,
+}: HelloAnswer): string | undefined {
+  if (reports.length > 0 && !reports.includes('status'))
+    return `has \`${reports[0]}\` in \`reports\`, but not \`status\`: report the status first`;
+  for (const capability of can) {
+    const needed = reportFor(capability);
+    if (needed === undefined || reports.includes(needed)) continue;
+    return `has \`${capability}\` in \`can\`, which needs \`${needed}\` in \`reports\`: remove it from \`can\` until the adapter reports its ${needed}`;
+  }
+  if (contract?.firstEntry === 'members' && !reports.includes('writes'))
+    return 'has `contract.firstEntry`, which needs `writes` in `reports`: leave it out until the adapter reports its writes';
+  return undefined;
+}
+
+/** A field that the adapter has not declared, as the end of a sentence about the answer. */
+export function undeclaredIn(
+  output: AdapterOutput,
+  { protocol }: HelloAnswer,
+  about: Implementation,
+): string | undefined {
+  const { applied, restored, adapterError } = output;
+  if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
+    const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
+    if (protocol < 3)
+      return `has a field \`${field}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 3\``;
+    if (isReported(about, 'writes') && (has(applied) || restored !== undefined))
+      return `has \`${has(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
+  }
+  if (!isReported(about, 'status') && (output.status ?? output.statusAfterWrite) !== undefined)
+    return undeclared('a `status`', 'status', 'leave the status out');
+  if (!isReported(about, 'messages')) {
+    const all = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])];
+    const kind = all.find((message) => message.kind !== 'other')?.kind;
+    if (kind !== undefined)
+      return undeclared(
+        `a message of the kind \`${kind}\``,
+        'messages',
+        'give every message the kind `other`',
+      );
+  }
+  return isReported(about, 'writes') ? undefined : undeclaredLogIn(output);
+}
+
+function undeclaredLogIn(output: AdapterOutput): string | undefined {
+  const field = LOG_FIELDS.find((name) => has(output[name]));
+  if (field !== undefined)
+    return undeclared(
+      `\`${field}\``,
+      'writes',
+      field === 'committed' ? 'report the commands in `applied`' : 'leave the field out',
+    );
+  const [part] =
+    Object.entries(output.write ?? {}).find(([name, value]) => name !== 'state' && has(value)) ??
+    [];
+  if (part !== undefined)
+    return undeclared(`\`write.${part}\``, 'writes', 'store everything in `write.state`');
+  if (output.applied?.includes('') === true)
+    return 'has an empty text in `applied`: report only the `data` of proposed commands, and leave out the library’s own entries';
+  return undefined;
+}
+
+/** Some JSON libraries cannot leave out an empty list or `false`. */
+function has(value: unknown): boolean {
+  return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false;
+}
+
+function undeclared(what: string, report: Report, otherwise: string): string {
+  return `has ${what}, but \`reports\` in \`hello\` lacks \`${report}\`: add it there, or ${otherwise}`;
+}

@@ -1,0 +1,33 @@
+// A library that does not report its writes keeps the state machine in snapshots of its own, as a list
+// of commands. The host builds its state machine from that list.
+
+import type { Entry, Node } from '../../core/index.ts';
+import type { World } from '../world.ts';
+import { answerApplied, answerReads } from './request-handler.ts';
+import type { Server } from './server.ts';
+import { StateMachine } from './state-machine.ts';
+
+/** Replaces a state machine by one that has applied these commands, and answers those who wait for them. */
+export function restoreCommands(
+  world: World,
+  server: Server,
+  core: Node,
+  entries: readonly Entry[],
+): void {
+  const { checks, setup, hash, trace } = world;
+  const { lastApplied } = server.machine;
+  const count = entries.length === 1 ? '1 command' : `${entries.length} commands`;
+  trace?.note(server.id, 'note', `loads a snapshot of ${count}`);
+  checks.rules.restoringCommands(server, entries.length);
+  const machine = (server.machine = new StateMachine(setup.sessionsMax, setup.machine));
+  for (const entry of entries) {
+    if (world.halted) return;
+    checks.commands?.applying(server, entry, true);
+    const result = machine.apply(entry);
+    if (entry.index > lastApplied && !world.halted) answerApplied(world, server, entry, result);
+  }
+  world.raft.acknowledgeApply(core, entries.length);
+  hash.addFour(server.id, entries.length, 0, machine.digest);
+  server.applier.beginAt(entries.length);
+  answerReads(world, server);
+}

@@ -1,0 +1,23 @@
+// What a black box applies.
+
+import * as core from '../../../core/index.ts';
+import type { Case } from '../case.ts';
+
+const BLACK_BOX = { reports: [], given: 'cluster of 3; tick 40', lines: 'client a b; tick 30' };
+
+export const BLACK_BOXES = {
+  'command-not-proposed': {
+    ...BLACK_BOX,
+    bug: { propose: (node, command, ...rest) => core.propose(node, `${command}!`, ...rest) },
+  },
+  'commands-differ': {
+    ...BLACK_BOX,
+    bug: {
+      step(node, message, out) {
+        core.step(node, message, out);
+        if (node.role.kind !== 'leader' && out.committed.items[0]?.command === 'a')
+          out.committed.clear();
+      },
+    },
+  },
+} satisfies Record<string, Case>;
