@@ -38,7 +38,13 @@ ABOUT: About = {
     "contract": {"configuration": "append", "snapshots": "library"},
     # Its only transport is TCP, and it never sends a message again by itself.
     "model": {"excludes": ["reordering", "duplication"]},
-    "waivers": [],
+    "waivers": [
+        {
+            "rule": "non-member-campaigns",
+            "reason": "A node always counts itself as a member. Members accept no connection from "
+            "a node that they have not added, or have removed, so it gets no vote from them.",
+        },
+    ],
 }
 
 # Ten ticks are then close to the library's default for the shortest election timeout, 0.4 seconds.
