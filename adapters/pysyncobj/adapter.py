@@ -151,11 +151,14 @@ class Server:
             raise Refusal(REASONS[reasons[0]])
 
     def snapshot(self, call: SnapshotCall) -> None:
-        # After this tick, the next one applies nothing more and has no earlier dump to finish.
+        # After this tick, the next one applies nothing more.
         self.tick()
         if call["snapshot"]["index"] == self.raft.raftLastApplied - 1:
             self.raft.snapshot = call["snapshot"]
             self.raft.forceLogCompaction()
+            self.tick()
+            # Between a dump and the next tick, a leader that needs the dump for a follower loops
+            # until its clock moves. The simulated clock stands still during a call.
             self.tick()
 
     def compact(self, _: CompactCall) -> None:

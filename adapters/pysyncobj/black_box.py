@@ -75,6 +75,7 @@ class Server(Transport):
 
     def tick(self) -> None:
         self.raft.doTick()
+        self.raft.doTick()  # It ends a dump, for which a leader would wait in a loop on the clock.
         self.saved()
 
     def receive(self, body: str, sender: int) -> None:
