@@ -41,8 +41,9 @@ ABOUT: About = {
     "waivers": [
         {
             "rule": "non-member-campaigns",
-            "reason": "A node always counts itself as a member. Members accept no connection from "
-            "a node that they have not added, or have removed, so it gets no vote from them.",
+            "reason": "A node always counts itself as a member, also before it is added. Members "
+            "accept no connection from it until their log has its addition, and then its own log "
+            "is too short for their votes. The rules for quorums still apply.",
         },
     ],
 }

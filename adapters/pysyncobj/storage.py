@@ -7,7 +7,6 @@ the journal, and when it renames the file of the term and vote or that of a dump
 from __future__ import annotations
 
 import base64
-import json
 from typing import Any
 
 from kit.blocking import Host
@@ -40,7 +39,7 @@ class Disk:
         self.host = host
         # `follows_dump`: the journal begins with the dump's two entries. At a start, the library
         # keeps no other journal beside a dump.
-        commit, follows_dump = json.loads(call.get("state", "[1, false]"))
+        commit, follows_dump = map(int, call.get("state", "1 0").split())
         vote = None if call["vote"] < 0 else str(call["vote"])
         self.meta = {"currentTerm": call["term"], "votedForNodeId": vote, "raftCommitIndex": commit}
         # The last two entries that the dump covers, and the voters after them.
@@ -58,7 +57,7 @@ class Disk:
         self.journal = Journal(self, records)
 
     def store(self, write: Write) -> None:
-        write["state"] = json.dumps([self.meta["raftCommitIndex"], self.follows_dump()])
+        write["state"] = f"{self.meta['raftCommitIndex']} {self.follows_dump():d}"
         self.host.store(write)
 
     def follows_dump(self) -> bool:

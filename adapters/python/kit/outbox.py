@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Iterable
 from typing import Any, TypedDict
 
@@ -90,4 +89,10 @@ class Outbox:
 
 def copied(value: Any) -> Any:
     """The library may change its objects before the answer is written."""
-    return value if isinstance(value, str) else json.loads(json.dumps(value))
+    if isinstance(value, dict):
+        return {name: copied(part) for name, part in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [copied(part) for part in value]
+    if value is None or isinstance(value, (str, int, float)):
+        return value
+    raise TypeError(f"a value of the type `{type(value).__name__}` is not JSON")

@@ -47,11 +47,13 @@ def serve(
     os.dup2(2, 1)
     sys.stdout = sys.stderr
     adapter = Adapter(about, start, tick_seconds, adapter_files)
+    decode, encode = json.JSONDecoder().raw_decode, json.JSONEncoder(separators=(",", ":")).encode
     rest = b""
     while arrived := os.read(0, 1 << 16):
         *lines, rest = (rest + arrived).split(b"\n")
         for line in lines:
-            answers.write(json.dumps(adapter.answer(json.loads(line.decode()))) + "\n")
+            answer = adapter.answer(decode(line.decode().lstrip())[0])
+            answers.write("{}\n" if answer == {} else encode(answer) + "\n")
         answers.flush()
     if rest.strip():
         print(json.dumps(adapter.answer(json.loads(rest))), file=answers, flush=True)
@@ -136,6 +138,8 @@ class Running:
     def news(self, output: Any) -> Json:
         """Leaves out empty lists, and the status, progress and view if they have not changed."""
         reported = self.reported
+        if len(output) == 1 and output.get("status", ()) == reported.get("status"):
+            return {}  # As after most ticks.
         # `restored: []` is news: the snapshot holds no command.
         news = {name: part for name, part in output.items() if part != [] or name == "restored"}
         if "status" in news:

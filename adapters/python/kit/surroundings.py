@@ -47,15 +47,18 @@ def replace_random(module: object, name: str, method: str) -> None:
 def replace_clock(name: str, start: int) -> None:
     """`clock_gettime` is told which clock to read, and the others take no argument."""
     seconds, nanoseconds = getattr(time, name), getattr(time, name + "_ns")
-    starts: dict[tuple[int, ...], int]
-    starts = {(getattr(time, one),): START for one in WALL_CLOCKS if hasattr(time, one)}
+    walls = {(getattr(time, one),) for one in WALL_CLOCKS if hasattr(time, one)}
 
     def in_seconds(*clock: int) -> Any:
-        return starts.get(clock, start) + current.seconds() if current else seconds(*clock)
+        if current is None:
+            return seconds(*clock)
+        # Libraries read the clock in every call, so `seconds` is written out here.
+        passed = current.clock() if current.clock else current.ticks * current.tick_seconds
+        return (START if clock in walls else start) + passed
 
     def in_nanoseconds(*clock: int) -> Any:
         if current:
-            return starts.get(clock, start) * 10**9 + round(current.seconds() * 1e9)
+            return (START if clock in walls else start) * 10**9 + round(current.seconds() * 1e9)
         return nanoseconds(*clock)
 
     setattr(time, name, in_seconds)
