@@ -18,7 +18,8 @@ import { adapterFor, randomNumbers, serve } from '../javascript/kit/plain.mjs';
 
 /** @type {import('../javascript/kit/messages.mjs').About} */
 const ABOUT = {
-  protocol: 2,
+  protocol: 3,
+  failOn: 'convention',
   name: '@coaty/consensus.raft',
   version: '1.0.0',
   can: [

@@ -17,9 +17,11 @@ var withLog = flag.Bool("log", false, "write the log of the library to standard 
 func main() {
 	flag.Parse()
 	about := protocol.About{
-		Protocol: 2,
-		Name:     "etcd raft",
-		Version:  version(),
+		Protocol:     3,
+		FailOn:       "convention",
+		AdapterFiles: []string{"*.go"},
+		Name:         "etcd raft",
+		Version:      version(),
 		Can: []string{
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
 			"snapshots", "progress", "forced-campaigns", "exact-leader", "explicit-joint",

@@ -16,8 +16,11 @@ import (
 
 func main() {
 	goroutines.Run(protocol.About{
-		Name:    "hashicorp raft",
-		Version: version(),
+		Protocol:     3,
+		FailOn:       "convention",
+		AdapterFiles: []string{"*.go"},
+		Name:         "hashicorp raft",
+		Version:      version(),
 		Can: []string{
 			"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "slow-apply",
 			"write-errors", "read-errors",

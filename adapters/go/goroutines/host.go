@@ -43,6 +43,18 @@ func (h *Host) Store(begin func() protocol.Write) {
 	h.endWrite()
 }
 
+// StoreSync is the other way to write, instead of Store. It returns at once, and the kit pauses the
+// whole node until the write is durable. So Report never sees a goroutine in the middle of a write.
+func (h *Host) StoreSync(write protocol.Write) { h.Out.StoreSync(write) }
+
+// Apply hands a committed entry to the state machine. Without "writes" in About.Reports, only its
+// Data counts.
+func (h *Host) Apply(entry protocol.Entry) { h.Out.Committed = append(h.Out.Committed, entry) }
+
+// Restore says that the library has loaded a snapshot of its own, which holds these commands. It is
+// for an adapter without "writes" in About.Reports.
+func (h *Host) Restore(commands []string) { h.Out.Restore(commands) }
+
 // StoreFirstEntry stores the bootstrap of a cluster during Start. It is durable at once.
 func (h *Host) StoreFirstEntry(write protocol.Write) {
 	h.disk <- struct{}{}

@@ -125,7 +125,7 @@ func (h *Host) receive(body []byte, library Library) {
 }
 
 func (h *Host) serve(request packet, library Library) {
-	if message := library.Serve(request.body); message.Kind != "" {
+	if message := library.Serve(request.body); message.Kind != "" || !hasKinds && message.Body != nil {
 		response := packet{isResponse: true, caller: request.caller, number: request.number, body: message.Body}
 		message.To, message.Body = int(request.caller.id), response.encode()
 		h.Out.Messages = append(h.Out.Messages, message)

@@ -1,8 +1,8 @@
 package goroutines
 
 import (
+	"cmp"
 	"fmt"
-	"runtime/debug"
 	"time"
 
 	"whitewater/protocol"
@@ -13,7 +13,8 @@ type node struct {
 	host    Host
 	start   Start
 	library Library
-	current *protocol.Call // the one whose answer can still refuse it
+	current *protocol.Call   // the one whose answer can still refuse it
+	end     *protocol.Output // the last answer, once the node has failed
 	// These two are made outside of the node, so its clock stands still while it waits for a call.
 	calls    chan *protocol.Call
 	answered chan struct{}
@@ -46,9 +47,12 @@ func (n *node) Do(call *protocol.Call) error {
 func (n *node) Take(out *protocol.Output) {
 	*out, n.host.Out = n.host.Out, protocol.Output{}
 	if out.Panic != "" {
-		log := out.Log
-		*out = protocol.Ended(out.Panic)
-		out.Log = log
+		end := protocol.Ended(out.Panic)
+		n.end = cmp.Or(n.end, &end)
+	}
+	if n.end != nil {
+		n.end.Log = out.AllLog()
+		*out, n.end = *n.end, nil
 	}
 }
 
@@ -73,13 +77,13 @@ func (n *node) answer(call *protocol.Call) {
 	}()
 	n.begin(call)
 	if sim.wait() > goroutinesMax {
-		n.fail(leakSentence())
+		n.fail(protocol.Ended(leakSentence()))
 	}
 	n.current = nil
 	if n.library != nil {
 		n.library.Report(&n.host.Out)
 	} else if call.Call == "start" && n.host.Out.Refused == "" {
-		n.fail("the adapter's Start blocks: move what waits for time, the disk or a peer into a goroutine")
+		n.fail(protocol.Mistake("the adapter's Start blocks: move what waits for time, the disk or a peer into a goroutine"))
 	}
 }
 
@@ -120,29 +124,21 @@ func (n *node) do(call *protocol.Call) {
 	if err == nil {
 		return
 	}
-	out, why := &n.host.Out, withoutAddresses(err.Error())
-	switch {
-	case call == n.current:
-		out.Refused = why
-	case call.Call == "propose":
-		out.Failed = append(out.Failed, protocol.Failed{Call: call.Call, Request: call.Data, Why: why})
-	case call.Call == "read" || call.Call == "change":
-		out.Failed = append(out.Failed, protocol.Failed{Call: call.Call, Request: call.Request, Why: why})
+	if why := withoutAddresses(err.Error()); call == n.current {
+		n.host.Out.Refused = why
+	} else {
+		n.host.Out.Fail(call, why)
 	}
 }
 
 func (n *node) panicked(cause any) {
-	why := withoutAddresses(fmt.Sprint(cause))
-	if protocol.Ended(why).Panic != "" {
-		debug.PrintStack()
-	}
-	n.fail(why)
+	n.fail(protocol.Recovered(cause, withoutAddresses(fmt.Sprint(cause))))
 }
 
 // fail ends the node. Only the first cause is reported, because later ones may follow from it.
-func (n *node) fail(why string) {
-	if n.host.Out.Panic == "" {
-		n.host.Out.Panic = why
+func (n *node) fail(end protocol.Output) {
+	if n.end == nil && n.host.Out.Panic == "" {
+		n.end = &end
 	}
 	n.library = nil
 }

@@ -5,6 +5,7 @@ package goroutines
 
 import (
 	cryptorand "crypto/rand"
+	"io"
 	"math"
 	"math/rand/v2"
 	"os"
@@ -19,7 +20,7 @@ type Library interface {
 	// that the call never takes effect, so return nil if its outcome is unknown.
 	Do(call *protocol.Call) error
 	// Serve answers the Body of a request, in a goroutine of its own, and may block. The kit
-	// addresses the response. One without a Kind is not sent.
+	// addresses the response. One without a Kind is not sent or, in a black box, one without a Body.
 	Serve(request []byte) protocol.Message
 	// Report adds the status. It follows every call once all goroutines are blocked, so it must
 	// not wait for one of them, or for a lock that one holds.
@@ -32,9 +33,17 @@ type Start func(host *Host, call *protocol.Call) (Library, error)
 // Run answers calls until standard input ends.
 func Run(about protocol.About, start Start) {
 	takeOverRuntime()
-	about.Protocol = 2
 	input, output := protocol.Pipes()
 	os.Stdout = os.Stderr // for what the library prints
+	serve(input, output, about, start)
+}
+
+// hasKinds is false if the adapter does not say what its messages are.
+var hasKinds = true
+
+func serve(input io.Reader, output io.Writer, about protocol.About, start Start) {
+	about.Protocol = max(about.Protocol, 2)
+	hasKinds = about.Has("messages")
 	protocol.Serve(input, output, about, func(call *protocol.Call) (protocol.Node, error) {
 		return startNode(start, call), nil
 	})

@@ -1,5 +1,10 @@
 package protocol
 
+import (
+	"encoding/json"
+	"slices"
+)
+
 // These are the messages of docs/protocol.md, which has the rules as well.
 
 // About is the answer to the first call. Protocol is the version that the adapter is written for,
@@ -15,6 +20,51 @@ type About struct {
 	// Settings are the library's own. WriteOrder is how a host may store the parts of one write.
 	Settings   []SettingRange `json:"settings,omitempty"`
 	WriteOrder string         `json:"writeOrder,omitempty"`
+
+	// The rest needs Protocol 3.
+
+	// Reports has "status", "messages" and "writes", or some of them. An empty list is a black box,
+	// and nil stands for all three.
+	Reports []string `json:"reports"`
+	// FailOn is the weakest evidence that fails a test: "outcome", "act" (the default) or "convention".
+	FailOn  string   `json:"failOn,omitempty"`
+	Waivers []Waiver `json:"waivers,omitempty"`
+	Model   *Model   `json:"model,omitempty"`
+	// AdapterFiles are patterns such as "*.go" for the adapter's own files, beside the one that
+	// calls Run. A panic in them is not blamed on the library.
+	AdapterFiles []string `json:"-"`
+}
+
+// Has says whether the adapter reports "status", "messages" or "writes".
+func (a *About) Has(report string) bool {
+	return a.Reports == nil || slices.Contains(a.Reports, report)
+}
+
+// MarshalJSON leaves out Reports only if it is nil, which no tag can say in Go 1.22.
+func (a About) MarshalJSON() ([]byte, error) {
+	type fields About
+	about := struct {
+		fields
+		Reports *[]string `json:"reports,omitempty"`
+	}{fields: fields(a)}
+	if a.Reports != nil {
+		about.Reports = &a.Reports
+	}
+	about.Can, about.Options = append([]string{}, a.Can...), append([]string{}, a.Options...)
+	return json.Marshal(about)
+}
+
+// Waiver names a rule that does not apply to the library, and says why that is safe.
+type Waiver struct {
+	Rule   string `json:"rule"`
+	Reason string `json:"reason"`
+}
+
+// Model limits the faults of random runs to those that the library is made to bear. Excludes can have
+// "reordering", "duplication" and "mixed-options".
+type Model struct {
+	Excludes     []string `json:"excludes,omitempty"`
+	ClusterSizes []int    `json:"clusterSizes,omitempty"`
 }
 
 // SettingRange has the values of a setting that tests may choose. A switch goes from 0 to 1.
@@ -224,4 +274,10 @@ type Output struct {
 	View               string     `json:"view,omitempty"`
 	TransferAborted    bool       `json:"transferAborted,omitempty"`
 	Stopped            string     `json:"stopped,omitempty"`
+	// If About lacks "writes", the kit turns Committed into Applied.
+	Applied      []string  `json:"applied,omitempty"`
+	Restored     *[]string `json:"restored,omitempty"`
+	AdapterError string    `json:"adapterError,omitempty"`
+
+	earlier []Output // what came before each StoreSync, with its write
 }

@@ -12,7 +12,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
-	"strings"
 )
 
 // Node is one node of the cluster, running on your library.
@@ -29,24 +28,6 @@ type Releaser interface {
 	Release()
 }
 
-// ErrStorage is for your storage to return after the call failStorage.
-var ErrStorage = errors.New("the test made the storage fail")
-
-// Ended is the answer of a node that has panicked. It may do so because of ErrStorage.
-func Ended(why string) Output {
-	if strings.Contains(why, ErrStorage.Error()) {
-		return Output{Stopped: why}
-	}
-	return Output{Panic: why}
-}
-
-func (o *Output) isEmpty() bool {
-	return o.Status == nil && o.StatusAfterWrite == nil && o.Write == nil && !o.WantsSnapshot &&
-		o.Refused == "" && o.Panic == "" && o.View == "" && o.Stopped == "" && !o.TransferAborted &&
-		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
-		len(o.Failed)+len(o.Progress)+len(o.Log) == 0
-}
-
 // Run answers calls until standard input ends. Start makes a node from what its disk holds.
 func Run(about About, start func(call *Call) (Node, error)) {
 	debug.SetGCPercent(1000) // there is little to collect, but often
@@ -59,6 +40,7 @@ func Run(about About, start func(call *Call) (Node, error)) {
 // Serve is Run with any input and output.
 func Serve(input io.Reader, output io.Writer, about About, start func(call *Call) (Node, error)) {
 	about.Protocol = max(about.Protocol, 1)
+	findAdapterFiles(&about)
 	in := bufio.NewReaderSize(input, 1<<16)
 	out := bufio.NewWriterSize(output, 1<<16)
 	var answer line
@@ -80,7 +62,7 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 		case "hello":
 			answer = answer.value("", about)
 		case "start":
-			nodes[call.Node] = &running{start: start}
+			nodes[call.Node] = &running{start: start, held: held{about: &about, term: call.Term, vote: call.Vote}}
 			answer = answer.output(nodes[call.Node].answer(call))
 		case "stop":
 			nodes[call.Node].release()
@@ -122,6 +104,7 @@ type running struct {
 	Node
 	start func(call *Call) (Node, error)
 	out   Output
+	held  held
 	// What was last reported.
 	status   Status
 	progress []Progress
@@ -137,15 +120,21 @@ func (n *running) release() {
 	}
 }
 
-// answer makes a call and collects what follows from it. A panic is an answer, too.
-func (n *running) answer(call *Call) (out *Output) {
-	out = &n.out
+// answer makes a call, unless it must wait for a write, and says what the node wants done now.
+func (n *running) answer(call *Call) *Output {
+	out := &n.out
 	*out = Output{}
+	n.held.answer(call, out, n.run)
+	out.fit(n.held.about)
+	n.dropUnchanged(out)
+	return out
+}
+
+// run makes a call and collects what follows from it. A panic is an answer, too.
+func (n *running) run(call *Call, out *Output) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			if *out = Ended(fmt.Sprint(cause)); out.Panic != "" {
-				debug.PrintStack()
-			}
+			*out = Recovered(cause, fmt.Sprint(cause))
 		}
 	}()
 	var err error
@@ -158,11 +147,9 @@ func (n *running) answer(call *Call) (out *Output) {
 	}
 	if err != nil {
 		out.Refused = err.Error()
-		return out
+		return
 	}
 	n.Take(out)
-	n.dropUnchanged(out)
-	return out
 }
 
 // dropUnchanged lets a node report its status, progress and view after every call.

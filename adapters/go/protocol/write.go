@@ -16,7 +16,8 @@ func (l line) ticked(ticks int, outputs []*Output) line {
 }
 
 func (l line) output(o *Output) line {
-	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 {
+	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 ||
+		o.Restored != nil || o.AdapterError != "" {
 		return l.value("", o)
 	}
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))
@@ -30,6 +31,7 @@ func (l line) output(o *Output) line {
 	l = list(l, `"messages":[`, o.Messages, line.message)
 	l = list(l, `"messagesAfterWrite":[`, o.MessagesAfterWrite, line.message)
 	l = list(l, `"committed":[`, o.Committed, line.entry)
+	l = list(l, `"applied":[`, o.Applied, func(l line, command *string) line { return l.value("", command) })
 	l = list(l, `"reads":[`, o.Reads, func(l line, r *Read) line { return l.value("", r) })
 	l = list(l, `"progress":[`, o.Progress, line.progress)
 	return l.text(`"refused":`, o.Refused).text(`"panic":`, o.Panic).text(`"view":`, o.View).end('}')

@@ -12,7 +12,7 @@ func fillSome(v reflect.Value, random *rand.Rand) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if random.IntN(2) == 0 {
+			if v.Field(i).CanSet() && random.IntN(2) == 0 {
 				fillSome(v.Field(i), random)
 			}
 		}

@@ -1,33 +1,42 @@
 // What both kinds of adapters do to their answers.
 
-/** @import { Output } from './messages.mjs' */
+/** @import { About, Call, Output } from './messages.mjs' */
 
-/** Throw it while a node starts, if the library cannot run with these options. */
-export class Refusal extends Error {}
-
-/** For your storage to throw after the call `failStorage`. */
-export class StorageError extends Error {
-  constructor() {
-    super(STORAGE_FAILED);
-  }
-}
-
-const STORAGE_FAILED = 'the test made the storage fail';
-
-/** @type {(error: unknown) => boolean} */
-const isFromStorage = (error) =>
-  String(error).includes(STORAGE_FAILED) || (error instanceof Error && isFromStorage(error.cause));
+import { Mistake } from './errors.mjs';
 
 /**
- * An error of the library is a panic, with where it happened. But it may give up after a `StorageError`.
- * @param {unknown} error
+ * @param {Pick<About, 'reports'>} about
+ * @param {'status' | 'messages' | 'writes'} report
+ */
+export const isReported = ({ reports }, report) => reports?.includes(report) ?? true;
+
+/**
+ * Gives an answer the form for what the adapter reports.
+ * @param {Output} output
+ * @param {Pick<About, 'reports'>} about
  * @returns {Output}
  */
-export function answerToError(error) {
-  if (error instanceof Refusal) return { refused: error.message };
-  if (isFromStorage(error)) return { stopped: String(error) };
-  const text = (error instanceof Error && error.stack) || String(error);
-  return { panic: text.split('\n', 4).join('\n') };
+export function fitted(output, about) {
+  if (isReported(about, 'writes')) return output;
+  const { status, committed = [], applied = [], ...rest } = output;
+  const commands = committed.filter(({ kind }) => kind === undefined).map(({ data = '' }) => data);
+  return {
+    ...(status && isReported(about, 'status') && { status: { ...status, vote: -1, commit: 0 } }),
+    ...rest,
+    applied: [...applied, ...commands],
+  };
+}
+
+/**
+ * Refuses a call that has been answered. Nobody waits for calls other than these three.
+ * @param {Output} out
+ * @param {Call} call
+ * @param {string} why
+ */
+export function refuseLate(out, call, why) {
+  if (call.call !== 'propose' && call.call !== 'read' && call.call !== 'change') return;
+  const request = call.call === 'propose' ? call.data : (call.request ?? '');
+  (out.failed ??= []).push({ call: call.call, request, why });
 }
 
 /** What a node has reported last. It lets the node report everything after every call. */
@@ -43,7 +52,8 @@ export class Reported {
    */
   news({ status, progress, view, ...rest }) {
     const filled = Object.entries(rest).filter(
-      ([, part]) => part !== undefined && !(Array.isArray(part) && part.length === 0),
+      ([name, part]) =>
+        part !== undefined && (name === 'restored' || !Array.isArray(part) || part.length > 0),
     );
     /** @type {Output} */
     let news = Object.fromEntries(filled);
@@ -81,5 +91,5 @@ export class Reported {
 export function methodOf(node, name) {
   const method = Reflect.get(node, name);
   if (typeof method === 'function') return method.bind(node);
-  throw new Error(`the adapter has no method \`${name}\`: write it, or list less in \`can\``);
+  throw new Mistake(`the adapter has no method \`${name}\`: write it, or list less in \`can\``);
 }

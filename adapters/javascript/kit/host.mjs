@@ -3,6 +3,12 @@
 /** @import { Entry, Message, Output, StartCall, Write } from './messages.mjs' */
 
 import timers from 'node:timers';
+import { Mistake } from './errors.mjs';
+
+/**
+ * Without `messages` in `reports`, a message needs only `to` and `body`.
+ * @typedef {Pick<Message, 'to' | 'body'> & Partial<Message>} Sent
+ */
 
 /**
  * What the kit makes of a `body`. `request` names a request, and is the same in its response.
@@ -27,6 +33,13 @@ export class Host {
   #writes = [];
   /** @type {Map<string, (response: Envelope | NoResponse) => void>} */
   #waiting = new Map();
+  /**
+   * What came before each `storeSync` of this call, with its write.
+   * @type {Output[]}
+   */
+  #earlier = [];
+  /** @type {'store' | 'storeSync' | undefined} */
+  #wayToWrite;
   #requests = 0;
   #start;
 
@@ -43,14 +56,34 @@ export class Host {
    * @returns {Promise<void>}
    */
   store(begin) {
+    this.#writesWith('store');
     return new Promise((end) => {
       if (this.#writes.push({ begin, end }) === 1) this.out.write = begin();
     });
   }
 
   /**
+   * For a library whose storage is synchronous. It returns at once, and the kit holds back all that
+   * follows, and all further calls, until the write is durable. With `writes` in `reports`, a write
+   * without `term` or `vote` keeps the one that was stored last.
+   * @param {Write} write
+   */
+  storeSync(write) {
+    this.#writesWith('storeSync');
+    const { refused, ...before } = this.out;
+    this.#earlier.push({ ...before, write: JSON.parse(JSON.stringify(write)) });
+    this.out = refused === undefined ? {} : { refused };
+  }
+
+  /** @param {'store' | 'storeSync'} way */
+  #writesWith(way) {
+    if ((this.#wayToWrite ??= way) === way) return;
+    throw new Mistake('the adapter uses both `store` and `storeSync`: use only one of them');
+  }
+
+  /**
    * Sends a message that has no response. The receiver gets its `body` in `receive`.
-   * @param {Message} message
+   * @param {Sent} message
    */
   send(message) {
     this.post(message, {});
@@ -59,7 +92,7 @@ export class Host {
   /**
    * Sends a request, which the receiver gets in `serve`. Resolves to the `body` of the response, or
    * rejects with `NoResponse` after the timeout, or if the request is reported as lost.
-   * @param {Message} message
+   * @param {Sent} message
    * @param {number} [timeoutMilliseconds]
    * @returns {Promise<unknown>}
    */
@@ -78,11 +111,21 @@ export class Host {
   }
 
   /**
-   * Hands a committed entry to the state machine.
-   * @param {Entry} entry
+   * Hands a committed entry to the state machine. Without `writes` in `reports`, its command is enough.
+   * @param {Entry | string} entry
    */
   apply(entry) {
-    (this.out.committed ??= []).push(entry);
+    const whole = typeof entry === 'string' ? { index: 0, term: 0, data: entry } : entry;
+    (this.out.committed ??= []).push(whole);
+  }
+
+  /**
+   * Without `writes` in `reports`: the library has loaded a snapshot of its own, with these commands.
+   * @param {readonly string[]} commands
+   */
+  restore(commands) {
+    this.out.restored = [...commands];
+    this.out.committed = [];
   }
 
   /**
@@ -96,13 +139,13 @@ export class Host {
   // The rest is for the kit.
 
   /**
-   * @param {Message} message
+   * @param {Sent} message
    * @param {{ request?: string, response?: string }} names
    */
   post(message, names) {
     // It is copied now, because the library may change its objects before the answer is written.
     const body = JSON.parse(JSON.stringify({ from: this.id, ...names, body: message.body }));
-    (this.out.messages ??= []).push({ ...message, body });
+    (this.out.messages ??= []).push({ kind: 'other', term: 0, ...message, body });
   }
 
   /**
@@ -112,6 +155,13 @@ export class Host {
   respond(request, response) {
     this.#waiting.get(request)?.(response);
     this.#waiting.delete(request);
+  }
+
+  /** What the library has done since this was asked last, split after each `storeSync`. */
+  takeParts() {
+    const parts = [...this.#earlier.splice(0), this.out];
+    this.out = {};
+    return parts;
   }
 
   get isWriting() {

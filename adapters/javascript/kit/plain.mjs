@@ -2,9 +2,10 @@
 
 /** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer, TickCall } from './messages.mjs' */
 
-import { answerToError, methodOf, Reported } from './answers.mjs';
+import { fitted, methodOf, Reported } from './answers.mjs';
+import { adapterFilesOf, answerToError } from './errors.mjs';
 
-export { Refusal, StorageError } from './answers.mjs';
+export { Refusal, StorageError } from './errors.mjs';
 export { serve } from './lines.mjs';
 export { randomNumbers } from './random.mjs';
 
@@ -13,9 +14,11 @@ export { randomNumbers } from './random.mjs';
  * @param {About} about The answer to `hello`.
  * @param {new (call: StartCall) => { output(): Output }} Node Runs one node. It has a method for
  * each call, which can return why the library refuses it. `output` returns what it wants done.
+ * @param {{ adapterFiles?: (string | URL)[] }} [settings] More files or folders of the adapter.
  * @returns {(call: Call) => About | Output | TickAnswer}
  */
-export function adapterFor(about, Node) {
+export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
+  const files = about.protocol < 3 ? undefined : adapterFilesOf(adapterFiles);
   /** @type {Map<number, { node: { output(): Output }, reported: Reported }>} */
   const nodes = new Map();
 
@@ -32,9 +35,9 @@ export function adapterFor(about, Node) {
       if (running === undefined) return { refused: 'this node did not start' };
       const refused = isNew ? undefined : methodOf(running.node, call.call)(call);
       if (refused !== undefined) return { refused: String(refused) };
-      return running.reported.news(running.node.output());
+      return running.reported.news(fitted(running.node.output(), about));
     } catch (error) {
-      return answerToError(error);
+      return answerToError(error, files);
     }
   }
 

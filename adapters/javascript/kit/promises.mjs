@@ -3,28 +3,34 @@
 // Only one node runs at a time, and a call is answered once its promises have run as far as they can.
 // So whatever happens in between belongs to that node.
 
-/** @import { About, Call, Message, NodeOutput, Output, StartCall, TickAnswer } from './messages.mjs' */
-/** @import { Envelope } from './host.mjs' */
+/** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer } from './messages.mjs' */
+/** @import { Envelope, Sent } from './host.mjs' */
 
-import { answerToError, methodOf, Reported } from './answers.mjs';
+import { fitted, isReported, methodOf, refuseLate, Reported } from './answers.mjs';
 import { Clock } from './clock.mjs';
+import { adapterFilesOf, answerToError, Mistake } from './errors.mjs';
 import { idle, switchTo } from './globals.mjs';
+import { Held } from './held.mjs';
 import { Host, NoResponse } from './host.mjs';
 import { randomFractions } from './random.mjs';
 
-export { Refusal, StorageError } from './answers.mjs';
+export { Refusal, StorageError } from './errors.mjs';
 export { Host, NoResponse } from './host.mjs';
 export { serve } from './lines.mjs';
 
 /** @typedef {string | undefined | void} Refused */
+/** @typedef {Omit<Sent, 'to'> | undefined} Served */
+/** @typedef {Omit<About, 'protocol'> & Partial<Pick<About, 'protocol'>>} Declared */
 /** @typedef {'hello' | 'start' | 'stop' | 'tick' | 'step' | 'written' | 'lost'} ForTheKit */
 /**
  * One node of your library. `report` adds the status after every call. `serve` answers a request, and
- * `receive` takes a message without a response. The other methods are named like the calls. They
- * return why the library refuses the call, which then must never take effect. All but `report` may wait.
+ * `receive` takes a message without a response. `tick` is for a library that counts ticks. The other
+ * methods are named like the calls. They return why the library refuses the call, which then must
+ * never take effect. All but `report` may wait.
  * @typedef {{
- *   report(out: Output): void,
- *   serve?(body: unknown, from: number): Promise<Omit<Message, 'to'> | undefined>,
+ *   report?(out: Output): void,
+ *   tick?(): unknown,
+ *   serve?(body: unknown, from: number): Served | Promise<Served>,
  *   receive?(body: unknown, from: number): unknown,
  * } & {
  *   [One in Call as Exclude<One['call'], ForTheKit>]?: (call: One) => Refused | Promise<Refused>
@@ -40,11 +46,15 @@ let running;
 
 /**
  * Makes an adapter: a function that takes a call and resolves to the answer.
- * @param {Omit<About, 'protocol'>} about The answer to `hello`.
+ * @param {Declared} about The answer to `hello`. Without `protocol`, that is 2.
  * @param {Start} start Makes a node from its disk. It must not wait for time, the disk or a peer.
+ * @param {{ adapterFiles?: (string | URL)[] }} [settings] More files or folders of the adapter.
  * @returns {(call: Call) => Promise<About | Output | TickAnswer>}
  */
-export function adapterFor(about, start) {
+export function adapterFor(about, start, { adapterFiles = [] } = {}) {
+  /** @type {About} */
+  const hello = { protocol: 2, ...about };
+  const files = hello.protocol < 3 ? undefined : adapterFilesOf(adapterFiles);
   /** @type {Map<number, Node>} */
   const nodes = new Map();
   process.on('uncaughtException', (error) => {
@@ -55,8 +65,8 @@ export function adapterFor(about, start) {
   const tell = async (node, call) => (await nodes.get(node)?.answer(call)) ?? {};
 
   return async (call) => {
-    if (call.call === 'hello') return { protocol: 2, ...about };
-    if (call.call === 'start') nodes.set(call.node, new Node(start, call));
+    if (call.call === 'hello') return hello;
+    if (call.call === 'start') nodes.set(call.node, new Node(hello, files, start, call));
     if (call.call === 'stop') nodes.delete(call.node);
     if (call.call !== 'tick') return tell(call.node, call);
     /** @type {NodeOutput[]} */
@@ -90,38 +100,57 @@ class Node {
   failure;
 
   /**
+   * @param {About} about
+   * @param {string[] | undefined} files
    * @param {Start} start
    * @param {StartCall} call
    */
-  constructor(start, call) {
+  constructor(about, files, start, call) {
+    this.about = about;
+    this.files = files;
     this.start = start;
     this.host = new Host(call);
+    this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
   }
 
   /** @param {Call} call */
   async answer(call) {
-    const { host } = this;
     if (this.failure !== undefined) return {};
+    const out = await this.held.answer(call, (next) => this.run(next));
+    return this.reported.news(fitted(out, this.about));
+  }
+
+  /**
+   * Makes a call to the library, and returns what follows from it, split after each `storeSync`.
+   * @param {Call} call
+   * @returns {Promise<Output[]>}
+   */
+  async run(call) {
+    const { host } = this;
     switchTo((running = this));
     this.call = call;
     try {
-      if (call.call === 'tick') await this.runTimers(this.clock.now + host.tickMilliseconds);
+      if (call.call === 'tick') await this.tick();
       else if (call.call !== 'written') await this.settle(this.take(call));
       else if (host.isWriting) await host.endWrite(() => this.settle());
       if (this.library === undefined) {
-        throw new Error('`start` waits for time, the disk or a peer: do not await that part');
+        throw new Mistake('`start` waits for time, the disk or a peer: do not await that part');
       }
-      this.library.report(host.out);
+      if (isReported(this.about, 'status')) methodOf(this.library, 'report')(host.out);
+      else this.library.report?.(host.out);
     } catch (error) {
       this.fail(error);
     }
     switchTo((running = undefined));
-    const { out } = host;
-    host.out = {};
-    return this.reported.news(
-      this.failure ? Object.assign({ log: out.log ?? [] }, this.failure) : out,
-    );
+    const parts = host.takeParts();
+    if (this.failure === undefined) return parts;
+    return [{ log: parts.flatMap(({ log = [] }) => log), ...this.failure }];
+  }
+
+  async tick() {
+    await this.runTimers(this.clock.now + this.host.tickMilliseconds);
+    if (this.library?.tick !== undefined) await this.settle(Promise.resolve(this.library.tick()));
   }
 
   /**
@@ -129,10 +158,10 @@ class Node {
    * @param {unknown} error
    */
   fail(error) {
-    this.failure ??= answerToError(error);
+    this.failure ??= answerToError(error, this.files);
   }
 
-  /** @param {Promise<void>} [work] It may go on in later calls. */
+  /** @param {Promise<unknown>} [work] It may go on in later calls. */
   async settle(work) {
     work?.catch((error) => this.fail(error));
     await idle();
@@ -169,13 +198,8 @@ class Node {
    * @param {string} why
    */
   refuse(call, why) {
-    const { out } = this.host;
-    if (call === this.call) {
-      out.refused = why;
-    } else if (call.call === 'propose' || call.call === 'read' || call.call === 'change') {
-      const request = call.call === 'propose' ? call.data : (call.request ?? '');
-      (out.failed ??= []).push({ call: call.call, request, why });
-    }
+    if (call === this.call) this.host.out.refused = why;
+    else refuseLate(this.host.out, call, why);
   }
 
   /**
@@ -190,9 +214,7 @@ class Node {
       await methodOf(library, 'receive')(body, from);
     } else if (!this.served.has(request)) {
       this.served.add(request);
-      const message = /** @type {Message | undefined} */ (
-        await methodOf(library, 'serve')(body, from)
-      );
+      const message = /** @type {Served} */ (await methodOf(library, 'serve')(body, from));
       if (message !== undefined) this.host.post({ ...message, to: from }, { response: request });
     }
   }

@@ -39,6 +39,8 @@ pub fn hello() -> Hello {
             rpc_timeout: Some(2),
             ..Contract::default()
         },
+        protocol: 3,
+        fail_on: Some(Evidence::Convention),
         ..Hello::new("openraft", env!("CARGO_PKG_VERSION"))
     }
 }

@@ -430,6 +430,8 @@ fn main() -> std::io::Result<()> {
             removed_leader: Some(RemovedLeader::KeepsLeading),
             ..Contract::default()
         },
+        protocol: 3,
+        fail_on: Some(Evidence::Convention),
         ..Hello::new("raft-rs", env!("CARGO_PKG_VERSION"))
     })
 }

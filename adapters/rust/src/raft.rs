@@ -1,16 +1,46 @@
 //! A small Raft with elections and replication. It follows Figure 2 of the Raft paper
 //! (<https://raft.github.io/raft.pdf>), and numbers such as (5.2) are sections of that paper.
 //!
-//! A server has no clock, network or disk. Its host tells it what happens, stores its state, and
-//! then sends what is in its outbox.
+//! It stands in for your library, and knows nothing of Whitewater.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use whitewater::{Entry, EntryKind, Options, Random, Role, Start};
 
 /// Entries are sent until they are confirmed, so a message has only so many.
 const BATCH_ENTRIES_MAX: usize = 64;
+
+/// The first entry of each leader has no command.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Entry {
+    pub index: usize,
+    pub term: u64,
+    pub command: Option<String>,
+}
+
+/// What a server keeps across a crash.
+#[derive(Default, Serialize, Deserialize)]
+pub struct State {
+    pub term: u64,
+    pub vote: Option<u64>,
+    pub log: Vec<Entry>,
+}
+
+/// The disk, the network, the state machine and the random numbers of a server.
+pub trait Surroundings {
+    /// Returns once the state is durable. The new entries are the end of its log.
+    fn save(&mut self, state: &State, news: &[Entry]);
+    fn send(&mut self, packet: Packet);
+    fn apply(&mut self, entry: &Entry);
+    fn election_ticks(&mut self) -> u64;
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Role {
+    Follower,
+    Candidate,
+    Leader,
+}
 
 #[derive(Serialize, Deserialize)]
 pub struct Packet {
@@ -43,66 +73,66 @@ pub enum Rpc {
     },
 }
 
-#[derive(Default)]
-pub struct Server {
-    pub id: u64,
+pub struct Server<S> {
+    id: u64,
     members: Vec<u64>,
-    options: Options,
-    random: Random,
+    heartbeat_ticks: u64,
+    surroundings: S,
 
-    // Persistent state. Entry 0 is the same in every log, so each later entry has one before it.
-    pub current_term: u64,
-    pub voted_for: Option<u64>,
-    pub log: Vec<Entry>,
-
-    // Volatile state.
+    pub state: State,
     pub role: Role,
     pub leader: Option<u64>,
     pub commit_index: usize,
     votes: BTreeSet<u64>,
     next_index: BTreeMap<u64, usize>,
     match_index: BTreeMap<u64, usize>,
-    pub election_timeout: u64,
+    election_timeout: u64,
     /// Ticks since the election timer was restarted or, on a leader, since the last heartbeat.
     elapsed: u64,
-
-    /// The first index from which the host has yet to store the log.
-    pub unsaved_from: Option<usize>,
-    /// A server also sends to itself, so its own vote and entries count only once they are stored.
-    pub outbox: Vec<Packet>,
 }
 
-impl Server {
-    pub fn new(start: Start) -> Self {
-        let mut server = Self {
-            id: start.id,
-            members: start.members.voters,
-            options: start.options,
-            random: Random::new(start.seed),
-            current_term: start.term,
-            voted_for: start.vote.try_into().ok(),
-            log: [Entry::default()].into_iter().chain(start.entries).collect(),
-            ..Self::default()
-        };
-        server.restart_election_timer();
-        server
+impl<S: Surroundings> Server<S> {
+    pub fn new(
+        id: u64,
+        members: Vec<u64>,
+        heartbeat_ticks: u64,
+        state: State,
+        mut surroundings: S,
+    ) -> Self {
+        Self {
+            id,
+            members,
+            heartbeat_ticks,
+            election_timeout: surroundings.election_ticks(),
+            surroundings,
+            state,
+            role: Role::Follower,
+            leader: None,
+            commit_index: 0,
+            votes: BTreeSet::new(),
+            next_index: BTreeMap::new(),
+            match_index: BTreeMap::new(),
+            elapsed: 0,
+        }
     }
 
     pub fn tick(&mut self) {
         self.elapsed += 1;
         match self.role {
-            Role::Leader if self.elapsed >= self.options.heartbeat_ticks => self.replicate(),
-            _ if self.elapsed >= self.election_timeout => self.campaign(),
+            Role::Leader if self.elapsed >= self.heartbeat_ticks => self.replicate(),
+            Role::Follower | Role::Candidate if self.elapsed >= self.election_timeout => {
+                self.campaign();
+            }
             _ => {}
         }
     }
 
     /// Takes a packet, which may be late, arrive twice, or overtake others.
     pub fn receive(&mut self, Packet { from, term, rpc, .. }: Packet) {
-        if term > self.current_term {
-            self.enter_term(term);
+        if term > self.state.term {
+            self.enter_term(term, None, Role::Follower);
         }
-        let is_current = term == self.current_term;
+        let is_current = term == self.state.term;
         match rpc {
             Rpc::VoteRequest { last_log_index, last_log_term } => {
                 let granted = is_current && self.vote(from, (last_log_term, last_log_index));
@@ -119,7 +149,7 @@ impl Server {
                 let index = prev_log_index + if success { entries.len() } else { 0 };
                 if success {
                     self.take_entries(entries);
-                    self.commit_index = self.commit_index.max(leader_commit.min(index));
+                    self.commit(leader_commit.min(index));
                 }
                 let commit_index = self.commit_index;
                 self.send(from, Rpc::AppendResponse { success, index, commit_index });
@@ -139,49 +169,39 @@ impl Server {
         }
     }
 
-    pub fn propose(&mut self, data: String) -> Result<(), &'static str> {
+    pub fn propose(&mut self, command: String) -> Result<(), &'static str> {
         if self.role != Role::Leader {
             return Err("only the leader takes commands");
         }
-        self.append(EntryKind::Command, data);
+        self.append(Some(command));
         Ok(())
     }
 
-    /// Asks all members for their votes in a new term (5.2).
-    pub fn campaign(&mut self) {
-        if self.role == Role::Leader {
-            return;
-        }
-        self.enter_term(self.current_term + 1);
-        self.restart_election_timer();
-        (self.role, self.voted_for) = (Role::Candidate, Some(self.id));
+    /// Asks all members for their votes in a new term. Timeouts are random, so that one server
+    /// usually campaigns before the others (5.2).
+    fn campaign(&mut self) {
+        self.enter_term(self.state.term + 1, Some(self.id), Role::Candidate);
+        (self.election_timeout, self.elapsed) = (self.surroundings.election_ticks(), 0);
         let (last_log_term, last_log_index) = self.log_end();
         for peer in self.peers() {
             self.send(peer, Rpc::VoteRequest { last_log_index, last_log_term });
         }
-        self.send(self.id, Rpc::VoteResponse { granted: true });
+        self.count_vote(self.id);
     }
 
-    fn enter_term(&mut self, term: u64) {
-        (self.current_term, self.voted_for) = (term, None);
-        (self.role, self.leader) = (Role::Follower, None);
+    fn enter_term(&mut self, term: u64, vote: Option<u64>, role: Role) {
+        (self.state.term, self.state.vote, self.role, self.leader) = (term, vote, role, None);
         self.votes.clear();
-    }
-
-    /// Timeouts are random, so that one server usually campaigns before the others.
-    fn restart_election_timer(&mut self) {
-        let Options { election_timeout_ticks_min, election_timeout_ticks_max, .. } = self.options;
-        self.election_timeout =
-            self.random.within(election_timeout_ticks_min..=election_timeout_ticks_max);
-        self.elapsed = 0;
+        self.surroundings.save(&self.state, &[]);
     }
 
     /// Votes for one candidate in a term, whose log must be at least as up to date (5.4.1).
     fn vote(&mut self, candidate: u64, log_end: (u64, usize)) -> bool {
-        if self.voted_for.is_some_and(|other| other != candidate) || log_end < self.log_end() {
+        if self.state.vote.is_some_and(|other| other != candidate) || log_end < self.log_end() {
             return false;
         }
-        (self.voted_for, self.elapsed) = (Some(candidate), 0);
+        (self.state.vote, self.elapsed) = (Some(candidate), 0);
+        self.surroundings.save(&self.state, &[]);
         true
     }
 
@@ -189,29 +209,28 @@ impl Server {
         self.votes.insert(voter);
         if self.votes.len() > self.members.len() / 2 {
             (self.role, self.leader) = (Role::Leader, Some(self.id));
-            self.next_index = self.members.iter().map(|id| (*id, self.log.len())).collect();
+            let next = self.state.log.len() + 1;
+            self.next_index = self.members.iter().map(|id| (*id, next)).collect();
             self.match_index = self.members.iter().map(|id| (*id, 0)).collect();
             // With an empty entry, older ones are committed without waiting for a client (8).
-            self.append(EntryKind::NoOp, String::new());
+            self.append(None);
         }
     }
 
-    fn append(&mut self, kind: EntryKind, data: String) {
-        let (index, term, commit_index) = (self.log.len(), self.current_term, self.commit_index);
-        self.take_entries(vec![Entry { index: index as u64, term, kind, data, members: None }]);
+    fn append(&mut self, command: Option<String>) {
+        let index = self.state.log.len() + 1;
+        self.take_entries(vec![Entry { index, term: self.state.term, command }]);
+        self.count_entries(self.id, index);
         self.replicate();
-        self.send(self.id, Rpc::AppendResponse { success: true, index, commit_index });
     }
 
     /// Only a conflict removes entries, because the log may have grown since these were sent (5.3).
-    fn take_entries(&mut self, entries: Vec<Entry>) {
-        for entry in entries {
-            let index = entry.index as usize;
-            if !self.holds(index, entry.term) {
-                self.log.truncate(index);
-                self.log.push(entry);
-                self.unsaved_from = Some(self.unsaved_from.map_or(index, |from| from.min(index)));
-            }
+    fn take_entries(&mut self, mut entries: Vec<Entry>) {
+        entries.retain(|entry| !self.holds(entry.index, entry.term));
+        if let Some(first) = entries.first() {
+            self.state.log.truncate(first.index - 1);
+            self.state.log.extend_from_slice(&entries);
+            self.surroundings.save(&self.state, &entries);
         }
     }
 
@@ -224,11 +243,11 @@ impl Server {
     }
 
     fn send_entries(&mut self, peer: u64) {
-        let next = self.next_index[&peer];
+        let before = self.next_index[&peer] - 1;
         let request = Rpc::AppendRequest {
-            prev_log_index: next - 1,
-            prev_log_term: self.log[next - 1].term,
-            entries: self.log[next..].iter().take(BATCH_ENTRIES_MAX).cloned().collect(),
+            prev_log_index: before,
+            prev_log_term: self.term_at(before),
+            entries: self.state.log[before..].iter().take(BATCH_ENTRIES_MAX).cloned().collect(),
             leader_commit: self.commit_index,
         };
         self.send(peer, request);
@@ -243,19 +262,29 @@ impl Server {
         let mut stored: Vec<usize> = self.match_index.values().copied().collect();
         stored.sort();
         let by_majority = stored[(stored.len() - 1) / 2];
-        if by_majority > self.commit_index && self.log[by_majority].term == self.current_term {
-            self.commit_index = by_majority;
+        if self.holds(by_majority, self.state.term) {
+            self.commit(by_majority);
         }
     }
 
+    fn commit(&mut self, index: usize) {
+        while self.commit_index < index {
+            self.surroundings.apply(&self.state.log[self.commit_index]);
+            self.commit_index += 1;
+        }
+    }
+
+    fn term_at(&self, index: usize) -> u64 {
+        index.checked_sub(1).map_or(0, |offset| self.state.log[offset].term)
+    }
+
     fn holds(&self, index: usize, term: u64) -> bool {
-        self.log.get(index).is_some_and(|entry| entry.term == term)
+        index <= self.state.log.len() && self.term_at(index) == term
     }
 
     /// The term and the index of the last entry, in the order in which logs are compared.
     fn log_end(&self) -> (u64, usize) {
-        let index = self.log.len() - 1;
-        (self.log[index].term, index)
+        (self.term_at(self.state.log.len()), self.state.log.len())
     }
 
     fn peers(&self) -> Vec<u64> {
@@ -263,6 +292,6 @@ impl Server {
     }
 
     fn send(&mut self, to: u64, rpc: Rpc) {
-        self.outbox.push(Packet { from: self.id, to, term: self.current_term, rpc });
+        self.surroundings.send(Packet { from: self.id, to, term: self.state.term, rpc });
     }
 }

@@ -1,8 +1,12 @@
-//! Connects a Raft library to Whitewater. Implement [`Node`] for a library that leaves time,
-//! messages and storage to its host, or `tasks::Library` for one that runs on tokio. [`serve`] then
-//! answers Whitewater's calls.
+//! Connects a Raft library to Whitewater. Implement [`blocking::Library`] for a library that is
+//! driven by ticks and messages, `tasks::Library` for one that runs on tokio, or [`Node`] for one
+//! that goes on while its host writes. [`serve`] then answers Whitewater's calls.
 
+mod blame;
+pub mod blocking;
+mod held;
 mod node;
+mod output;
 mod protocol;
 mod random;
 mod serve;

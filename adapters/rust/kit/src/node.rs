@@ -32,8 +32,11 @@ pub trait Node: Sized {
     fn output(&mut self) -> Output;
 
     /// What the node is and knows, after `output`. If the library holds new entries back while a
-    /// write is under way, return the status that belongs to the entries before.
-    fn status(&self) -> Status;
+    /// write is under way, return the status that belongs to the entries before. It is needed
+    /// with [`crate::Report::Status`].
+    fn status(&self) -> Status {
+        Status::UNKNOWN
+    }
 
     /// How far a leader has replicated to each of its peers, after `output`.
     fn progress(&self) -> Vec<Progress> {

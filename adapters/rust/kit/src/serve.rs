@@ -2,11 +2,13 @@
 
 use std::collections::HashMap;
 use std::io::{self, BufRead, BufReader, BufWriter, Write};
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::mem::take;
 
 use serde::Serialize;
 
-use crate::{Call, Hello, Node, Outcome, Output, Progress, Start, Status, Ticked, is_default};
+use crate::blame::{self, guard};
+use crate::held::Held;
+use crate::{Call, Hello, Node, Output, Progress, Report, Start, Status, Ticked, is_default};
 
 /// Enough for the calls that arrive together, and for their answers.
 const BUFFER_BYTES: usize = 1 << 16;
@@ -24,13 +26,14 @@ pub fn serve_lines<N: Node>(
 ) -> io::Result<()> {
     let mut input = BufReader::with_capacity(BUFFER_BYTES, input);
     let mut output = BufWriter::with_capacity(BUFFER_BYTES, output);
-    let mut nodes = Nodes::<N>(HashMap::new());
+    let mut nodes = Nodes::<N> { hello, running: HashMap::new() };
+    blame::watch_panics(hello);
     let mut line = String::new();
     while input.read_line(&mut line)? > 0 {
         let call = serde_json::from_str(&line).map_err(|why| {
-            io::Error::other(format!("this is no call of protocol 2 ({why}): {}", line.trim_end()))
+            io::Error::other(format!("this is no call of protocol 3 ({why}): {}", line.trim_end()))
         })?;
-        serde_json::to_writer(&mut output, &nodes.answer(hello, call))?;
+        serde_json::to_writer(&mut output, &nodes.answer(call))?;
         output.write_all(b"\n")?;
         if !input.buffer().contains(&b'\n') {
             output.flush()?;
@@ -49,30 +52,39 @@ enum Answer<'a> {
     Output(Output),
 }
 
-/// The running nodes, each with what it reported last.
-struct Nodes<N>(HashMap<u64, (N, Reported)>);
+struct Nodes<'a, N> {
+    hello: &'a Hello,
+    running: HashMap<u64, Running<N>>,
+}
 
+struct Running<N> {
+    node: N,
+    is_verbose: bool,
+    held: Held,
+    reported: Reported,
+}
+
+/// What a node reported last.
 #[derive(Default)]
 struct Reported {
-    is_verbose: bool,
     status: Option<Status>,
     progress: Vec<Progress>,
     view: String,
 }
 
-impl<N: Node> Nodes<N> {
-    fn answer<'a>(&mut self, hello: &'a Hello, call: Call) -> Answer<'a> {
+impl<'a, N: Node> Nodes<'a, N> {
+    fn answer(&mut self, call: Call) -> Answer<'a> {
         Answer::Output(match call {
-            Call::Hello { .. } => return Answer::Hello(hello),
+            Call::Hello { .. } => return Answer::Hello(self.hello),
             Call::Tick { nodes, count } => return Answer::Ticked(self.tick(&nodes, count)),
             Call::Start(start) => self.start(*start),
             Call::Stop { node } => {
-                self.0.remove(&node);
+                self.running.remove(&node);
                 Output::default()
             }
-            Call::Step { node, body } => self.ask(node, |it| it.step(body)),
-            Call::Written { node } => self.tell(node, N::written),
-            Call::Propose { node, .. }
+            Call::Step { node, .. }
+            | Call::Written { node }
+            | Call::Propose { node, .. }
             | Call::Read { node, .. }
             | Call::Change { node, .. }
             | Call::Transfer { node, .. }
@@ -87,7 +99,7 @@ impl<N: Node> Nodes<N> {
             | Call::Unreachable { node, .. }
             | Call::Apply { node, .. }
             | Call::FailStorage { node, .. }
-            | Call::Lost { node, .. } => self.ask(node, |it| it.call(call)),
+            | Call::Lost { node, .. } => self.ask(node, call),
         })
     }
 
@@ -97,7 +109,7 @@ impl<N: Node> Nodes<N> {
         while ticks < count && outputs.is_empty() {
             ticks += 1;
             for &node in nodes {
-                let output = self.tell(node, N::tick);
+                let output = self.ask(node, Call::Tick { nodes: vec![], count: 1 });
                 if !is_default(&output) {
                     outputs.push(Output { node: Some(node), ..output });
                 }
@@ -108,43 +120,65 @@ impl<N: Node> Nodes<N> {
 
     fn start(&mut self, start: Start) -> Output {
         guard(|| {
-            let node = start.node;
-            let reported = Reported { is_verbose: start.verbose, ..Reported::default() };
-            self.0.insert(node, (N::start(start)?, reported));
-            Ok(self.tell(node, |_| ()))
+            let (number, is_verbose) = (start.node, start.verbose);
+            let (held, reported) = (Held::new(self.hello, &start), Reported::default());
+            let node = N::start(start)?;
+            self.running.insert(number, Running { node, is_verbose, held, reported });
+            // This call does nothing to a node, so its answer is what the node did as it started.
+            Ok(self.ask(number, Call::Hello { protocol: self.hello.protocol }))
         })
     }
 
-    /// Makes a call that cannot be refused.
-    fn tell(&mut self, node: u64, act: impl FnOnce(&mut N)) -> Output {
-        self.ask(node, |it| {
-            act(it);
-            Ok(())
-        })
-    }
-
-    /// Makes a call, and collects what the node wants done then.
-    fn ask(&mut self, node: u64, act: impl FnOnce(&mut N) -> Outcome) -> Output {
+    /// Makes a call, unless it must wait for a write, and says what the node wants done now.
+    fn ask(&mut self, number: u64, call: Call) -> Output {
         // Calls are sent ahead, so some can follow a start that failed.
-        let Some((it, reported)) = self.0.get_mut(&node) else {
+        let Some(Running { node, is_verbose, held, reported }) = self.running.get_mut(&number)
+        else {
             return Output {
-                panic: Some(format!("node {node} does not run")),
+                panic: Some(format!("node {number} does not run")),
                 ..Output::default()
             };
         };
-        guard(|| {
-            act(it)?;
-            let mut output = it.output();
-            match output.status_after_write {
-                Some(status) => reported.status = Some(status),
-                None => output.status = news(&mut reported.status, Some(it.status())),
-            }
-            output.progress = news(&mut reported.progress, it.progress());
-            if reported.is_verbose {
-                output.view = news(&mut reported.view, it.view());
-            }
-            Ok(output)
-        })
+        let mut output = held.answer(call, |call| run(node, call, self.hello, *is_verbose));
+        output.fit(self.hello);
+        reported.drop_unchanged(&mut output);
+        output
+    }
+}
+
+/// Makes a call, and collects what the node wants done then.
+fn run(node: &mut impl Node, call: Call, hello: &Hello, is_verbose: bool) -> Output {
+    guard(|| {
+        match call {
+            Call::Hello { .. } => {}
+            Call::Tick { .. } => node.tick(),
+            Call::Step { body, .. } => node.step(body)?,
+            Call::Written { .. } => node.written(),
+            _ => node.call(call)?,
+        }
+        let mut output = node.output();
+        if output.status_after_write.is_none() && hello.has(Report::Status) {
+            output.status = Some(node.status()).filter(|status| *status != Status::UNKNOWN);
+        }
+        output.progress = node.progress();
+        if is_verbose {
+            output.view = node.view();
+        }
+        Ok(output)
+    })
+}
+
+impl Reported {
+    /// An output without a status is a refusal or a part of a call, and says nothing about progress.
+    fn drop_unchanged(&mut self, output: &mut Output) {
+        let status = output.status_after_write.or(output.status);
+        if status.is_some() {
+            output.status = news(&mut self.status, status).and(output.status);
+            output.progress = news(&mut self.progress, take(&mut output.progress));
+        }
+        if !output.view.is_empty() {
+            output.view = news(&mut self.view, take(&mut output.view));
+        }
     }
 }
 
@@ -155,22 +189,4 @@ fn news<T: Clone + Default + PartialEq>(last: &mut T, value: T) -> T {
     }
     *last = value.clone();
     value
-}
-
-/// Turns refusals and panics into answers.
-fn guard(act: impl FnOnce() -> Outcome<Output>) -> Output {
-    match catch_unwind(AssertUnwindSafe(act)) {
-        Ok(Ok(output)) => output,
-        Ok(Err(why)) => Output { refused: Some(why.to_string()), ..Output::default() },
-        Err(payload) => {
-            let fixed = payload.downcast_ref::<&str>().map(|text| text.to_string());
-            let text = fixed.or_else(|| payload.downcast_ref::<String>().cloned());
-            match text.unwrap_or_default() {
-                text if text.contains(crate::STORAGE_ERROR) => {
-                    Output { stopped: Some(text), ..Output::default() }
-                }
-                text => Output { panic: Some(text), ..Output::default() },
-            }
-        }
-    }
 }

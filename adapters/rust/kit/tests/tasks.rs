@@ -40,6 +40,10 @@ impl Library for Puppet {
                 second.await;
                 self.say("second");
             }
+            "write at once" => {
+                self.0.store_sync(Write { state: Some("s".into()), ..Write::default() });
+                self.0.apply(Entry { data: "x".into(), ..Entry::default() });
+            }
             "ask" => {
                 let request = Message { to: 1, body: "a b".into(), ..Message::default() };
                 self.say(self.0.request(request).await?);
@@ -123,6 +127,38 @@ fn each_write_has_an_answer_of_its_own_and_blocks_until_it_is_durable() {
     let seen = outputs.into_iter().map(|out| (out.write.and_then(|it| it.state), out.log.concat()));
     let expected = [(Some("first"), ""), (Some("second"), "first"), (None, "second")];
     assert!(seen.eq(expected.map(|(state, log)| (state.map(String::from), log.to_string()))));
+}
+
+/// The answers of a black box after `start`. A step is `written` or a command.
+fn black_box_answers(steps: &[&str]) -> Value {
+    let calls = steps.iter().map(|step| match *step {
+        "written" => Call::Written { node: 0 },
+        data => Call::Propose { node: 0, data: data.into() },
+    });
+    let calls = [Call::Start(Box::default())].into_iter().chain(calls);
+    let calls: String = calls.map(|call| format!("{}\n", json!(call))).collect();
+    let hello = Hello { protocol: 3, reports: Some(vec![]), ..Hello::new("", "") };
+    let mut lines = vec![];
+    serve_lines::<Tasks<Puppet>>(&hello, calls.as_bytes(), &mut lines).unwrap();
+    let lines = str::from_utf8(&lines).unwrap().lines().skip(1);
+    lines.map(|line| serde_json::from_str::<Value>(line).unwrap()).collect()
+}
+
+#[test]
+fn a_synchronous_write_pauses_the_whole_node() {
+    let failed = json!([{"call": "propose", "request": "other", "why": "no"}]);
+    assert_eq!(
+        black_box_answers(&["write at once", "other", "written"]),
+        json!([{"write": {"state": "s"}}, {}, {"applied": ["x"], "failed": failed}])
+    );
+    let mixed = black_box_answers(&["write at once", "written", "write twice"]);
+    assert!(mixed[2]["adapterError"].as_str().unwrap().contains("two ways to write"));
+}
+
+#[test]
+fn a_panic_in_a_task_of_the_adapter_has_its_place() {
+    let answers = black_box_answers(&["panic"]);
+    assert!(answers[0]["adapterError"].as_str().unwrap().contains("tests/tasks.rs:"));
 }
 
 #[test]

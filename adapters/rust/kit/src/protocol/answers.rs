@@ -38,6 +38,10 @@ pub struct Output {
     /// Lines that the library logged.
     #[serde(default, skip_serializing_if = "is_default")]
     pub log: Vec<String>,
+    /// Without [`super::Report::Writes`]: the library has loaded a snapshot of its own, which holds
+    /// these commands.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub restored: Option<Vec<String>>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -51,6 +55,15 @@ pub struct Output {
     pub refused: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub panic: Option<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub adapter_error: Option<String>,
+    /// Without [`super::Report::Writes`]: the commands in `committed`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub applied: Vec<String>,
+    /// What came before each [`Output::store_sync`], with its write.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub earlier: Vec<Output>,
 }
 
 /// The answer to [`super::Call::Tick`].
@@ -158,6 +171,12 @@ pub struct Status {
     pub vote: i64,
     pub leader: i64,
     pub commit: u64,
+}
+
+impl Status {
+    /// That of an adapter without a method `status`. It is never sent.
+    pub(crate) const UNKNOWN: Self =
+        Self { role: Role::Follower, term: u64::MAX, vote: -1, leader: -1, commit: 0 };
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -23,10 +23,26 @@ pub struct Hello {
     pub settings: Vec<SettingRange>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub write_order: Option<WriteOrder>,
+    // The rest needs protocol 3.
+    /// An empty list is a black box, and `None` stands for all three.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub reports: Option<Vec<Report>>,
+    /// The weakest evidence that fails a test. The default is [`Evidence::Act`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub fail_on: Option<Evidence>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub waivers: Vec<Waiver>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub model: Model,
+    /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
+    /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
+    #[serde(skip)]
+    pub adapter_files: Vec<&'static str>,
 }
 
 impl Hello {
-    /// A library that has only the required calls.
+    /// A library that has only the required calls, in protocol 2.
+    #[track_caller]
     pub fn new(name: &str, version: &str) -> Self {
         Self {
             protocol: 2,
@@ -38,8 +54,61 @@ impl Hello {
             contract: Contract::default(),
             settings: vec![],
             write_order: None,
+            reports: None,
+            fail_on: None,
+            waivers: vec![],
+            model: Model::default(),
+            adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
+
+    pub(crate) fn has(&self, report: Report) -> bool {
+        self.reports.as_ref().is_none_or(|reports| reports.contains(&report))
+    }
+}
+
+/// What an adapter reports beyond a black box. `Messages` and `Writes` each need `Status`.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Report {
+    Status,
+    Messages,
+    Writes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Evidence {
+    Outcome,
+    Act,
+    Convention,
+}
+
+/// A rule that does not apply to the library, and why that is safe.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Waiver {
+    pub rule: String,
+    pub reason: String,
+}
+
+/// What the library is made to bear. It limits the faults of random runs, and never the rules.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Model {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub excludes: Vec<Fault>,
+    /// The numbers of voters with which a cluster may start. Empty: all.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub cluster_sizes: Vec<u64>,
+}
+
+/// A fault that a library's manual may rule out.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Fault {
+    Reordering,
+    Duplication,
+    MixedOptions,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::sync::{oneshot, watch};
 
 use super::{lock, network::Network};
-use crate::{Access, Output, STORAGE_ERROR, Start, Status, Write};
+use crate::{Access, Entry, Output, STORAGE_ERROR, Start, Status, Write};
 
 /// What a library's storage, transport and state machine talk to. Clones are the same host.
 #[derive(Clone)]
@@ -60,7 +60,7 @@ impl Host {
     }
 
     /// Begins a write at once. The result is ready when it is durable. `status` is that of the node
-    /// with this write, and has the term and the vote to store.
+    /// with this write, and has the term and the vote to store. A black box passes the default.
     pub fn write(&self, write: Write, status: Status) -> impl Future<Output = ()> + Send + use<> {
         let answers = &mut *lock(&self.answers);
         if answers.open.write.is_some() {
@@ -70,6 +70,24 @@ impl Host {
         let (writer, durable) = oneshot::channel();
         answers.writers.push_back(writer);
         async { durable.await.unwrap_or(()) }
+    }
+
+    /// The other way to write, for a library whose storage is not `async`. It returns at once, and
+    /// the kit pauses the whole node until the write is durable.
+    pub fn store_sync(&self, write: Write) {
+        self.report(|out| out.store_sync(write));
+    }
+
+    /// Hands a committed entry to the state machine. Without [`crate::Report::Writes`], only its
+    /// `data` counts.
+    pub fn apply(&self, entry: Entry) {
+        self.report(|out| out.committed.push(entry));
+    }
+
+    /// Without [`crate::Report::Writes`]: the library has loaded a snapshot of its own, which holds
+    /// these commands.
+    pub fn restore(&self, commands: Vec<String>) {
+        self.report(|out| out.restore(commands));
     }
 
     /// Call it before each access to the storage that may fail, and return its error instead of

@@ -35,8 +35,11 @@ pub trait Library: Sized + Send + Sync + 'static {
     /// Answers the `body` of a [`Host::request`], in a task of its own. The kit fills in `to`.
     fn serve(&self, body: String) -> impl Future<Output = Option<Message>> + Send;
 
-    /// What the node is and knows. Asked whenever all tasks wait.
-    fn status(&self) -> Status;
+    /// What the node is and knows. Asked whenever all tasks wait. It is needed with
+    /// [`crate::Report::Status`].
+    fn status(&self) -> Status {
+        Status::UNKNOWN
+    }
 
     /// The state of the node in the words of the library.
     fn view(&self) -> String {
@@ -119,12 +122,7 @@ impl<L: Library> Node for Tasks<L> {
 impl<L: Library> Tasks<L> {
     /// An error is a refusal if it comes before all tasks wait, and a failure if it comes later.
     fn begin(&mut self, call: Call) -> Outcome {
-        let name = match &call {
-            Call::Propose { data, .. } => Some((FailedCall::Propose, data.clone())),
-            Call::Read { request, .. } => Some((FailedCall::Read, request.clone())),
-            Call::Change { request, .. } => Some((FailedCall::Change, request.clone())),
-            _ => None,
-        };
+        let name = call.name();
         let (host, library) = (self.host.clone(), self.library.clone());
         let reading = self.reading.clone();
         let (in_time, mut outcome) = oneshot::channel();

@@ -1,14 +1,14 @@
 //! The runtime of one node. Its seed decides `tokio::select!` and [`random`], and its clock moves
 //! only in [`Sandbox::pass`].
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::sync::Once;
 use std::time::Duration;
 
 use tokio::runtime::{Builder, RngSeed, Runtime};
 
 use super::logs;
-use crate::Random;
+use crate::{Random, blame};
 
 /// How often tasks may run in one call. Without a limit, a busy loop would never be answered.
 const POLLS_MAX: u32 = 100_000;
@@ -17,7 +17,6 @@ const POLLS_MAX: u32 = 100_000;
 thread_local! {
     static POLLS: Cell<u32> = const { Cell::new(0) };
     static RANDOM: Cell<Random> = const { Cell::new(Random::new(0)) };
-    static PANIC: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// A number that follows from the seed of the running node. Seed your library's generators with it.
@@ -40,7 +39,7 @@ impl Sandbox {
     pub fn new(seed: u64, is_verbose: bool) -> Self {
         static SET_UP: Once = Once::new();
         SET_UP.call_once(|| {
-            watch_panics();
+            blame::set_hook();
             logs::subscribe();
         });
         let runtime = Builder::new_current_thread()
@@ -70,7 +69,7 @@ impl Sandbox {
     pub fn run(&mut self, first: impl Future<Output = ()>) {
         POLLS.set(0);
         RANDOM.set(self.random);
-        PANIC.set(None);
+        blame::FIRST.set(None);
         logs::LINES.set(self.lines.take());
         self.runtime.block_on(async {
             first.await;
@@ -84,7 +83,8 @@ impl Sandbox {
         });
         self.random = RANDOM.get();
         self.lines = logs::LINES.take();
-        if let Some(text) = PANIC.take() {
+        // tokio swallows the panic of a task.
+        if let Some(text) = blame::FIRST.take() {
             std::panic::resume_unwind(Box::new(text));
         }
     }
@@ -98,14 +98,4 @@ impl Sandbox {
     pub fn take_lines(&mut self) -> Vec<String> {
         self.lines.as_mut().map(std::mem::take).unwrap_or_default()
     }
-}
-
-/// tokio swallows the panic of a task. The first one is kept, because later ones may follow from it.
-fn watch_panics() {
-    let print = std::panic::take_hook();
-    std::panic::set_hook(Box::new(move |info| {
-        print(info);
-        let text = info.payload_as_str().unwrap_or("a panic without a message");
-        PANIC.with_borrow_mut(|first| *first = first.take().or_else(|| Some(text.into())));
-    }));
 }

@@ -1,0 +1,93 @@
+// Package blocking connects a Raft library that has no goroutines or timers of its own, and whose
+// storage blocks. Call Store, Send and Apply when the library does. None of them waits, but the kit
+// holds back all that follows a write, and all further calls, until the write is durable.
+package blocking
+
+import (
+	"io"
+	"slices"
+
+	"whitewater/protocol"
+)
+
+// Library is one node of your library. With "status" in About.Reports, it also has the method
+// `Status() protocol.Status`, which is asked only between calls.
+type Library interface {
+	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error says
+	// that the library refuses it.
+	Do(call *protocol.Call) error
+}
+
+// Start makes a node from what its disk holds. An error says that it cannot run with these options.
+type Start func(host *Host, call *protocol.Call) (Library, error)
+
+// Run answers calls until standard input ends.
+func Run(about protocol.About, start Start) {
+	about.Protocol = max(about.Protocol, 3)
+	protocol.Run(about, start.node)
+}
+
+// Serve is Run with any input and output.
+func Serve(input io.Reader, output io.Writer, about protocol.About, start Start) {
+	about.Protocol = max(about.Protocol, 3)
+	protocol.Serve(input, output, about, start.node)
+}
+
+// Host is the disk, the network and the state machine of one node.
+type Host struct {
+	// Out takes what has no method here, such as confirmed reads and lines of the library's log.
+	Out protocol.Output
+}
+
+// Store writes to the disk. Without "writes" in About.Reports, a write has only State, which replaces
+// the last one. With it, a write without Term or Vote keeps the one that was stored last.
+func (h *Host) Store(write protocol.Write) { h.Out.StoreSync(write) }
+
+// Send sends a message, whose Body the receiver gets in `step`. Without "messages" in About.Reports,
+// it needs only To and Body.
+func (h *Host) Send(message protocol.Message) {
+	message.Body = slices.Clone(message.Body)
+	h.Out.Messages = append(h.Out.Messages, message)
+}
+
+// Apply hands a committed entry to the state machine. Without "writes" in About.Reports, only its
+// Data counts, and one with a Kind is left out.
+func (h *Host) Apply(entry protocol.Entry) { h.Out.Committed = append(h.Out.Committed, entry) }
+
+// Restore says that the library has loaded a snapshot of its own, which holds these commands. It is
+// for an adapter without "writes" in About.Reports.
+func (h *Host) Restore(commands []string) { h.Out.Restore(commands) }
+
+type node struct {
+	host    Host
+	library Library
+}
+
+func (start Start) node(call *protocol.Call) (protocol.Node, error) {
+	n, own := &node{}, *call
+	var err error
+	if n.library, err = start(&n.host, &own); err != nil {
+		return nil, err
+	}
+	return n, nil
+}
+
+func (n *node) Do(call *protocol.Call) error {
+	// Whitewater may guess that there is a write. The end of a real one never comes here.
+	if call.Call == "written" {
+		return nil
+	}
+	// What the library did before it refused is reported, too.
+	if err := n.library.Do(call); err != nil {
+		n.host.Out.Refused = err.Error()
+	}
+	return nil
+}
+
+func (n *node) Take(out *protocol.Output) {
+	if library, ok := n.library.(interface{ Status() protocol.Status }); ok {
+		status := library.Status()
+		n.host.Out.Status = &status
+	}
+	*out, n.host.Out = n.host.Out, protocol.Output{}
+}

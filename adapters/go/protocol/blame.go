@@ -1,0 +1,114 @@
+package protocol
+
+// Whether a panic is the library's or the adapter's. In doubt, it is the library's.
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"reflect"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+)
+
+// ErrStorage is for your storage to return after the call failStorage.
+var ErrStorage = errors.New("the test made the storage fail")
+
+// adapterFiles are paths and patterns. There are none before protocol 3, which has AdapterError.
+var adapterFiles []string
+
+// Ended is the answer of a node that has panicked. It may do so because of ErrStorage.
+func Ended(why string) Output {
+	if strings.Contains(why, ErrStorage.Error()) {
+		return Output{Stopped: why}
+	}
+	return Output{Panic: why}
+}
+
+// Mistake is the answer of a node whose adapter has used the kit wrongly.
+func Mistake(why string) Output {
+	if adapterFiles == nil {
+		return Output{Panic: why}
+	}
+	return Output{AdapterError: why}
+}
+
+// Recovered is the answer to a panic, with why as its text. Call it before the stack is unwound.
+func Recovered(cause any, why string) Output {
+	out := Ended(why)
+	if out.Panic == "" {
+		return out
+	}
+	debug.PrintStack()
+	frames := userFrames()
+	if len(frames) == 0 || !isOfAdapter(frames[0]) {
+		return out
+	}
+	// On purpose, an adapter may pass on an error of the library, or panic because the library asks it to.
+	_, isAccident := cause.(runtime.Error)
+	_, isError := cause.(error)
+	isCalledByLibrary := slices.ContainsFunc(frames, func(frame runtime.Frame) bool { return !isOfAdapter(frame) })
+	if !isAccident && (isError || isCalledByLibrary) {
+		return out
+	}
+	return Output{AdapterError: fmt.Sprintf("%s at %s:%d", why, path.Base(frames[0].File), frames[0].Line)}
+}
+
+func findAdapterFiles(about *About) {
+	adapterFiles = nil
+	if frames := userFrames(); about.Protocol >= 3 && len(frames) > 0 {
+		adapterFiles = []string{frames[0].File}
+		for _, pattern := range about.AdapterFiles {
+			adapterFiles = append(adapterFiles, path.Join(path.Dir(frames[0].File), pattern))
+		}
+	}
+}
+
+func isOfAdapter(frame runtime.Frame) bool {
+	return slices.ContainsFunc(adapterFiles, func(pattern string) bool {
+		isMatch, _ := path.Match(pattern, frame.File)
+		return isMatch || pattern == frame.File
+	})
+}
+
+// userFrames are those of neither Go nor the kit, innermost first. In a call, they end where it began.
+func userFrames() (found []runtime.Frame) {
+	counters := make([]uintptr, 256)
+	frames := runtime.CallersFrames(counters[:runtime.Callers(1, counters)])
+	own, _ := frames.Next()
+	kit, modules := path.Dir(path.Dir(own.File)), modulePaths()
+	for {
+		frame, hasMore := frames.Next()
+		folder := strings.TrimPrefix(path.Dir(frame.File), kit)
+		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines"}, folder) && !strings.HasSuffix(frame.File, "_test.go")
+		if !isOfKit && !isStandard(frame.Function, modules) {
+			found = append(found, frame)
+		}
+		if !hasMore || isOfKit && strings.HasSuffix(frame.Function, ".(*running).run") {
+			return found
+		}
+	}
+}
+
+// isStandard goes by the path of the function's package: that of a module may lack a dot as well.
+func isStandard(function string, modules []string) bool {
+	first, _, hasSlash := strings.Cut(function, "/")
+	if hasSlash && strings.Contains(first, ".") {
+		return false
+	}
+	return !slices.ContainsFunc(modules, func(module string) bool {
+		return strings.HasPrefix(function, module+".") || strings.HasPrefix(function, module+"/")
+	})
+}
+
+func modulePaths() []string {
+	paths := []string{"main", path.Dir(reflect.TypeFor[Output]().PkgPath())}
+	if build, ok := debug.ReadBuildInfo(); ok {
+		for _, module := range append(build.Deps, &build.Main) {
+			paths = append(paths, module.Path)
+		}
+	}
+	return paths
+}

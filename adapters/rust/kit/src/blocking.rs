@@ -1,0 +1,126 @@
+//! For a library that is driven by ticks and messages, and whose storage blocks. Implement
+//! [`Library`], and give [`Blocking`] of it to [`crate::serve`].
+
+use std::mem::take;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use crate::{Call, Entry, Message, Node, Outcome, Output, Progress, Start, Status, Write};
+
+/// A node of your library. An error says that the library refuses the call.
+pub trait Library: Sized {
+    /// Starts a node with what its disk holds.
+    fn start(host: Host, start: Start) -> Outcome<Self>;
+
+    /// Moves its clock by one tick.
+    fn tick(&mut self);
+
+    /// A message arrives: the `body` of a [`Message`].
+    fn step(&mut self, body: String) -> Outcome;
+
+    /// [`Call::Propose`], and the calls of the capabilities in [`crate::Hello::can`].
+    fn call(&mut self, call: Call) -> Outcome;
+
+    /// What the node is and knows, for [`crate::Report::Status`]. Asked only between calls.
+    fn status(&self) -> Status {
+        Status::UNKNOWN
+    }
+
+    /// How far a leader has replicated to each of its peers, for [`crate::Can::Progress`].
+    fn progress(&self) -> Vec<Progress> {
+        vec![]
+    }
+
+    /// The state of the node in the words of the library. Asked only if [`Start::verbose`] is set.
+    fn view(&self) -> String {
+        String::new()
+    }
+}
+
+/// The disk, the network and the state machine of a node. Call it in the order of the library: no
+/// method waits, but the kit holds back all that follows a write. Clones are the same host.
+#[derive(Clone, Default)]
+pub struct Host(Arc<Mutex<Output>>);
+
+impl Host {
+    /// Writes to the disk. Without [`crate::Report::Writes`], a write has only `state`. With it, a
+    /// write without `term` or `vote` keeps the one that was stored last.
+    pub fn store(&self, write: Write) {
+        self.report(|out| out.store_sync(write));
+    }
+
+    /// Sends a message. Without [`crate::Report::Messages`], it needs only `to` and `body`.
+    pub fn send(&self, message: Message) {
+        self.report(|out| out.messages.push(message));
+    }
+
+    /// Hands a committed entry to the state machine. Without [`crate::Report::Writes`], only its
+    /// `data` counts, and one that is no command is left out.
+    pub fn apply(&self, entry: Entry) {
+        self.report(|out| out.committed.push(entry));
+    }
+
+    /// Without [`crate::Report::Writes`]: the library has loaded a snapshot of its own, which holds
+    /// these commands.
+    pub fn restore(&self, commands: Vec<String>) {
+        self.report(|out| out.restore(commands));
+    }
+
+    /// Adds anything else to the answer, for instance to `reads` or `log`.
+    pub fn report<T>(&self, add: impl FnOnce(&mut Output) -> T) -> T {
+        add(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+}
+
+/// The [`Node`] that runs a [`Library`].
+pub struct Blocking<L> {
+    library: L,
+    host: Host,
+}
+
+impl<L: Library> Node for Blocking<L> {
+    fn start(start: Start) -> Outcome<Self> {
+        let host = Host::default();
+        Ok(Self { library: L::start(host.clone(), start)?, host })
+    }
+
+    fn tick(&mut self) {
+        self.library.tick();
+    }
+
+    fn step(&mut self, body: String) -> Outcome {
+        let outcome = self.library.step(body);
+        self.note(outcome)
+    }
+
+    /// Whitewater may guess that there is a write. The end of a real one never comes here.
+    fn written(&mut self) {}
+
+    fn call(&mut self, call: Call) -> Outcome {
+        let outcome = self.library.call(call);
+        self.note(outcome)
+    }
+
+    fn output(&mut self) -> Output {
+        self.host.report(take)
+    }
+
+    fn status(&self) -> Status {
+        self.library.status()
+    }
+
+    fn progress(&self) -> Vec<Progress> {
+        self.library.progress()
+    }
+
+    fn view(&self) -> String {
+        self.library.view()
+    }
+}
+
+impl<L> Blocking<L> {
+    /// Puts a refusal into the answer, so that what the library did before it is reported, too.
+    fn note(&self, outcome: Outcome) -> Outcome {
+        self.host.report(|out| out.refused = outcome.err().map(|why| why.to_string()));
+        Ok(())
+    }
+}
