@@ -88,7 +88,9 @@ func TestMegabytesOfLogAreCut(t *testing.T) {
 
 func TestAStartThatBlocksIsReported(t *testing.T) {
 	n := startNode(func(*Host, *protocol.Call) (Library, error) { select {} }, &protocol.Call{Call: "start"})
-	expectIn(t, n.host.Out.Panic, "Start blocks")
+	var out protocol.Output
+	n.Take(&out)
+	expectIn(t, out.Panic, "Start blocks")
 }
 
 var (
