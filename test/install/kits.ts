@@ -1,21 +1,70 @@
-// Each project of `init` must build, and pass `check-adapter` and its first test.
+// Each project of `init` must build, and pass `check-adapter` and its first test. So must its first
+// adapter after the steps of its README.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { Program } from '../../apps/cli/init/languages.ts';
 import { checksOf } from '../../apps/cli/init/project.ts';
+import { quoted } from '../../sim/view/index.ts';
+import { REPORTS } from '../../sim/index.ts';
 import type { Shell } from './shell.ts';
+import { afterStep } from './steps.ts';
 
+const PASSED = /✓ a planted fault/;
+
+/** Builds the black box and the last step, which has the lines of all three. */
 export async function checkKit(language: string, shell: Shell): Promise<void> {
-  const said = await shell.run(`whitewater init ${language} --json`);
-  const { next, programs } = JSON.parse(said) as { next: string; programs: Program[] };
-  const project = shell.in('whitewater-adapter');
-  for (const program of programs) {
-    const [conversations, firstTest] = checksOf(program);
-    const checked =
-      program === programs[0]
-        ? shell.run(next)
-        : project.run(`${program.build ?? 'true'} && whitewater ${conversations}`);
-    assert.match(await checked, /✓ a planted fault/);
-    assert.match(await project.run(`whitewater ${firstTest}`), /^1 passed {2}/m);
+  const { next, programs, project } = await initIn(shell, language);
+  const [first, ...others] = programs;
+  const checkFirst = async (): Promise<void> => {
+    assert.match(await shell.run(next), PASSED);
+    await checkFirstTest(project, first);
+    for (const report of REPORTS) takeStep(project, first, report);
+    await checkAdapter(project, first);
+  };
+  const checkOthers = async (): Promise<void> => {
+    for (const program of others) {
+      await checkAdapter(project, program);
+      await checkFirstTest(project, program);
+    }
+  };
+  await Promise.all([checkFirst(), checkOthers()]);
+}
+
+/** Builds every step, and runs the suite and random runs on each, with all rules fatal. */
+export async function checkSteps(language: string, shell: Shell): Promise<void> {
+  const { programs, project } = await initIn(shell, language);
+  const options = `--adapter ${quoted(programs[0].adapter)} --fail-on convention`;
+  for (const report of [undefined, ...REPORTS]) {
+    if (report !== undefined) takeStep(project, programs[0], report);
+    await checkAdapter(project, programs[0]);
+    await project.run(`whitewater suite ${options}`);
+    await project.run(`whitewater fuzz ${options} --runs 50 --seed 1`);
   }
+}
+
+interface Written {
+  readonly next: string;
+  readonly programs: readonly Program[];
+}
+
+async function initIn(shell: Shell, language: string): Promise<Written & { project: Shell }> {
+  const said = await shell.run(`whitewater init ${language} --json`);
+  return { ...(JSON.parse(said) as Written), project: shell.in('whitewater-adapter') };
+}
+
+function takeStep(project: Shell, { edit }: Program, report: string): void {
+  const [adapter, readme] = [edit, 'README.md'].map((file) =>
+    readFileSync(project.path(file), 'utf8'),
+  );
+  project.write(edit, afterStep(adapter, readme, report));
+}
+
+async function checkAdapter(project: Shell, program: Program): Promise<void> {
+  const line = `${program.build ?? 'true'} && whitewater ${checksOf(program)[0]}`;
+  assert.match(await project.run(line), PASSED);
+}
+
+async function checkFirstTest(project: Shell, program: Program): Promise<void> {
+  assert.match(await project.run(`whitewater ${checksOf(program)[1]}`), /^1 passed {2}/m);
 }

@@ -1,12 +1,12 @@
 // `npm run check:install`: Whitewater as others get it, in empty projects. Name parts, or the
-// groups `package` and `adapters`, to run only those. It needs git,
+// groups `package`, `adapters` and `steps`, to run only those. It needs git,
 // micromamba, prove, redis-server, and the tools of each kit.
 
 import assert from 'node:assert/strict';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
-import { checkKit } from './kits.ts';
+import { checkKit, checkSteps } from './kits.ts';
 import { checkClone, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
@@ -69,8 +69,20 @@ const ADAPTERS: Parts = {
   ),
 };
 
-const PARTS = { ...PACKAGE, ...ADAPTERS };
-const GROUPS: Partial<Record<string, Parts>> = { package: PACKAGE, adapters: ADAPTERS };
+/** These take minutes, so CI leaves them out. */
+const STEPS: Parts = Object.fromEntries(
+  Object.keys(LANGUAGES).map((name) => [
+    `${name}-steps`,
+    async () => checkSteps(name, await withCommand(`${name}-steps`)),
+  ]),
+);
+
+const PARTS = { ...PACKAGE, ...ADAPTERS, ...STEPS };
+const GROUPS: Partial<Record<string, Parts>> = {
+  package: PACKAGE,
+  adapters: ADAPTERS,
+  steps: STEPS,
+};
 
 const named = process.argv
   .slice(2)

@@ -4,7 +4,9 @@ import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { afterStep } from '../install/steps.ts';
 import { CAN_LINK } from '../platform.ts';
 import { lastLines } from '../excerpts.ts';
 
@@ -33,6 +35,11 @@ test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name,
       expect(existsSync(join(folder, dirname(page), link)), `${page}: ${link}`).toBe(true);
     }
   }
+  // test/install builds what the steps make of the black box.
+  const blackBox = textOf(language.programs[0].edit);
+  const full = REPORTS.reduce((text, one) => afterStep(text, textOf('README.md'), one), blackBox);
+  const reportsWrites = /reports.*writes/i;
+  expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
   expect(textOf('.github/workflows/whitewater.yml')).toContain(
     `          adapter: ${language.programs[0].adapter}\n`,
   );

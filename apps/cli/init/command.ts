@@ -76,7 +76,7 @@ export function initCommand(
   const rows = [
     ...programs.map((program) => [program.edit, `for ${program.for}`]),
     [FIRST_TEST, 'a first test'],
-    ['README.md', 'how to connect your library'],
+    ['README.md', 'how to connect your library as a black box, and then report more'],
     ['WHITEWATER.md', 'all commands, and the workflow for CI'],
   ];
   const width = Math.max(...rows.map(([file]) => file.length));

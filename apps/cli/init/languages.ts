@@ -24,7 +24,7 @@ export interface Language {
   /** In adapters/. */
   readonly folder: string;
   readonly tools: readonly Tool[];
-  /** The workflow and the next command use the first one. */
+  /** The first one is a black box. The workflow, the next command and the README's steps use it. */
   readonly programs: readonly [Program, ...Program[]];
   /** What the builds write. */
   readonly ignored: readonly string[];
@@ -32,14 +32,15 @@ export interface Language {
   readonly setUp?: string;
 }
 
-const PLAIN = 'a library that leaves time, messages and storage to its host';
+const TICKED = 'a library that is driven by ticks and messages';
+const PLAIN = 'a library that goes on while its host writes';
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   go: {
     folder: 'go',
     tools: [{ name: 'Go', command: ['go', 'version'], needed: '1.22', from: 'https://go.dev/dl' }],
     programs: [
-      { for: PLAIN, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
+      { for: TICKED, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
       {
         for: 'a Raft from a university lab, or any other with goroutines (Go 1.25 to 1.27)',
         edit: 'lab/raft',
@@ -57,7 +58,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: `${PLAIN}, or one on tokio`,
+        for: `${TICKED}, or one on tokio`,
         edit: 'src/main.rs',
         build: 'cargo build --release',
         adapter: 'target/release/whitewater-adapter',
@@ -116,7 +117,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: 'a library with timers and promises',
+        for: 'a library with timers, promises or ticks',
         edit: 'src/adapter.ts',
         build: 'npm install && npm run build',
         adapter: 'node dist/src/adapter.js',
