@@ -36,7 +36,7 @@ public final class Main {
             Capability.SNAPSHOTS,
             Capability.STEP_DOWN,
             Capability.LOST_MESSAGES);
-    List<Setting> options = List.of(Setting.BATCH_SIZE_MAX, Setting.SNAPSHOT_CHUNK_SIZE);
+    List<Setting> options = List.of(Setting.BATCH_SIZE_MAX);
     Contract contract =
         new Contract()
             .configuration(Contract.Configuration.APPEND)
@@ -47,6 +47,7 @@ public final class Main {
         new About(3, "Kafka KRaft", "4.4.0", can, options)
             .failOn(About.FailOn.CONVENTION)
             .waivers(WAIVERS)
+            .settings(List.of(Server.SNAPSHOT_PIECE))
             .fixed(new Fixed().preVote(true).checkQuorum(true).noOp(true))
             .contract(contract),
         Server::new,

@@ -20,17 +20,29 @@ import whitewater.Protocol.Members;
 import whitewater.Refusal;
 
 /** Changes the voters as Kafka's manual tells an operator to. */
-record Operator(
-    Host host,
-    QuorumState quorum,
-    int timeoutMs,
-    Function<ApiMessage, CompletionStage<ApiMessage>> library) {
+final class Operator {
   /** How long a new node may take to find the leader and catch up, in timeouts. */
   private static final int PATIENCE = 3;
 
-  CompletionStage<?> change(Members members) {
+  private final Host host;
+  private final int timeoutMs;
+  private final Function<ApiMessage, CompletionStage<ApiMessage>> library;
+
+  /** While a new node catches up, the library knows nothing of the change. */
+  private boolean isWaiting;
+
+  Operator(Host host, int timeoutMs, Function<ApiMessage, CompletionStage<ApiMessage>> library) {
+    this.host = host;
+    this.timeoutMs = timeoutMs;
+    this.library = library;
+  }
+
+  CompletionStage<?> change(QuorumState quorum, Members members) {
     LeaderState<?> leader =
         quorum.maybeLeaderState().orElseThrow(() -> new Refusal("not the leader"));
+    if (isWaiting) {
+      throw new Refusal("another change waits for its new node");
+    }
     List<ReplicaKey> voters =
         Internals.votersOf(leader).stream().map(ReplicaState::replicaKey).toList();
     List<Integer> added =
@@ -48,14 +60,14 @@ record Operator(
             : RaftUtil.addVoterRequest(
                 Cluster.ID,
                 timeoutMs,
-                awaitObserver(leader, added.get(0)),
+                awaitObserver(quorum, leader, added.get(0)),
                 Cluster.endpointsOf(added.get(0)),
                 true);
     return library.apply(request).thenAccept(Operator::requireNoRefusal);
   }
 
   /** Its fetches tell the leader the directory id that the node has now. */
-  private ReplicaKey awaitObserver(LeaderState<?> leader, int id) {
+  private ReplicaKey awaitObserver(QuorumState quorum, LeaderState<?> leader, int id) {
     long began = host.clock().millis();
     while (quorum.maybeLeaderState().orElse(null) == leader) {
       long now = host.clock().millis();
@@ -71,7 +83,9 @@ record Operator(
       if (now - began >= (long) PATIENCE * timeoutMs) {
         throw new Refusal("n" + id + " has not caught up as an observer");
       }
+      isWaiting = true;
       host.sleep(host.ticks(1));
+      isWaiting = false;
     }
     throw new Refusal("no longer the leader");
   }

@@ -21,18 +21,24 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.errors.NotLeaderException;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotWriter;
+import whitewater.Adapter;
 import whitewater.Host;
 import whitewater.Node;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Members;
 import whitewater.Protocol.Options;
 import whitewater.Protocol.Role;
+import whitewater.Protocol.SettingRange;
 import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Status;
 import whitewater.Refusal;
 
 /** One {@link KafkaRaftClient}, and what Whitewater asks of it. */
 final class Server implements Node {
+  /** An empty snapshot has some 400 bytes, so a test's {@code snapshotChunkSize} is too small. */
+  static final SettingRange SNAPSHOT_PIECE =
+      new SettingRange("fetchSnapshotMaxBytes", 256, 4096, 4096);
+
   /** Lines with the name of a real folder or an identity hash, and those that the next repeats. */
   private static final Pattern NOISE =
       Pattern.compile(Scratch.PREFIX + "|Machine@|Attempting durable transition");
@@ -43,6 +49,7 @@ final class Server implements Node {
   private final MirroredLog log;
   private final Driver driver;
   private final Network network;
+  private final Operator operator;
   private final KafkaRaftClient<String> client;
 
   /** Null until the library is initialized, for which it writes to its disk. */
@@ -64,6 +71,7 @@ final class Server implements Node {
     host.onStop(log::close);
     driver = new Driver(host, platform.timers);
     network = new Network(host, platform, start, timeoutMs, () -> (int) status().term());
+    operator = new Operator(host, timeoutMs, this::handle);
     client =
         Internals.newClient(
             disk.keyOf(start.id),
@@ -112,7 +120,7 @@ final class Server implements Node {
             QuorumConfig.QUORUM_FETCH_MAX_BYTES_CONFIG,
             options.batchSizeMax,
             QuorumConfig.QUORUM_FETCH_SNAPSHOT_MAX_BYTES_CONFIG,
-            options.snapshotChunkSize);
+            Adapter.valueOf(SNAPSHOT_PIECE, start));
     return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
   }
 
@@ -175,7 +183,7 @@ final class Server implements Node {
   @Override
   public CompletionStage<?> change(Members members) {
     requireStarted();
-    return new Operator(host, quorum, timeoutMs, this::handle).change(members);
+    return operator.change(quorum, members);
   }
 
   @Override
