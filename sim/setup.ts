@@ -82,6 +82,8 @@ export interface WorldSetup {
   readonly known?: readonly FindingPattern[] | undefined;
   /** The weakest evidence that halts the world. Default: what the implementation asks for. */
   readonly failOn?: EvidenceKind | undefined;
+  /** A property that the test expects to break. That halts the world, whatever the evidence. */
+  readonly expected?: PropertyId | undefined;
   /** Codes of rules that do not apply, besides those that the adapter waives. */
   readonly waive?: readonly string[] | undefined;
   /**

@@ -2,7 +2,7 @@
 
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
 import { findingOf, matchesFinding } from './common/finding.ts';
-import { propertyOf } from './common/properties.ts';
+import { answersTo, propertyOf } from './common/properties.ts';
 import { fails } from './common/strictness.ts';
 import type { Violation } from './common/violation.ts';
 import type { World } from './world.ts';
@@ -20,16 +20,19 @@ function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boo
   return true;
 }
 
-/** Notes the first warning of each rule. */
+/** Notes the first warning of each rule, or a later one with stronger evidence. */
 function warns(world: World, violation: Violation): boolean {
   const evidence = evidenceOf(violation);
   const declared = findRule(violation.rule);
   if (declared === undefined || fails(evidence, world.failOn)) return false;
   const { code: rule } = declared;
-  if (world.warnings.some((earlier) => earlier.rule === rule)) return true;
   const { property, tick, message } = violation;
+  const { expected } = world.setup;
+  if (expected !== undefined && answersTo(property, expected)) return false;
+  const earlier = world.warnings.find((one) => one.rule === rule);
+  if (earlier !== undefined && fails(earlier.evidence, evidence)) return true;
   const warning = { property, rule, evidence, guardsSafety: guardsSafety(declared), tick, message };
-  world.warnings = [...world.warnings, warning];
+  world.warnings = [...world.warnings.filter((one) => one !== earlier), warning];
   world.remark('note', `warning (${rule}): ${message}`);
   return true;
 }

@@ -8,6 +8,7 @@ import {
   Convergence,
   IS_PLANTED,
   nameOf,
+  findProperty,
   PROPERTIES,
   propertyOf,
   type TraceEvent,
@@ -488,7 +489,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     // A test that expects a violation must see it.
     ...(expected === undefined || options.ignoreExpectedViolation
       ? { known: options.known, ...joinedStrictness(options, test) }
-      : joinedStrictness(test, { failOn: 'convention' })),
+      : { expected: findProperty(expected)?.id, ...joinedStrictness(test, { failOn: options.failOn }) }),
     eventsPerTick: test.limits.eventsPerTick,
     staysInModel: options.staysInModel,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),

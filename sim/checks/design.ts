@@ -5,12 +5,11 @@ import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
 import { lackOf, type Requirement } from '../common/gaps.ts';
 import type { Implementation } from '../common/implementation.ts';
-import { hasMajority } from '../common/majority.ts';
+import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
-import { stores } from './facts/disks.ts';
-import { isReported } from '../common/model.ts';
+import { provenCommit } from './facts/disks.ts';
 
 /** Designs that some rules are about, and why such a rule is off on any other. */
 export const DESIGNS = {
@@ -64,7 +63,12 @@ export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
 }
 
-/** The same, but also while its state machine lags. */
+/** Whether the status of the present call may come from the middle of a call that blocks on a write. */
+export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
+  return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);
+}
+
+/** The same as `isBlockedByWrite`, but also while its state machine lags. */
 export function waitsForDisk(world: WorldView, { disk, applier }: Server): boolean {
   return (disk.pending.length > 0 || applier.isSlow) && blocksOnWrites(world);
 }
@@ -81,17 +85,11 @@ export function mayLinger(world: WorldView): boolean {
  */
 export function blockedCommit(
   world: WorldView,
-  { log, currentTerm }: NodeView,
-  { index: from, configuration }: ConfigurationAt,
+  leader: NodeView,
+  from: ConfigurationAt,
   upTo: LogIndex,
 ): LogIndex {
-  if (!blocksOnWrites(world)) return 0;
-  for (let index = from; index <= upTo; index++) {
-    const entry = log.entryAt(index);
-    if (entry?.term !== currentTerm) continue;
-    return hasMajority(configuration, (id) => stores(world.nodes[id], entry)) ? index : 0;
-  }
-  return 0;
+  return blocksOnWrites(world) ? provenCommit(world.nodes, leader, from, upTo) : 0;
 }
 
 /** How long one lost message may keep a node from sending that peer the next, in ticks. */

@@ -14,6 +14,7 @@ import type {
   Term,
   TimeoutNow,
   VoteRequest,
+  VoteResponse,
 } from '../../core/index.ts';
 import type { Overrun } from '../bounds.ts';
 import type { Endpoint } from '../common/endpoint.ts';
@@ -31,13 +32,14 @@ import type { CommitStall } from './facts/commit-stalls.ts';
 import type { DoubtfulCommit } from './facts/commits.ts';
 import type { AppendedChange } from './facts/configurations.ts';
 import type { Contacts, NewTerm } from './facts/contacts.ts';
+import type { Election } from './facts/leaders.ts';
 import type { Leadership, Leaderships } from './facts/leaderships.ts';
 import type { Divergence, Removal } from './facts/logs.ts';
 import type { ReadStart } from './facts/reads.ts';
 import type { Grant, Patience } from './facts/receivers.ts';
 import type { EndedWait, Open } from './facts/request-waits.ts';
 import type { SnapshotUse } from './facts/snapshots.ts';
-import type { Election, TermMessage, Vote } from './facts/votes.ts';
+import type { SentVote, TermMessage, Vote } from './facts/votes.ts';
 import type { Breach } from './rule.ts';
 
 /** A crash or a failed assertion. `said`: the implementation's own words for it. */
@@ -85,6 +87,10 @@ export interface RuleEvents {
   restarted(server: Server, node: NodeView, durable: Vote): void;
   /** A node sends its vote, or counts it for itself. `first`: its first vote in that term. */
   voted(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): void;
+  /** Instead of `voted`: a node sends its first vote of a term in which its status shows it as a candidate. */
+  votedAsCandidate(voter: NodeId, term: Term, candidate: NodeId): void;
+  /** A node sends a vote or an acknowledgement in a lower term than that of its `last` vote. */
+  answersBelowVote(server: Server, answer: VoteResponse | AppendResponse, last: SentVote): void;
   /** A message leaves that depends on its sender's vote for `candidate`. */
   reliesOnVote(server: Server, term: Term, candidate: NodeId): void;
   /** A node sends a RequestVote. */
@@ -95,7 +101,7 @@ export interface RuleEvents {
   elected(server: Server, term: Term, first: NodeId): void;
   /** Follows `elected`, with the votes that the leader was sent. */
   votesCounted(server: Server, node: NodeView, election: Election): void;
-  /** A node's status has changed to that of a leader. */
+  /** A node's status has changed to that of a leader, or it acts as one for the first time. */
   becameLeader(server: Server, term: Term): void;
   /** A leader's commitIndex has changed. Where a removed leader may linger, any call that may have changed a leader. */
   leaderCommitted(server: Server, node: NodeView): void;
@@ -232,6 +238,8 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   termOrVoteChanged: true,
   restarted: true,
   voted: true,
+  votedAsCandidate: true,
+  answersBelowVote: false,
   reliesOnVote: true,
   requestsVote: true,
   campaigning: true,

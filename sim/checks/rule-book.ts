@@ -34,8 +34,12 @@ class RuleInWorld implements Check<object, WaiverName> {
   }
 
   fail(node: NodeId, breach: Breach): void {
-    const { property, code } = this.rule;
-    const failure = { property, rule: code, node, ...breach };
+    const { property, code, evidence } = this.rule;
+    const shownBy = this.ledger.claim.noteBreach();
+    if (shownBy === 'unfinished-call') return this.waive('during-write');
+    const weaker = shownBy === 'status' &&
+      evidence === 'act' && { evidence: 'convention' as const };
+    const failure = { property, rule: code, node, ...breach, ...weaker };
     const { collected } = this.ledger.rules;
     if (collected === null) this.world.reportViolation(failure);
     else collected.push(failure);

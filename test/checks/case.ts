@@ -26,6 +26,8 @@ export interface Case {
   readonly hostBug?: (world: World) => void;
   /** Properties whose rules would be reported first. */
   readonly off?: readonly PropertyId[];
+  /** Rules that would be reported first. */
+  readonly waive?: readonly string[];
   /** What the implementation says about itself, unlike the built-in Raft. */
   readonly declares?: Partial<Implementation>;
   /** Set if it needs an adapter. Changes the answers of that. */
@@ -77,6 +79,7 @@ export function runCase(one: Case, path: Path = 'fast', options: RunOptions = {}
     plan: true,
     lenient: one.isStrict !== true,
     disabled: one.off ?? [],
+    waive: one.waive,
     onStatement: ({ statement }) => {
       if (hasBegun || statement.span.line <= given.length) return;
       hasBegun = true;

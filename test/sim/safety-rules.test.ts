@@ -5,7 +5,7 @@ import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
-import { noteVictory } from '../../sim/checks/facts/votes.ts';
+import { noteFirstAct } from '../../sim/checks/facts/leaders.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 
@@ -128,7 +128,7 @@ it.each([
   const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
   server.configurations = [old];
   const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
-  noteVictory(checker, server, node, node.currentTerm);
+  noteFirstAct(checker, server, node, node.currentTerm);
   expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
 });
 

@@ -10,7 +10,6 @@ import type {
   NodeId,
   Snapshot,
   Term,
-  VoteResponse,
 } from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
@@ -26,9 +25,10 @@ import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, mayLinger, waitsForDisk } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
-import { noteAnnounced, noteCommit } from './commits.ts';
+import { noteAnnounced, noteApplied, noteCommit } from './commits.ts';
 import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
-import { type CheckedWorld, Ledger, NO_VOTE } from './ledger.ts';
+import { noteFirstAct, noteLeaderStatus } from './leaders.ts';
+import { type CheckedWorld, Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
 import {
   forgetUnsent,
   isCommittedSnapshot,
@@ -36,7 +36,7 @@ import {
   noteInstalled,
   noteLogChange,
 } from './logs.ts';
-import { noteRestart, noteStored, noteVictory, noteVote } from './votes.ts';
+import { noteRestart, noteSentVote, noteStored } from './votes.ts';
 
 /** The ledger of a run, as a listener. */
 export class SafetyChecker extends Ledger implements Listener {
@@ -46,6 +46,8 @@ export class SafetyChecker extends Ledger implements Listener {
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
   private readonly mayLinger: boolean;
+  /** Only within one call: acknowledgements that were noted before its write. */
+  private sentBeforeWrite: readonly Packet[] = [];
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
     super(world);
@@ -89,6 +91,7 @@ export class SafetyChecker extends Ledger implements Listener {
   /** The disk is empty, but the node must still not vote twice. */
   rejoinedUnsafely({ id }: Server): void {
     this.durable[id] = NO_VOTE;
+    this.lastVote[id] = NO_SENT_VOTE;
   }
 
   started(server: Server, node: NodeView): void {
@@ -146,7 +149,13 @@ export class SafetyChecker extends Ledger implements Listener {
 
   applying(server: Server, node: NodeView, entry: Entry): void {
     if (!this.isChecked(server)) return;
-    const { index } = entry;
+    const { index, term } = entry;
+    if (!this.claim.isTrusted) {
+      // A sole voter may never send anything.
+      const leads = node.role.kind === 'leader' && term === node.currentTerm;
+      if (leads && this.actedInTerm[server.id] !== term) noteFirstAct(this, server, node, term);
+      if (index > this.committedIndex) noteApplied(this, server, node, entry);
+    }
     this.rules.applying(server, node, entry);
     const isUsual =
       index === server.machine.lastApplied + 1 &&
@@ -184,6 +193,8 @@ export class SafetyChecker extends Ledger implements Listener {
   delivered(packet: Packet): void {
     if (!this.isOfLibrary) return;
     const { kind, to } = packet;
+    if (kind === 'append-request' || kind === 'snapshot-request')
+      this.newestLeaderTerm[to] = Math.max(this.newestLeaderTerm[to], packet.term);
     if (kind !== 'timeout-now' && kind !== 'append-request') return;
     const { core, disk } = this.world.nodes[to];
     const { term } = packet;
@@ -209,7 +220,7 @@ export class SafetyChecker extends Ledger implements Listener {
     ) {
       const sender = this.world.nodes[packet.from];
       if (!this.isChecked(sender)) return;
-      if (kind === 'vote-response' && packet.granted) this.sentVote(sender, packet);
+      if (kind === 'vote-response' && packet.granted) noteSentVote(this, sender, packet);
       if (kind === 'vote-request' && packet.lastLogIndex < (sender.core?.log.lastIndex ?? 0))
         this.shortClaims.set(sender.id, packet);
       if (packet.term > sender.disk.term) this.rules.sendsUnwrittenTerm(sender, packet);
@@ -233,20 +244,19 @@ export class SafetyChecker extends Ledger implements Listener {
     const isShown =
       core?.currentTerm === term &&
       core.leaderId === id &&
-      message.leaderCommit <= core.commitIndex;
+      this.actedInTerm[id] === term &&
+      message.leaderCommit <= this.believedCommit(core);
     if (!isShown || disk.votedFor !== id) this.sentAsLeader(sender, term, message.leaderCommit);
     if (disk.pending.length > 0) this.sentWhileWriting(message);
   }
 
   private sentAcknowledgement(sender: Server, response: AppendResponse): void {
     const { term, matchIndex } = response;
-    const { promisedTerm, promisedIndex } = this;
-    const { id } = sender;
-    if (term > promisedTerm[id] || (term === promisedTerm[id] && matchIndex > promisedIndex[id])) {
-      promisedTerm[id] = term;
-      promisedIndex[id] = matchIndex;
-    }
-    const { disk, chain } = sender;
+    const { id, disk, chain } = sender;
+    if (this.isOfLibrary && this.sentBeforeWrite.includes(response)) return;
+    this.notePromise(response);
+    if (term < this.lastVote[id].term)
+      this.rules.answersBelowVote(sender, response, this.lastVote[id]);
     const isUsual =
       matchIndex <= disk.lastIndex &&
       disk.pending.length === 0 &&
@@ -254,29 +264,46 @@ export class SafetyChecker extends Ledger implements Listener {
     if (!isUsual) this.rules.acknowledgementInDoubt(sender, response);
   }
 
-  private sentVote(sender: Server, { from, to, term }: VoteResponse): void {
-    const { core } = sender;
-    // As long as a voter stands for election, it counts on its own vote.
-    if (
-      core?.currentTerm === term &&
-      core.role.kind === 'candidate' &&
-      mayVote(core.configuration, from)
-    )
-      noteVote(this, from, term, from);
-    noteVote(this, from, term, to);
-    this.rules.reliesOnVote(sender, term, to);
+  private notePromise({ from: id, term, matchIndex }: AppendResponse): void {
+    const { promisedTerm, promisedIndex } = this;
+    if (term > promisedTerm[id] || (term === promisedTerm[id] && matchIndex > promisedIndex[id])) {
+      promisedTerm[id] = term;
+      promisedIndex[id] = matchIndex;
+    }
+  }
+
+  /**
+   * A library removes entries from `from` on. An acknowledgement in the same answer that does not wait for that
+   * write, and is true of the disk before it, came first.
+   */
+  private noteEarlyAcknowledgements({ disk, chain }: Server, from: LogIndex): void {
+    const { out, nodes } = this.world;
+    const early = [...out.messages].filter(
+      (message): message is AppendResponse =>
+        message.kind === 'append-response' &&
+        message.matchIndex >= from &&
+        message.matchIndex <= disk.lastIndex &&
+        disk.pending.length === 0 &&
+        chain[message.matchIndex] === nodes[message.to].chain[message.matchIndex],
+    );
+    for (const response of early) this.notePromise(response);
+    this.sentBeforeWrite = early;
   }
 
   /** What only leaders send shows an election and a commit, even if no status has shown them. */
   private sentAsLeader(sender: Server, term: Term, commitIndex: LogIndex): void {
     const { id, core } = sender;
     if (core === null) return;
-    if (core.currentTerm !== term || core.role.kind !== 'leader')
-      noteVictory(this, sender, core, term);
+    if (this.actedInTerm[id] !== term || !this.wasElected(id, term))
+      noteFirstAct(this, sender, core, term);
     if (this.votes[id].get(term) === id && mayVote(core.configuration, id))
       this.rules.reliesOnVote(sender, term, id);
-    if (commitIndex > core.commitIndex && commitIndex > this.committedIndex)
+    if (commitIndex > this.believedCommit(core) && commitIndex > this.committedIndex)
       noteAnnounced(this, sender, core, commitIndex);
+  }
+
+  private believedCommit({ commitIndex }: NodeView): LogIndex {
+    return this.claim.isTrusted ? commitIndex : this.committedIndex;
   }
 
   private sentWhileWriting({ term, prevLogIndex, entries }: AppendRequest): void {
@@ -299,6 +326,8 @@ export class SafetyChecker extends Ledger implements Listener {
     const isSameTerm = term === before.term;
     if (!isSameTerm || votedFor !== before.votedFor)
       rules.termOrVoteChanged(server, before, { term, votedFor });
+    if (this.isOfLibrary && changedFrom > 0 && changedFrom <= before.lastIndex)
+      this.noteEarlyAcknowledgements(server, changedFrom);
     if (changedFrom > 0) noteLogChange(this, server, node, before, changedFrom);
     if (kind === 'follower') {
       const commitsUnderOther = leaderId !== votedFor && commitIndex !== before.commitIndex;
@@ -341,10 +370,8 @@ export class SafetyChecker extends Ledger implements Listener {
 
   private noteRole(server: Server, node: NodeView, before: Before): void {
     const { kind } = node.role;
-    if (kind === 'leader') {
-      noteVictory(this, server, node, node.currentTerm);
-      this.rules.becameLeader(server, node.currentTerm);
-    } else if (kind !== before.role && kind !== 'read-only')
+    if (kind === 'leader') noteLeaderStatus(this, server, node, before);
+    else if (kind !== before.role && kind !== 'read-only')
       this.rules.campaigning(server, node, before);
   }
 

@@ -22,6 +22,8 @@ export interface DoubtfulCommit {
   readonly isStored: (id: NodeId) => boolean;
   /** Whether a quorum of one of them has the entry on disk. */
   readonly isDurable: boolean;
+  /** Otherwise a follower applies it, although no leader is known to have committed it. */
+  readonly byLeader: boolean;
 }
 
 /** A status shows another commitIndex. */
@@ -31,24 +33,27 @@ export function noteCommit(
   node: NodeView,
   before: Before,
 ): void {
-  checker.rules.commitIndexChanged(server, node, before);
+  const { claim, rules } = checker;
+  rules.commitIndexChanged(server, node, before);
   const { commitIndex, role, log } = node;
   if (commitIndex < before.commitIndex || commitIndex <= checker.committedIndex) return;
+  if (!claim.isTrusted && !followsCommitted(checker, server)) return;
   const to = Math.min(commitIndex, log.lastIndex);
   const entry = log.entryAt(to);
-  if (entry !== undefined && to > checker.givenIndex) {
-    // A leader may have stepped down in the same call, or before its write let the commit show.
-    const asLeader =
-      role.kind === 'leader' ||
-      before.role === 'leader' ||
-      checker.wasElected(server.id, entry.term);
-    checker.rules.committing(server, node, entry, asLeader);
-    if (asLeader) weigh(checker, server, node, entry, before.lastIndex);
-  }
-  record(checker, server, node, to);
+  if (entry === undefined || isGiven(checker, node, entry))
+    return record(checker, server, node, to);
+  // A leader may have stepped down in the same call, or before its write let the commit show.
+  const asLeader =
+    role.kind === 'leader' || before.role === 'leader' || checker.wasElected(server.id, entry.term);
+  claim.begin(server, to);
+  rules.committing(server, node, entry, asLeader);
+  if (asLeader) weigh(checker, server, node, entry, before.lastIndex);
+  if (claim.end() || claim.isTrusted) return record(checker, server, node, to);
+  const by = configurationsFor(checker, server, node, to, before.lastIndex);
+  checker.doubtedCommit[server.id] = { index: to, by };
 }
 
-/** A leader tells a peer of a commit that its status does not show yet. */
+/** A leader tells a peer of a commit that the ledger does not have. */
 export function noteAnnounced(
   checker: SafetyChecker,
   server: Server,
@@ -56,14 +61,43 @@ export function noteAnnounced(
   index: LogIndex,
 ): void {
   const entry = node.log.entryAt(index);
-  const known = checker.committedIndex;
-  // A log that differs from the committed one is reported when a status shows its commit.
-  if (entry === undefined || server.chain[known] !== checker.committed.chain[known]) return;
+  if (entry === undefined || !followsCommitted(checker, server)) return;
   if (index > checker.givenIndex) {
     checker.rules.committing(server, node, entry, true);
-    weigh(checker, server, node, entry, node.log.lastIndex);
+    if (checker.claim.isTrusted) weigh(checker, server, node, entry, node.log.lastIndex);
+    else weighAct(checker, server, node, entry, true);
   }
   record(checker, server, node, index);
+}
+
+/** A node applies an entry that the ledger does not have as committed. */
+export function noteApplied(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+): void {
+  const { index, term } = entry;
+  if (!followsCommitted(checker, server)) return;
+  const byLeader = node.role.kind === 'leader' || checker.wasElected(server.id, term);
+  if (!isGiven(checker, node, entry)) weighAct(checker, server, node, entry, byLeader);
+  if (node.log.termAt(index) === term) record(checker, server, node, index);
+}
+
+/** A log that differs from the committed one is reported when its node commits or applies the difference. */
+function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
+  return chain[committedIndex] === committed.chain[committedIndex];
+}
+
+/** Whether all first members begin with an entry. A library may bootstrap with one configuration for each. */
+function isGiven(ledger: Ledger, { isMirror, role }: NodeView, { index, kind }: Entry): boolean {
+  if (index <= ledger.givenIndex) return true;
+  return (
+    isMirror === true &&
+    kind === 'configuration' &&
+    role.kind !== 'leader' &&
+    ledger.elections === 0
+  );
 }
 
 /** Adds a node's entries up to `to` to those that are committed. */
@@ -100,10 +134,31 @@ function weigh(
   const isPlain =
     newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
   if (isPlain && isConfirmedByMost(checker.world, node, newest.configuration.voters, entry)) return;
+  const configurations = configurationsFor(checker, server, node, entry.index, lastIndex);
+  checker.rules.commitInDoubt(server, node, doubtfulCommit(checker, entry, configurations, true));
+}
+
+/** The node may have counted some time ago, by the configurations that it had then. */
+function weighAct(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  byLeader: boolean,
+): void {
+  const doubted = checker.doubtedCommit[server.id];
+  const { index } = entry;
+  const configurations = [
+    ...(doubted !== undefined && index <= doubted.index ? doubted.by : []),
+    ...configurationsFor(checker, server, node, index, node.log.lastIndex),
+  ];
+  // Without a status, it is unknown when that was. The entry itself may be what changes the members.
+  if (!byLeader || index > node.commitIndex)
+    configurations.push(...configurationsFor(checker, server, node, index, index - 1));
   checker.rules.commitInDoubt(
     server,
     node,
-    doubtfulCommit(checker, server, node, entry, lastIndex),
+    doubtfulCommit(checker, entry, configurations, byLeader),
   );
 }
 
@@ -124,22 +179,30 @@ function isConfirmedByMost(
 }
 
 function doubtfulCommit(
+  { world: { nodes, raft } }: Ledger,
+  entry: Entry,
+  configurations: readonly Configuration[],
+  byLeader: boolean,
+): DoubtfulCommit {
+  const isStored = (id: NodeId): boolean => stores(nodes[id], entry);
+  const isDurable = configurations.some((one) => quorumOf(raft.about)(one, isStored));
+  return { entry, configurations, isStored, isDurable, byLeader };
+}
+
+/** The configurations by which a node whose log ended at `lastIndex` may have counted `index`. */
+function configurationsFor(
   ledger: Ledger,
   server: Server,
   node: NodeView,
-  entry: Entry,
+  index: LogIndex,
   lastIndex: LogIndex,
-): DoubtfulCommit {
-  const { nodes, raft } = ledger.world;
-  const isStored = (id: NodeId): boolean => stores(nodes[id], entry);
+): Configuration[] {
   // The commit may have created the next configuration, so the one from before the call counts.
   const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
-  const configurations = [
+  return [
     server.configurations[offset]?.configuration ?? node.configuration,
-    ...neighbours(ledger, server, node, offset, entry.index),
+    ...neighbours(ledger, server, node, offset, index),
   ];
-  const isDurable = configurations.some((one) => quorumOf(raft.about)(one, isStored));
-  return { entry, configurations, isStored, isDurable };
 }
 
 /** The configurations next to the one at `offset` by which the leader may have counted `index`. */

@@ -2,6 +2,7 @@
 // committed and applied.
 
 import {
+  type Configuration,
   type ConfigurationAt,
   configurationOf,
   type LogIndex,
@@ -17,8 +18,11 @@ import { foldNumber } from '../../common/hash.ts';
 import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
+import type { EvidenceKind } from '../../common/strictness.ts';
+import { Claim } from './claim.ts';
 import { Orders } from './orders.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
+import type { SentVote } from './votes.ts';
 
 /** An entry that was committed. */
 export interface Committed {
@@ -89,9 +93,13 @@ class CommittedLog {
 
 const NOT_CONFIGURED: ConfigurationAt = { index: 0, configuration: NO_CONFIGURATION };
 export const NO_VOTE = { term: 0, votedFor: NOBODY };
+export const NO_SENT_VOTE: SentVote = { term: 0, lastIndex: 0, lastTerm: 0, hasRestarted: false };
 
 /** What the rules read of a world. One that a program has made itself may keep no evidence. */
-export type CheckedWorld = WorldView & { readonly evidence?: Evidence };
+export type CheckedWorld = WorldView & {
+  readonly evidence?: Evidence;
+  readonly failOn?: EvidenceKind;
+};
 
 /** The facts that the safety rules share. Plain data; copied with the world. */
 export class Ledger {
@@ -103,6 +111,37 @@ export class Ledger {
   leaders = new Map<Term, NodeId>();
   /** Further leaders of a term, in a run that has gone on after that. Replaced, never changed. */
   rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
+  /** @internal */
+  readonly claim: Claim;
+  /**
+   * By term: the first node that has acted as its leader.
+   * @internal
+   */
+  firstToAct = new Map<Term, NodeId>();
+  /**
+   * By node: the term in which it last acted as a leader.
+   * @internal
+   */
+  actedInTerm: Term[] = [];
+  /**
+   * By node: a term that it has won with its own vote, which binds it once it acts.
+   * @internal
+   */
+  unusedOwnVote: Term[] = [];
+  /**
+   * By node: the configurations by which it may have counted its last commit that was not believed.
+   * @internal
+   */
+  doubtedCommit: (
+    { readonly index: LogIndex; readonly by: readonly Configuration[] } | undefined
+  )[] = [];
+  /** @internal */
+  lastVote: SentVote[] = [];
+  /**
+   * By node of a library: the highest term of an AppendEntries or InstallSnapshot that has reached it.
+   * @internal
+   */
+  newestLeaderTerm: Term[] = [];
   /** By term: the last entry that its leader has sent while it was writing. */
   sentEarly = new Map<Term, LogIndex>();
   /** By candidate: its last request that named a shorter log than its writes show. */
@@ -121,6 +160,8 @@ export class Ledger {
     readonly term: Term;
     readonly votedFor: NodeId;
     readonly left?: LeftTerm | undefined;
+    /** The last term in which it had the node's own vote. */
+    readonly ownVoteTerm?: Term | undefined;
   }[] = [];
   /** By node: the last term in which it has acknowledged entries since it started, and up to where. */
   promisedTerm: Term[] = [];
@@ -141,6 +182,7 @@ export class Ledger {
 
   constructor(world: CheckedWorld) {
     this.world = world;
+    this.claim = new Claim(world);
     this.givenIndex = designOf(world.raft.about).firstEntry === 'none' ? 0 : 1;
     const configuration = world.nodes.at(0)?.initialConfiguration;
     if (configuration !== undefined) this.configurations.push({ index: 0, configuration });
@@ -151,7 +193,9 @@ export class Ledger {
   forgetVotes(id: NodeId): void {
     this.votes[id] = new Map();
     this.durable[id] = NO_VOTE;
-    this.promisedTerm[id] = this.promisedIndex[id] = 0;
+    this.lastVote[id] = NO_SENT_VOTE;
+    this.promisedTerm[id] = this.promisedIndex[id] = this.newestLeaderTerm[id] = 0;
+    this.actedInTerm[id] = this.unusedOwnVote[id] = -1;
   }
 
   /** How many terms had a leader. */
@@ -261,6 +305,8 @@ export class Ledger {
     this.generation = this.world.generation;
     this.leaders = new Map();
     this.rivals = [];
+    this.firstToAct = new Map();
+    this.doubtedCommit = [];
     this.sentEarly = new Map();
     this.seen = new SeenEntries();
     for (const node of this.world.nodes) this.forgetVotes(node.id);
@@ -271,6 +317,12 @@ export class Ledger {
     this.generation = other.generation;
     this.leaders = new Map(other.leaders);
     this.rivals = other.rivals;
+    this.firstToAct = new Map(other.firstToAct);
+    this.actedInTerm = other.actedInTerm.slice();
+    this.unusedOwnVote = other.unusedOwnVote.slice();
+    this.doubtedCommit = other.doubtedCommit.slice();
+    this.lastVote = other.lastVote.slice();
+    this.newestLeaderTerm = other.newestLeaderTerm.slice();
     this.sentEarly = new Map(other.sentEarly);
     this.shortClaims = new Map(other.shortClaims);
     this.gotWhileWriting = other.gotWhileWriting.slice();

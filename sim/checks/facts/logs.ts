@@ -63,7 +63,9 @@ function findRemoval(
     if (entry !== undefined) chain = chainAfter(chain, entry);
     if (entry !== undefined && chain === server.chain[index]) continue;
     const isKnown = index <= before.commitIndex;
-    const isCommitted = isKnown || wasCommitted(checker, server, node, index);
+    const isBelieved =
+      checker.claim.isTrusted || checker.committed.at(index)?.chain === server.chain[index];
+    const isCommitted = (isKnown && isBelieved) || wasCommitted(checker, server, node, index);
     const how = isKnown ? 'commit-known' : 'commit-unknown';
     return noteRemoval(checker, server, node, { index, isCommitted, how });
   }

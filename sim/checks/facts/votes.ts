@@ -1,15 +1,16 @@
-// Notes terms, votes and leaders in the ledger. A vote binds a node once it was sent, or has counted for the
+// Notes terms and votes in the ledger. A vote binds a node once it was sent, or has counted for the
 // node itself.
 
 import {
-  type Configuration,
+  type LogIndex,
   type Message,
   NOBODY,
   type NodeId,
   type Term,
+  type VoteResponse,
 } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { hasMajority, isSoleVoter } from '../../common/majority.ts';
+import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
@@ -21,16 +22,12 @@ export type Vote = Pick<Before, 'term' | 'votedFor'>;
 
 export type TermMessage = Extract<Message, { term: Term }>;
 
-export interface Election {
+/** The vote of the highest term that a node has sent, and the end of its log then. */
+export interface SentVote {
   readonly term: Term;
-  /** By any of which the leader may have been elected. */
-  readonly configurations: readonly Configuration[];
-  /** The newest of them. */
-  readonly configuration: Configuration;
-  /** Whether a node has sent it its vote. */
-  readonly voted: (id: NodeId) => boolean;
-  /** Whether those nodes and the leader are a quorum. */
-  readonly hasQuorum: boolean;
+  readonly lastIndex: LogIndex;
+  readonly lastTerm: Term;
+  readonly hasRestarted: boolean;
 }
 
 export function noteVote(
@@ -44,44 +41,28 @@ export function noteVote(
   checker.rules.voted(voter, term, candidate, first);
 }
 
-/** A leader that resumes its term after a restart was elected before, perhaps by other members. */
-export function noteVictory(
-  checker: SafetyChecker,
-  server: Server,
-  node: NodeView,
-  term: Term,
-): void {
-  const { id } = server;
-  if (checker.wasElected(id, term)) return;
-  const first = checker.leaders.get(term) ?? id;
-  if (first === id) checker.leaders.set(term, id);
-  else checker.rivals = [...checker.rivals, { id, term }];
-  checker.rules.elected(server, term, first);
-  countVotes(checker, server, node, term);
-}
-
-/** A sole voter needs no vote, not even its own. */
-function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
-  const { id, disk } = server;
-  // A leader whose term shows only in a late message may have got other members since.
-  const configurations = server.configurations
-    .slice(node.currentTerm > term ? 0 : -1)
-    .map((at) => at.configuration);
-  const configuration = configurations.at(-1);
-  if (configuration === undefined) return;
-  const voted = (voter: NodeId): boolean => checker.votes[voter]?.get(term) === id;
-  const isElected = (by: Election['voted']): boolean =>
-    configurations.some((one) => hasMajority(one, by));
-  const needsOwnVote = !isElected(voted) && !isSoleVoter(configuration, id);
-  if (needsOwnVote || (disk.term === term && disk.votedFor === id)) noteVote(checker, id, term, id);
-  const hasQuorum = isElected((voter) => voter === id || voted(voter));
-  checker.rules.votesCounted(server, node, {
-    term,
-    configurations,
-    configuration,
-    voted,
-    hasQuorum,
-  });
+/** A node sends its vote. */
+export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteResponse): void {
+  const { from, to, term } = vote;
+  const { core } = sender;
+  // As long as a voter stands for election, it counts on its own vote. But only its status says so.
+  if (
+    core?.currentTerm === term &&
+    core.role.kind === 'candidate' &&
+    mayVote(core.configuration, from) &&
+    !checker.votes[from].has(term)
+  ) {
+    checker.rules.votedAsCandidate(from, term, to);
+    checker.votes[from].set(term, checker.claim.isTrusted ? from : to);
+  } else noteVote(checker, from, term, to);
+  checker.rules.reliesOnVote(sender, term, to);
+  const last = checker.lastVote[from];
+  if (term < last.term) checker.rules.answersBelowVote(sender, vote, last);
+  // A vote for the winner decides nothing, so it need not be durable.
+  else if (term > last.term && core !== null && !checker.wasElected(to, term)) {
+    const { lastIndex, lastTerm } = core.log;
+    checker.lastVote[from] = { term, lastIndex, lastTerm, hasRestarted: false };
+  }
 }
 
 /** A write became durable. */
@@ -93,13 +74,15 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
     known.term < disk.term
       ? { term: known.term, lastIndex: disk.lastIndex, before: known.left }
       : known.left;
-  checker.durable[id] = { term: disk.term, votedFor: disk.votedFor, left };
+  const ownVoteTerm = disk.votedFor === id ? disk.term : known.ownVoteTerm;
+  checker.durable[id] = { term: disk.term, votedFor: disk.votedFor, left, ownVoteTerm };
   checker.rules.termOrVoteChanged(server, known, disk);
 }
 
 export function noteRestart(checker: SafetyChecker, server: Server, node: NodeView): void {
   const known = checker.durable[server.id];
   checker.rules.restarted(server, node, known);
+  checker.lastVote[server.id] = { ...checker.lastVote[server.id], hasRestarted: true };
   // A run that goes on reports the loss only once.
   if (node.currentTerm < known.term || hasLostVote(node, known))
     checker.durable[server.id] = { term: node.currentTerm, votedFor: node.votedFor };

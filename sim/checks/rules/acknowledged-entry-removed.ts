@@ -15,6 +15,8 @@ export const acknowledgedEntryRemoved = rule({
     ) {
       if (isCommitted || !isAcknowledged) return;
       check.fail(id, {
+        // Its status may not show yet that it follows a newer leader.
+        ...(check.ledger.newestLeaderTerm[id] > term && { evidence: 'convention' }),
         facts: how === 'by-snapshot' ? [how] : [],
         about: { index, term },
         message: `${name} removes entry ${index} in term ${term}, although it has acknowledged it to the leader of that term`,

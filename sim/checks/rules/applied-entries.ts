@@ -31,9 +31,10 @@ export const otherEntryApplied = rule({
   reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, node, entry) {
-      const { committed, seen } = check.ledger;
+      const { claim, committed, seen } = check.ledger;
       const { index } = entry;
-      if (!isCommitted(check.ledger, node, index)) return;
+      // If conventions fail, `uncommitted-entry-applied` has reported an entry beyond the node's commitIndex.
+      if (index >= committed.length || (claim.isTrusted && index > node.commitIndex)) return;
       if (committed.chain[index] !== seen.chainOf(server.chain[index - 1], entry))
         check.fail(server.id, otherEntry(check.ledger, server, entry));
     },

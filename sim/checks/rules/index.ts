@@ -41,6 +41,7 @@ export * from './removed-leader-leads.ts';
 export * from './claims-better-log.ts';
 export * from './grants.ts';
 export * from './old-leader-obeyed.ts';
+export * from './answers-below-vote.ts';
 export * from './too-few-pre-votes.ts';
 export * from './candidate-stays.ts';
 export * from './patience.ts';

@@ -6,19 +6,18 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { countChanged } from '../facts/configurations.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const jointStepMissing = rule({
   property: 'one-change-at-a-time',
   code: 'joint-step-missing',
-  evidence: 'convention',
-  guardsSafety: true,
+  evidence: 'act',
   says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
   source: 'paper 6, thesis 4.3',
   reports: ['status', 'writes'],
   on: {
     configurationFollows(check, server, node, { configuration: old }, next) {
-      if (isJoint(old)) return;
+      if (isJoint(old) || isBootstrap(check.ledger, node, next)) return;
       const { configuration } = next;
       const step = { server, node, old, next };
       if (isJoint(configuration)) {
@@ -30,12 +29,12 @@ export const jointStepMissing = rule({
       const needsJoint =
         fixed.jointConsensus ??
         ((options?.has('jointConsensus') ?? true) && node.options.jointConsensus);
-      if (countChanged(old.voters, configuration.voters) > (needsJoint ? 0 : 1))
-        reportStep(
-          check,
-          step,
-          `a joint configuration of ${configurationText(old)} and the new voters`,
-        );
+      const changed = countChanged(old.voters, configuration.voters);
+      const expected = `a joint configuration of ${configurationText(old)} and the new voters`;
+      // A change of one voter is safe without it.
+      if (changed > 1) reportStep(check, step, expected);
+      else if (changed > 0 && needsJoint)
+        reportStep(check, step, expected, { evidence: 'convention' });
     },
   },
 });
@@ -62,6 +61,16 @@ export const jointLeftWrongly = rule({
   },
 });
 
+/** Whether no leader has appended an entry, because the first members began with it. */
+function isBootstrap(
+  { leaders }: Ledger,
+  { log, role }: NodeView,
+  { index }: ConfigurationAt,
+): boolean {
+  const term = log.termAt(index) ?? Infinity;
+  return role.kind !== 'leader' && [...leaders.keys()].every((led) => led > term);
+}
+
 /** All quorums of a joint configuration overlap those of either half. But a turn abandons the change. */
 function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configuration): boolean {
   const kept = isJoint(next) ? next.outgoing : next.voters;
@@ -78,10 +87,16 @@ interface Step {
   readonly next: ConfigurationAt;
 }
 
-function reportStep(check: Check, { server, node, old, next }: Step, expected: string): void {
+function reportStep(
+  check: Check,
+  { server, node, old, next }: Step,
+  expected: string,
+  weaker: Pick<Breach, 'evidence'> = {},
+): void {
   const { index, configuration } = next;
   const does = check.world.raft.about.membersCountOn === 'apply' ? 'applies' : 'appends';
   check.fail(server.id, {
+    ...weaker,
     facts: configuration.voters.length === 0 ? ['no-voters'] : [],
     about: { index },
     message: `${server.name} ${does} the members ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,

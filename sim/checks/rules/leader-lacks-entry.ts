@@ -21,20 +21,28 @@ export const leaderLacksEntry = rule({
       for (const server of check.world.nodes) {
         const { core, generation } = server;
         if (core === null || core.currentTerm <= term || core.role.kind !== 'leader') continue;
-        if (generation === check.ledger.generation)
-          checkHolds(check, server, core.currentTerm, index);
+        if (generation !== check.ledger.generation) continue;
+        const hasActed = check.ledger.actedInTerm[server.id] === core.currentTerm;
+        checkHolds(check, server, core.currentTerm, index, !hasActed);
       }
     },
   },
 });
 
-function checkHolds(check: Check, server: Server, term: Term, upTo: LogIndex): void {
+function checkHolds(
+  check: Check,
+  server: Server,
+  term: Term,
+  upTo: LogIndex,
+  isByStatus = false,
+): void {
   const { ledger } = check;
   if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
   const index = firstDifference(ledger, server, upTo);
   const { by, inTerm } = ledger.committed.get(index);
   const missing = ledger.committedText(index);
   check.fail(server.id, {
+    ...(isByStatus && { evidence: 'convention' }),
     facts: by === server.id ? ['own-commit'] : [],
     about: { nodes: [by], index, term },
     message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,

@@ -36,8 +36,11 @@ export const ownWriteCountedEarly = rule({
   },
 });
 
-function lacksOnlyOwn(leader: Server, { configurations, isStored }: DoubtfulCommit): boolean {
-  return hasMajority(configurations[0], (id) => id === leader.id || isStored(id));
+function lacksOnlyOwn(
+  leader: Server,
+  { configurations, isStored, byLeader }: DoubtfulCommit,
+): boolean {
+  return byLeader && hasMajority(configurations[0], (id) => id === leader.id || isStored(id));
 }
 
 function reportCommit(

@@ -8,6 +8,7 @@ import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { DoubtfulCommit } from '../facts/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
+import { rivalsWithout } from '../facts/rivals.ts';
 import { rule } from '../rule.ts';
 
 export const notAcknowledged = rule({
@@ -25,7 +26,8 @@ export const notAcknowledged = rule({
         configurations: [configuration],
       } = commit;
       const { index } = entry;
-      if (tally === undefined || tally.terms.some((term) => tally.isCounted(term, index))) return;
+      if (tally === undefined || !commit.byLeader) return;
+      if (tally.terms.some((term) => tally.isCounted(term, index))) return;
       const { currentTerm: term } = node;
       const arrived = [...check.world.nodes.keys()].filter(
         (peer) => peer !== id && tally.has(peer, term, index),
@@ -56,11 +58,26 @@ export const earlierTermCounted = rule({
       const { entry, configurations, isStored } = commit;
       const { index } = entry;
       const term = tally?.terms.find((each) => tally.isCounted(each, index));
-      if (term === undefined) return;
+      if (tally === undefined) return;
       if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(isStored)))
         return;
       const position = positionName(index, entry.term);
+      const rival = rivalsWithout(check.world.nodes, isStored).find(
+        ({ server }) => server.disk.readableTerm > entry.term,
+      )?.server;
+      // If conventions fail, `not-acknowledged` has reported this.
+      if (term === undefined) {
+        if (rival === undefined || check.ledger.claim.isTrusted) return;
+        return check.fail(id, {
+          about: { nodes: [rival.id], index },
+          message: `${name} commits ${position}, but ${rival.name} can still be elected without it`,
+          expected: 'every node that can be elected has the entry',
+          observed: `the log of ${rival.name} ends in term ${rival.disk.readableTerm}, so a quorum would vote for it`,
+        });
+      }
       check.fail(id, {
+        // Messages may not show all that a leader knows. The disks do.
+        ...(rival === undefined && { evidence: 'convention' }),
         about: { index, term },
         message: `${name} commits ${position} in term ${term}, although no quorum has acknowledged an entry of that term`,
         expected:

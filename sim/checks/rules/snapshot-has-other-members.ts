@@ -18,12 +18,20 @@ export const snapshotHasOtherMembers = rule({
       if (known === undefined || !isCommittedSnapshot(check.ledger, snapshot)) return;
       if (known.index === configurationIndex && haveSameMembers(known.configuration, configuration))
         return;
-      if (configuration.voters.length === 0) return check.waive('unknown-configuration');
+      const isEmpty = configuration.voters.length === 0;
+      const hasJoiners = check.world.nodes.some(
+        (node) => node.initialConfiguration.voters.length === 0,
+      );
+      // Any later configuration is an entry that the snapshot covers.
+      if (isEmpty && known.index === 0 && hasJoiners) return check.waive('unknown-configuration');
       const expected = `the members ${configurationText(known.configuration)} of entry ${known.index}`;
-      const observed = `the members ${configurationText(configuration)} of entry ${configurationIndex}`;
+      const observed = isEmpty
+        ? 'no voters'
+        : `the members ${configurationText(configuration)} of entry ${configurationIndex}`;
       const other = configurationIndex < known.index ? 'earlier-change' : 'later-change';
+      const kind = configurationIndex === known.index ? 'same-change' : other;
       check.fail(id, {
-        facts: [configurationIndex === known.index ? 'same-change' : other],
+        facts: [isEmpty ? 'no-voters' : kind],
         about: { index },
         message: `${name}’s snapshot up to entry ${index} has ${observed} instead of ${expected}`,
         expected,

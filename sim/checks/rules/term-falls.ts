@@ -11,7 +11,7 @@ export const termFalls = rule({
     termOrVoteChanged(check, { id, name, disk }, before, now) {
       if (now.term >= before.term) return;
       check.fail(id, {
-        facts: now === disk ? ['on-disk'] : [],
+        ...(now === disk ? { facts: ['on-disk'] } : { facts: [], evidence: 'convention' }),
         about: { term: before.term },
         message: `${name}’s term${now === disk ? ' on its disk' : ''} falls from ${before.term} to ${now.term}`,
         expected: `a term of at least ${before.term}`,

@@ -1,5 +1,6 @@
+import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const twoVotes = rule({
   property: 'vote-uniqueness',
@@ -10,16 +11,33 @@ export const twoVotes = rule({
   reports: ['status', 'messages'],
   on: {
     voted(check, voter, term, candidate, first) {
-      if (first === candidate) return;
-      if (voter !== candidate && check.ledger.wasElected(candidate, term)) return;
-      const names = [endpointName(first), endpointName(candidate)];
-      check.fail(voter, {
-        facts: first === voter || candidate === voter ? ['own-vote'] : [],
-        about: { nodes: [first, candidate], term },
-        message: `${endpointName(voter)} gave its vote of term ${term} to ${names.join(' and then to ')}`,
-        expected: `one vote in term ${term}`,
-        observed: `votes for ${names.join(' and ')}`,
-      });
+      if (isSecond(check, voter, term, candidate, first))
+        check.fail(voter, secondVote(voter, term, candidate, first));
+    },
+    votedAsCandidate(check, voter, term, candidate) {
+      if (isSecond(check, voter, term, candidate, voter))
+        check.fail(voter, { ...secondVote(voter, term, candidate, voter), evidence: 'convention' });
     },
   },
 });
+
+function isSecond(
+  { ledger }: Check,
+  voter: NodeId,
+  term: Term,
+  candidate: NodeId,
+  first: NodeId,
+): boolean {
+  return first !== candidate && (voter === candidate || !ledger.wasElected(candidate, term));
+}
+
+function secondVote(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): Breach {
+  const names = [endpointName(first), endpointName(candidate)];
+  return {
+    facts: first === voter || candidate === voter ? ['own-vote'] : [],
+    about: { nodes: [first, candidate], term },
+    message: `${endpointName(voter)} gave its vote of term ${term} to ${names.join(' and then to ')}`,
+    expected: `one vote in term ${term}`,
+    observed: `votes for ${names.join(' and ')}`,
+  };
+}

@@ -21,13 +21,14 @@ export const voteNotDurable = rule({
 export const ownVoteNotDurable = rule({
   property: 'durable-promises',
   code: 'own-vote-not-durable',
-  evidence: 'convention',
-  guardsSafety: true,
-  says: 'A leader that needed its own vote sends nothing before that is durable.',
+  evidence: 'act',
+  says: 'A leader that needed its own vote sends nothing before that has been on its disk.',
   source: 'paper Figure 2',
   on: {
     reliesOnVote(check, server, term, candidate) {
-      if (candidate === server.id) checkStored(check, server, term, candidate);
+      // `vote-cleared` judges what replaces it later.
+      if (candidate === server.id && check.ledger.durable[server.id].ownVoteTerm !== term)
+        checkStored(check, server, term, candidate);
     },
   },
 });

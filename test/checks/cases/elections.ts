@@ -13,6 +13,7 @@ import {
   assumes,
   ELECT,
   ignores,
+  instead,
   LED,
   misreads,
   missends,
@@ -108,6 +109,16 @@ export const ELECTIONS = {
     given: `${PLAIN}; ${ELECT}; isolate 0; campaign 1; settle; heal`,
     lines: 'tick 0 2 times; settle',
     bug: misreads('append-request', (node) => ({ term: node.currentTerm })),
+  },
+  'answers-below-vote': {
+    given: `${PLAIN}; ${ELECT}; isolate 0; hold vote-response; campaign 1; settle; heal; cut 0 <-> 1`,
+    lines: 'client 1 sends a to 0; tick 3',
+    bug: instead('append-request', (node, request, out) => {
+      const { currentTerm, votedFor } = node;
+      core.step(Object.assign(node, { currentTerm: request.term }), request, out);
+      Object.assign(node, { currentTerm, votedFor });
+    }),
+    waive: ['old-leader-obeyed', 'leader-of-earlier-term'],
   },
   'too-few-pre-votes': {
     given: 'cluster of 3; isolate 0; tick until 0.state is pre-candidate',

@@ -1,0 +1,40 @@
+// Which nodes could still be elected without an entry, by what is on the disks.
+
+import type { Configuration, ConfigurationAt, NodeId } from '../../../core/index.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import type { Server } from '../../server/server.ts';
+
+export interface Rival {
+  readonly server: Server;
+  readonly configuration: Configuration;
+  /** The nodes without the entry that would vote for it. */
+  readonly voters: readonly NodeId[];
+}
+
+export function rivalsWithout(
+  nodes: readonly Server[],
+  isStored: (id: NodeId) => boolean,
+): readonly Rival[] {
+  // A disk that the test has damaged no longer shows what its node has acknowledged.
+  const others = nodes.filter(({ id, disk }) => !disk.wiped && !disk.isSpoilt && !isStored(id));
+  return others.flatMap((server) => {
+    const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
+    if (members === undefined || !mayVote(members.configuration, server.id)) return [];
+    const voters = others.filter((voter) => wouldVote(voter, server, members)).map(({ id }) => id);
+    const { configuration } = members;
+    const wins =
+      voters.includes(server.id) && hasMajority(configuration, (id) => voters.includes(id));
+    return wins ? [{ server, configuration, voters }] : [];
+  });
+}
+
+/** Whether a candidate's log is as up to date as a voter's (5.4.1), and its members mean that voter. */
+function wouldVote(
+  { disk, options }: Server,
+  candidate: Server,
+  members: ConfigurationAt,
+): boolean {
+  if (options.memberAfterIndex > 0 && members.index <= options.memberAfterIndex) return false;
+  const lead = candidate.disk.readableTerm - disk.readableTerm;
+  return lead > 0 || (lead === 0 && candidate.disk.lastIndex >= disk.lastIndex);
+}

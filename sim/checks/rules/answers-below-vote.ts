@@ -1,0 +1,37 @@
+import { endpointName, positionName } from '../../common/endpoint.ts';
+import { isNewer } from '../facts/receivers.ts';
+import { rule } from '../rule.ts';
+
+/** These read the same defects from the status, and so see them earlier. */
+const BY_STATUS = ['restart-loses-term', 'old-leader-obeyed', 'term-falls'];
+
+// An answer may leave late, like a delayed message. So only one counts that the node cannot have made before it voted.
+export const answersBelowVote = rule({
+  property: 'term-and-vote-monotone',
+  code: 'answers-below-vote',
+  evidence: 'act',
+  says: 'Once a node has sent its vote in a term, it acknowledges no new entries of an earlier term, and a restart does not let it vote in one.',
+  source: 'paper 5.1',
+  on: {
+    answersBelowVote(check, { id, name, core, disk }, answer, vote) {
+      const { halted, tolerated } = check.world;
+      const isReported = halted || tolerated.some(({ rule }) => BY_STATUS.includes(rule));
+      if (isReported || core === null || disk.isSpoilt) return;
+      const { kind, term, to } = answer;
+      let does = `votes for ${endpointName(to)}`;
+      if (kind === 'append-response') {
+        const { matchIndex: index } = answer;
+        const entryTerm = core.log.termAt(index) ?? Infinity;
+        if (entryTerm > term || !isNewer(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
+        does = `acknowledges entry ${positionName(index, entryTerm)} to ${endpointName(to)}`;
+      } else if (!vote.hasRestarted) return;
+      check.fail(id, {
+        facts: [kind, ...(vote.hasRestarted ? ['after-restart'] : [])],
+        about: { nodes: [to], term },
+        message: `${name} ${does} in term ${term}, although it has voted in term ${vote.term}`,
+        expected: `it rejects requests of terms below ${vote.term}`,
+        observed: `it ${does}`,
+      });
+    },
+  },
+});
