@@ -243,3 +243,4 @@ export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export { UNREPORTED_TERM } from './common/describe-entry.ts';
+export { takeWarnings } from './tolerance.ts';

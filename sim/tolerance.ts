@@ -3,7 +3,7 @@
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
 import { findingOf, matchesFinding } from './common/finding.ts';
 import { answersTo, propertyOf } from './common/properties.ts';
-import { fails } from './common/strictness.ts';
+import { fails, type RuleWarning } from './common/strictness.ts';
 import type { Violation } from './common/violation.ts';
 import type { World } from './world.ts';
 
@@ -20,7 +20,6 @@ function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boo
   return true;
 }
 
-/** Notes the first warning of each rule, or a later one with stronger evidence. */
 function warns(world: World, violation: Violation): boolean {
   const evidence = evidenceOf(violation);
   const declared = findRule(violation.rule);
@@ -29,12 +28,36 @@ function warns(world: World, violation: Violation): boolean {
   const { property, tick, message } = violation;
   const { expected } = world.setup;
   if (expected !== undefined && answersTo(property, expected)) return false;
-  const earlier = world.warnings.find((one) => one.rule === rule);
-  if (earlier !== undefined && fails(earlier.evidence, evidence)) return true;
-  const warning = { property, rule, evidence, guardsSafety: guardsSafety(declared), tick, message };
-  world.warnings = [...world.warnings.filter((one) => one !== earlier), warning];
-  world.remark('note', `warning (${rule}): ${message}`);
+  const hasLeases = world.nodes.some(({ options }) => options.leaseReads);
+  const warning = {
+    property,
+    rule,
+    evidence,
+    guardsSafety: guardsSafety(declared, hasLeases),
+    tick,
+    message,
+  };
+  if (addWarning(world, warning)) world.remark('note', `warning (${rule}): ${message}`);
   return true;
+}
+
+/** Keeps the first warning of each rule, or a later one with stronger evidence. Returns whether it is kept. */
+function addWarning(world: World, warning: RuleWarning): boolean {
+  const earlier = world.warnings.find(({ rule }) => rule === warning.rule);
+  if (earlier !== undefined && fails(earlier.evidence, warning.evidence)) return false;
+  world.warnings = [...world.warnings.filter((one) => one !== earlier), warning];
+  return true;
+}
+
+/** Takes over what a copy of the world has warned of, and the waivers of the user and the adapter that it has used. */
+export function takeWarnings(world: World, copy: World): void {
+  for (const warning of copy.warnings)
+    addWarning(world, { ...warning, message: `in a copy of the world, ${warning.message}` });
+  for (const name of copy.checks.rules.waived) {
+    const [rule, waiver] = name.split('/');
+    if (waiver === 'by-adapter' || waiver === 'by-user')
+      world.checks.rules.noteWaiver(rule, waiver);
+  }
 }
 
 /** Notes the first of each kind. */

@@ -17,8 +17,8 @@ import {
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
-  type RuleWarning,
   stateRows,
+  takeWarnings,
   type Tolerated,
   Unsupported,
   type Violation,
@@ -65,7 +65,6 @@ export class Outcome {
   private golden: GoldenUpdate[] = [];
   /** Known findings that only copies of the world went on past. */
   private toleratedInCopies: readonly Tolerated[] = [];
-  private warnedInCopies: readonly RuleWarning[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
 
@@ -86,7 +85,6 @@ export class Outcome {
     copy.warnings = this.warnings.copyFor(state);
     copy.operations = this.operations.copyFor(state, copy.warnings);
     copy.toleratedInCopies = this.toleratedInCopies;
-    copy.warnedInCopies = this.warnedInCopies;
     copy.skipped = this.skipped;
     copy.unreached = this.unreached;
     return copy;
@@ -326,7 +324,7 @@ export class Outcome {
     const earlier = [...this.state.world.tolerated, ...this.toleratedInCopies];
     const more = copy.tolerated.filter((one) => !earlier.some((old) => matchesFinding(old, one)));
     this.toleratedInCopies = [...this.toleratedInCopies, ...more];
-    this.warnedInCopies = firstOfEachRule([...this.warnedInCopies, ...copy.warnings]);
+    takeWarnings(this.state.world, copy);
   }
 
   /** Forgets the failure, so that the test can continue. */
@@ -339,7 +337,8 @@ export class Outcome {
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...this.toleratedInCopies];
-    const warned = firstOfEachRule([...world.warnings, ...this.warnedInCopies]);
+    // A status may have shown first what an act has then proved.
+    const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
     const gaps = gapsOf(world.raft.about, world.gaps);
     const { waived } = world.checks.rules;
     const { unreached } = this;
@@ -474,8 +473,4 @@ export class Outcome {
     const shown = new Set(this.output.map(({ line }) => line));
     return goldenShows(this.state.test).filter((line) => !shown.has(line));
   }
-}
-
-function firstOfEachRule(warnings: readonly RuleWarning[]): readonly RuleWarning[] {
-  return warnings.filter(({ rule }, at) => warnings.findIndex((one) => one.rule === rule) === at);
 }

@@ -28,8 +28,9 @@ export function evidenceOf(violation: Pick<Violation, 'rule' | 'evidence'>): Evi
   return violation.evidence ?? findRule(violation.rule)?.evidence ?? 'outcome';
 }
 
-export function guardsSafety({ evidence, guardsSafety = false }: Rule): boolean {
-  return guardsSafety || evidence === 'act';
+export function guardsSafety(rule: Rule, hasLeases = false): boolean {
+  const { evidence, guardsSafety: guards } = rule;
+  return evidence === 'act' || guards === true || (guards === 'with-leases' && hasLeases);
 }
 
 /** Why a rule cannot be waived; undefined if it can. */

@@ -83,6 +83,8 @@ export interface RuleEvents {
 
   /** The term or the vote changed. `now` is the node's status, or its disk. */
   termOrVoteChanged(server: Server, before: Vote, now: Vote): void;
+  /** A disk has lost this vote in its term, and what else the library stores is still as it was with that vote. */
+  voteErased(server: Server, before: Vote): void;
   /** A node has started, and its disk had this term and vote. */
   restarted(server: Server, node: NodeView, durable: Vote): void;
   /** A node sends its vote, or counts it for itself. `first`: its first vote in that term. */
@@ -236,6 +238,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   written: true,
   tickEnded: false,
   termOrVoteChanged: true,
+  voteErased: true,
   restarted: true,
   voted: true,
   votedAsCandidate: true,

@@ -35,6 +35,7 @@ class RuleInWorld implements Check<object, WaiverName> {
 
   fail(node: NodeId, breach: Breach): void {
     const { property, code, evidence } = this.rule;
+    if (this.isReportedAsConvention()) return;
     const shownBy = this.ledger.claim.noteBreach();
     if (shownBy === 'unfinished-call') return this.waive('during-write');
     const weaker = shownBy === 'status' &&
@@ -43,6 +44,13 @@ class RuleInWorld implements Check<object, WaiverName> {
     const { collected } = this.ledger.rules;
     if (collected === null) this.world.reportViolation(failure);
     else collected.push(failure);
+  }
+
+  private isReportedAsConvention(): boolean {
+    const { actFormOf } = this.rule;
+    const { world } = this;
+    if (actFormOf === undefined) return false;
+    return world.halted || world.tolerated.some(({ rule }) => actFormOf.includes(rule));
   }
 
   waive(waiver: WaiverName): void {

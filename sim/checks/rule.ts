@@ -44,8 +44,10 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
   readonly code: Code;
   /** A breach may name a weaker one, such as `convention` if only a status shows it. */
   readonly evidence: EvidenceKind;
-  /** For a convention: whether Raft's safety argument rests on it. Every `act` does. */
-  readonly guardsSafety?: boolean;
+  /** For a convention: whether Raft's safety argument rests on it, or that of leases. Every `act` does. */
+  readonly guardsSafety?: boolean | 'with-leases';
+  /** Conventions that see the same defect first. If one has ended the run, or is known, this adds nothing. */
+  readonly actFormOf?: readonly string[];
   /** One sentence that is true of every correct implementation. */
   readonly says: string;
   readonly source: string;

@@ -9,6 +9,7 @@ import { checkGap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { Server } from '../server/server.ts';
+import { takeWarnings } from '../tolerance.ts';
 import type { World } from '../world.ts';
 
 /** The most members that get a read, besides the leader. */
@@ -49,6 +50,7 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   }
   const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
+  takeWarnings(world, copy);
   if (copy.violation !== undefined) {
     const message = `when new reads are tried in a copy of the world, ${copy.violation.message}`;
     world.reportViolation({ ...copy.violation, message });

@@ -62,6 +62,9 @@ const SHOWING: readonly RuleCode[] = [
   'nothing-to-leave',
   'no-leader',
   'unexplained-answer',
+  'two-votes',
+  'sent-vote-erased',
+  'answers-below-vote',
 ];
 
 it('the fast and the general path raise all events, with the same details in the same order', () => {
@@ -169,6 +172,8 @@ describe('in a search', () => {
       ),
       ...withBug('term-not-durable', 'campaign 0'),
       ...withBug('position-reused', 'campaign 0'),
+      ...withBug('two-votes', 'partition 0 | 1 2; campaign 0; heal; crash 2; campaign 0; campaign 1'),
+      ...withBug('sent-vote-erased', 'campaign 0; tick 1 2 times'),
       ...withBug('other-entry-applied', `campaign 0; ${COMMAND}`),
     ];
     for (const { line, core, worlds } of steps) {

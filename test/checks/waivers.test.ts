@@ -15,7 +15,7 @@ import {
   type WAIVERS,
 } from '../../sim/index.ts';
 import { CAPABILITIES } from '../../sim/common/implementation.ts';
-import { after, ELECT, LED, PLAIN, takesSnapshotsWith } from './bugs.ts';
+import { after, ELECT, LED, WRITTEN, PLAIN, takesSnapshotsWith } from './bugs.ts';
 import { type Case, outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
 
@@ -47,7 +47,9 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
   [
     'snapshot-has-other-members',
     'unknown-configuration',
-    { bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }) },
+    {
+ given: `${WRITTEN}; hold all to 3; add 3; tick`,
+ bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }) },
   ],
   [
     'steps-down-with-quorum',

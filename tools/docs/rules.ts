@@ -4,6 +4,11 @@ import { levelOf, needsOf, PROPERTIES, RULES, WAIVERS } from '../../sim/index.ts
 import { DESIGNS } from '../../sim/checks/design.ts';
 import { code, list, table } from './table.ts';
 
+function evidenceText({ evidence, guardsSafety = false }: (typeof RULES)[number]): string {
+  if (guardsSafety === false) return evidence;
+  return `${evidence}, guards ${guardsSafety === true ? 'safety' : 'leases'}`;
+}
+
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   rules: () =>
     table(
@@ -12,7 +17,7 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
         RULES.filter(({ property }) => property === id).map((rule) => [
           code(rule.code),
           levelOf(id, rule.code) === level ? name : `${name}, as ${levelOf(id, rule.code)}`,
-          rule.guardsSafety === true ? `${rule.evidence}, guards safety` : rule.evidence,
+          evidenceText(rule),
           rule.says,
           rule.source,
           list(needsOf(rule)),

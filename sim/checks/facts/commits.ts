@@ -50,7 +50,7 @@ export function noteCommit(
   if (asLeader) weigh(checker, server, node, entry, before.lastIndex);
   if (claim.end() || claim.isTrusted) return record(checker, server, node, to);
   const by = configurationsFor(checker, server, node, to, before.lastIndex);
-  checker.doubtedCommit[server.id] = { index: to, by };
+  checker.doubtedCommit[server.id] = { index: to, lastIndex: before.lastIndex, by };
 }
 
 /** A leader tells a peer of a commit that the ledger does not have. */
@@ -148,9 +148,11 @@ function weighAct(
 ): void {
   const doubted = checker.doubtedCommit[server.id];
   const { index } = entry;
+  const isDoubted = doubted !== undefined && index <= doubted.index;
+  const lastIndex = isDoubted ? doubted.lastIndex : node.log.lastIndex;
   const configurations = [
-    ...(doubted !== undefined && index <= doubted.index ? doubted.by : []),
-    ...configurationsFor(checker, server, node, index, node.log.lastIndex),
+    ...(isDoubted ? doubted.by : []),
+    ...configurationsFor(checker, server, node, index, lastIndex),
   ];
   // Without a status, it is unknown when that was. The entry itself may be what changes the members.
   if (!byLeader || index > node.commitIndex)

@@ -35,6 +35,13 @@ export interface Committed {
   readonly tick: number;
 }
 
+/** A commit up to `index`, by one of these configurations, in a log that ended at `lastIndex`. */
+interface DoubtedCommit {
+  readonly index: LogIndex;
+  readonly lastIndex: LogIndex;
+  readonly by: readonly Configuration[];
+}
+
 /** A term that a disk has left, with the end of its log then, and the term that it left before. */
 interface LeftTerm {
   readonly term: Term;
@@ -129,12 +136,10 @@ export class Ledger {
    */
   unusedOwnVote: Term[] = [];
   /**
-   * By node: the configurations by which it may have counted its last commit that was not believed.
+   * By node: its last commit that only its status shows, and that broke a rule.
    * @internal
    */
-  doubtedCommit: (
-    { readonly index: LogIndex; readonly by: readonly Configuration[] } | undefined
-  )[] = [];
+  doubtedCommit: (DoubtedCommit | undefined)[] = [];
   /** @internal */
   lastVote: SentVote[] = [];
   /**
@@ -160,6 +165,8 @@ export class Ledger {
     readonly term: Term;
     readonly votedFor: NodeId;
     readonly left?: LeftTerm | undefined;
+    /** What a library stored with them. */
+    readonly state?: string | undefined;
     /** The last term in which it had the node's own vote. */
     readonly ownVoteTerm?: Term | undefined;
   }[] = [];

@@ -68,15 +68,18 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
 /** A write became durable. */
 export function noteStored(checker: SafetyChecker, server: Server): void {
   const { id, disk } = server;
+  const { term, votedFor, state } = disk;
   const known = checker.durable[id];
-  if (known.term === disk.term && known.votedFor === disk.votedFor) return;
+  if (known.term === term && known.votedFor === votedFor) return;
   const left =
-    known.term < disk.term
+    known.term < term
       ? { term: known.term, lastIndex: disk.lastIndex, before: known.left }
       : known.left;
-  const ownVoteTerm = disk.votedFor === id ? disk.term : known.ownVoteTerm;
-  checker.durable[id] = { term: disk.term, votedFor: disk.votedFor, left, ownVoteTerm };
+  const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
+  checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
   checker.rules.termOrVoteChanged(server, known, disk);
+  if (term === known.term && votedFor === NOBODY && state === known.state)
+    checker.rules.voteErased(server, known);
 }
 
 export function noteRestart(checker: SafetyChecker, server: Server, node: NodeView): void {

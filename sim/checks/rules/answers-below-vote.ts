@@ -2,21 +2,17 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { isNewer } from '../facts/receivers.ts';
 import { rule } from '../rule.ts';
 
-/** These read the same defects from the status, and so see them earlier. */
-const BY_STATUS = ['restart-loses-term', 'old-leader-obeyed', 'term-falls'];
-
 // An answer may leave late, like a delayed message. So only one counts that the node cannot have made before it voted.
 export const answersBelowVote = rule({
   property: 'term-and-vote-monotone',
   code: 'answers-below-vote',
   evidence: 'act',
+  actFormOf: ['restart-loses-term', 'old-leader-obeyed', 'term-falls'],
   says: 'Once a node has sent its vote in a term, it acknowledges no new entries of an earlier term, and a restart does not let it vote in one.',
   source: 'paper 5.1',
   on: {
     answersBelowVote(check, { id, name, core, disk }, answer, vote) {
-      const { halted, tolerated } = check.world;
-      const isReported = halted || tolerated.some(({ rule }) => BY_STATUS.includes(rule));
-      if (isReported || core === null || disk.isSpoilt) return;
+      if (core === null || disk.isSpoilt) return;
       const { kind, term, to } = answer;
       let does = `votes for ${endpointName(to)}`;
       if (kind === 'append-response') {

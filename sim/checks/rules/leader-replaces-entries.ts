@@ -1,7 +1,9 @@
-import type { LogIndex } from '../../../core/index.ts';
+import type { LogIndex, NodeId, VoteRequest } from '../../../core/index.ts';
+import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
+import { logText } from '../facts/logs.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const leaderReplacesEntries = rule({
@@ -26,6 +28,39 @@ export const leaderReplacesEntries = rule({
       const wereLost = claimed?.term === currentTerm && claimed.lastLogIndex < from;
       if (leads && !ledBefore(node, before) && !wereLost)
         check.fail(server.id, replacement(server, node, before, from));
+    },
+  },
+});
+
+export const leaderDropsClaimedEntry = rule({
+  property: 'leader-append-only',
+  code: 'leader-drops-claimed-entry',
+  evidence: 'act',
+  actFormOf: ['leader-replaces-entries', 'claims-better-log'],
+  says: 'A leader still has the log that its RequestVote named, because any entry of that may be committed.',
+  source: 'paper 5.4.1',
+  // By candidate: its last request since it started.
+  state: () => ({ requests: new Map<NodeId, VoteRequest>() }),
+  on: {
+    requestsVote({ state }, { id }, request) {
+      state.requests.set(id, request);
+    },
+    crashing({ state }, { id }) {
+      state.requests.delete(id);
+    },
+    becameLeader(check, server, term) {
+      const request = check.state.requests.get(server.id);
+      const log = server.core?.log;
+      if (request?.term !== term || log === undefined) return;
+      const { lastLogIndex: index, lastLogTerm } = request;
+      if (index <= log.baseIndex || log.holds(index, lastLogTerm)) return;
+      const entry = positionName(index, lastLogTerm);
+      check.fail(server.id, {
+        about: { index, term },
+        message: `${server.name} asked for the votes of term ${term} with a log up to ${entry}, but leads without that entry`,
+        expected: `entry ${entry} in its log`,
+        observed: logText(server, index),
+      });
     },
   },
 });

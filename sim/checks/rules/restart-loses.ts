@@ -32,6 +32,26 @@ export const restartLosesVote = rule({
   },
 });
 
+export const startsWithDamagedVote = rule({
+  property: 'term-and-vote-monotone',
+  code: 'starts-with-damaged-vote',
+  evidence: 'act',
+  actFormOf: ['restart-loses-term', 'restart-loses-vote'],
+  says: 'A node does not start if the record of its term and vote is damaged, because others may have counted on it.',
+  source: 'thesis 3.8',
+  needs: ['own-host'],
+  on: {
+    restarted(check, server, node, durable) {
+      const hasLost = node.currentTerm < durable.term || hasLostVote(node, durable);
+      if (!hasLost || server.disk.damage.termAndVote === null) return;
+      check.fail(server.id, {
+        ...loss(server, node, durable),
+        message: `${server.name} starts although the term or vote that it had made durable is damaged`,
+      });
+    },
+  },
+});
+
 function loss({ name }: Server, node: NodeView, durable: Vote): Breach {
   const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;
   const observed = `term ${node.currentTerm} with ${voteText(node.votedFor)}`;

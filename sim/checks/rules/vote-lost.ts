@@ -34,6 +34,30 @@ export const voteChanged = rule({
   },
 });
 
+// A design may store the leader's name instead, which keeps out other candidates as well. That is part of its `state`.
+export const sentVoteErased = rule({
+  property: 'term-and-vote-monotone',
+  code: 'sent-vote-erased',
+  evidence: 'act',
+  actFormOf: ['vote-cleared'],
+  says: 'A voter does not erase from its disk the vote that it has sent in its term, without storing anything in its place.',
+  source: 'paper Figure 2',
+  on: {
+    voteErased(check, server, before) {
+      const { id, name, disk } = server;
+      const { term, votedFor } = before;
+      const isSent = votedFor !== id && check.ledger.votes[id].get(term) === votedFor;
+      if (!isSent || isRemoved(server)) return;
+      check.fail(id, {
+        about: { nodes: [votedFor], term },
+        message: `${name} has sent ${endpointName(votedFor)} its vote of term ${term}, and now erases it from its disk`,
+        expected: `${voteText(votedFor)} on its disk, so that it cannot vote again after a restart`,
+        observed: voteText(disk.votedFor),
+      });
+    },
+  },
+});
+
 function checkKept(check: Check, server: Server, before: Vote, now: Vote): void {
   const { ledger } = check;
   const { id, name, disk } = server;
@@ -54,11 +78,17 @@ function checkKept(check: Check, server: Server, before: Vote, now: Vote): void 
 }
 
 /** Whether a node that voted for `given` may have this instead. One that was removed may have none. */
-function keepsVote(ledger: Ledger, { id, core, disk }: Server, given: NodeId, vote: Vote): boolean {
+function keepsVote(ledger: Ledger, server: Server, given: NodeId, vote: Vote): boolean {
   if (vote.votedFor !== NOBODY) return standsFor(ledger, given, vote);
+  const { core, disk } = server;
   if (core === null) return false;
   // The disk only follows a status, which was judged when it changed.
   if (vote === disk && core.currentTerm === vote.term && core.votedFor === NOBODY) return true;
+  return isRemoved(server);
+}
+
+function isRemoved({ id, core }: Server): boolean {
+  if (core === null) return false;
   if (core.configurationIndex > 0 && !mayVote(core.configuration, id)) return true;
   // It may commit its removal when its log already has an entry that adds it again.
   const known = core.configurations.filter(({ index }) => index <= core.commitIndex);

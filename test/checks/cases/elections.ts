@@ -47,6 +47,14 @@ export const ELECTIONS = {
   'two-votes': { ...RIVALS, bug: missends('vote-response', { granted: true }) },
   'term-falls': { given: LED, bug: onTick(1, (node) => (node.currentTerm = 0)) },
   'vote-cleared': { given: LED, bug: onTick(1, (node) => (node.votedFor = core.NOBODY)) },
+  'sent-vote-erased': {
+    given: LED,
+    bug: onTick(1, (node, out) => {
+      node.votedFor = core.NOBODY;
+      out.hardStateChanged();
+    }),
+    waive: ['vote-cleared'],
+  },
   'vote-changed': {
     ...RIVALS,
     bug: after('vote-request', (node, { from }) => node.id === 2 && (node.votedFor = from)),

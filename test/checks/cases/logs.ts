@@ -11,6 +11,7 @@ import {
   ELECT,
   handsOut,
   leaderIn,
+  instead,
   LED,
   misreads,
   onTick,
@@ -56,6 +57,15 @@ export const LOGS = {
   },
   'acknowledged-entry-removed': { given: UNCONFIRMED, bug: onTick(1, truncateLast) },
   'leader-replaces-entries': { given: UNSENT, bug: onTick(0, truncateLast) },
+  'leader-drops-claimed-entry': {
+    given: 'cluster of 3 with preVote off, logs [1] [1] [1]; campaign 0',
+    lines: 'settle',
+    bug: instead('vote-response', (node, response, out) => {
+      if (node.role.kind === 'candidate') truncateLast(node, out);
+      core.step(node, response, out);
+    }),
+    waive: ['leader-replaces-entries'],
+  },
   'leader-lacks-entry': {
     given: `${PLAIN}; isolate 2; campaign 0; settle; campaign 2; campaign 2`,
     bug: onTick(2, becomeLeader),

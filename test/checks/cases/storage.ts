@@ -53,6 +53,14 @@ export const STORAGE = {
       disk.inspect = () => ({ ok: true, state: disk.read(), tornEntries: 0 });
     },
   },
+  'starts-with-damaged-vote': {
+    given: `${LED}; crash 1; corrupt 1 vote`,
+    lines: 'restart 1',
+    hostBug({ nodes: [, { disk }] }) {
+      disk.inspect = () => ({ ok: true, state: disk.damage.applyTo(disk.read()), tornEntries: 0 });
+    },
+    waive: ['restart-loses-vote'],
+  },
   'conflict-kept-after-snapshot': {
     given: `${UNSENT}; client 2 sends b to 0; tick 2; campaign 1; settle; compact 1 to 2`,
     lines: 'heal; tick 9',
