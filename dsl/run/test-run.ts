@@ -489,7 +489,10 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     // A test that expects a violation must see it.
     ...(expected === undefined || options.ignoreExpectedViolation
       ? { known: options.known, ...joinedStrictness(options, test) }
-      : { expected: findProperty(expected)?.id, ...joinedStrictness(test, { failOn: options.failOn }) }),
+      : {
+          expected: findProperty(expected)?.id,
+          ...joinedStrictness(test, { failOn: options.failOn }),
+        }),
     eventsPerTick: test.limits.eventsPerTick,
     staysInModel: options.staysInModel,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),

@@ -10,7 +10,19 @@ import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { AdapterOutput, HelloAnswer } from '../../sim/protocol/messages.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
 import { sweep } from '../setup/sweep.ts';
-import { commitAll, DIVERGED, ELECT, LED, onTick, PLAIN, takesSnapshotsWith, UNCONFIRMED, UNSENT, WRITTEN } from './bugs.ts';
+import {
+  commitAll,
+  DIVERGED,
+  ELECT,
+  instead,
+  LED,
+  onTick,
+  PLAIN,
+  takesSnapshotsWith,
+  UNCONFIRMED,
+  UNSENT,
+  WRITTEN,
+} from './bugs.ts';
 import { type Case, outcomeOf, runCase } from './case.ts';
 import { CASES } from './cases/index.ts';
 
@@ -32,13 +44,26 @@ const silently = (id: number, deed: (node: core.Node, out: core.Output) => unkno
     for (const list of [out.messages, out.messagesAfterWrite, out.committed]) list.clear();
   });
 
+function usurps(node: core.Node, out: core.Output): void {
+  becomeLeader(node, out);
+  for (let tick = 0; tick < node.options.heartbeatTicks; tick++) core.tick(node, 20, out);
+}
+
 const ALONE = `${PLAIN}; isolate 0; campaign 0`;
 const EARLY = `cluster of 1; ${ELECT}; disk 0 slow 9; client a; tick 2`;
 
 it.each<[string, Case, Case]>([
-  ['too-few-votes', { given: ALONE, bug: silently(0, becomeLeader) }, CASES['too-few-votes']],
+  [
+    'too-few-votes',
+    { given: ALONE, bug: silently(0, becomeLeader) },
+    { given: ALONE, bug: onTick(0, usurps) },
+  ],
   ['no-quorum', { given: UNSENT, bug: silently(0, commitAll) }, CASES['no-quorum']],
-  ['own-write-counted-early', { given: EARLY, bug: silently(0, commitAll) }, CASES['own-write-counted-early']],
+  [
+    'own-write-counted-early',
+    { given: EARLY, bug: silently(0, commitAll) },
+    CASES['own-write-counted-early'],
+  ],
 ])('%s is a convention in a status, and an act once the node acts', (code, claims, acts) => {
   expect(run(claims, 'convention')).toEqual([`${code} (convention)`]);
   expect(run(claims, 'act')).toEqual(['passed', `warns of ${code} (convention)`]);
@@ -49,20 +74,66 @@ it.each<[string, Case, Case]>([
 
 it.each<[string, Case, string]>([
   ['a second leader that sends entries', CASES['two-leaders'], 'two-leaders (act)'],
-  ['a follower that applies what one disk has', { given: `${PLAIN}; ${ELECT}; isolate 0; client 1 sends a to 0; tick 2; step down 0`, bug: onTick(0, commitAll) }, 'no-quorum (act)'],
-  ['a follower that applies what a quorum has', { given: UNCONFIRMED, bug: onTick(1, commitAll) }, 'passed'],
-  ['a node that applies another entry', { given: DIVERGED, bug: onTick(0, commitAll) }, 'other-entry-applied (act)'],
-  ['an old entry that a rival can replace', CASES['earlier-term-counted'], 'earlier-term-counted (act)'],
-  ['a change after one that no quorum has', CASES['earlier-change-open'], 'earlier-change-open (act)'],
+  [
+    'a follower that applies what one disk has',
+    {
+      given: `${PLAIN}; ${ELECT}; isolate 0; client 1 sends a to 0; tick 2; step down 0`,
+      bug: onTick(0, commitAll),
+    },
+    'no-quorum (act)',
+  ],
+  [
+    'a follower that applies what a quorum has',
+    { given: UNCONFIRMED, bug: onTick(1, commitAll) },
+    'passed',
+  ],
+  [
+    'a node that applies another entry',
+    { given: DIVERGED, bug: onTick(0, commitAll) },
+    'other-entry-applied (act)',
+  ],
+  [
+    'an old entry that a rival can replace',
+    CASES['earlier-term-counted'],
+    'earlier-term-counted (act)',
+  ],
+  [
+    'a change after one that no quorum has',
+    CASES['earlier-change-open'],
+    'earlier-change-open (act)',
+  ],
   ['a term that falls only in the status', CASES['term-falls'], 'passed'],
-  ['a candidate that votes for another, and does not win', { ...CASES['two-votes'], given: `${PLAIN}; isolate 2; hold vote-response` }, 'passed'],
-  ['a snapshot without voters', { given: WRITTEN, lines: 'snapshot 1', bug: takesSnapshotsWith({ configuration: core.NO_CONFIGURATION }) }, 'snapshot-has-other-members (act)'],
+  [
+    'a candidate that votes for another, and does not win',
+    {
+      given: `${PLAIN}; isolate 2; hold vote-response; campaign 0; campaign 1`,
+      lines: 'settle',
+      bug: instead('vote-request', (node, request, out) =>
+        core.step(Object.assign(node, { votedFor: core.NOBODY }), request, out),
+      ),
+    },
+    'passed',
+  ],
+  [
+    'a snapshot without voters',
+    {
+      given: WRITTEN,
+      lines: 'snapshot 1',
+      bug: takesSnapshotsWith({ configuration: core.NO_CONFIGURATION }),
+    },
+    'snapshot-has-other-members (act)',
+  ],
 ])('%s', (_name, one, end) => {
   expect(run(one, 'act')[0]).toBe(end);
 });
 
 /** The built-in Raft behind an adapter that changes its answers. */
-function runAdapter(lines: string, failOn: EvidenceKind, change: (answer: AdapterOutput, call: Call) => AdapterOutput, hello: Partial<HelloAnswer> = {}): string[] {
+function runAdapter(
+  lines: string,
+  failOn: EvidenceKind,
+  change: (answer: AdapterOutput, call: Call) => AdapterOutput,
+  hello: Partial<HelloAnswer> = {},
+): string[] {
   const create = () => {
     const answer = answerer(core, '1');
     return (call: Call) => {
@@ -74,39 +145,52 @@ function runAdapter(lines: string, failOn: EvidenceKind, change: (answer: Adapte
   return summaryOf(runTest(test, { raft: new Adapter(() => connectionTo(create)), failOn }));
 }
 
-it.each(['act', 'convention'] as const)('a role in the middle of a blocked call is not judged, with %s', (failOn) => {
-  let after: AdapterOutput['status'];
-  const storesFirst = (answer: AdapterOutput, call: Call): AdapterOutput => {
-    if (!('node' in call) || call.node !== 1) return answer;
-    const { status, write } = answer;
-    if (call.call === 'written' && after !== undefined) return { status: after, ...answer };
-    after = undefined;
-    if (status?.term !== 2 || status.leader !== -1 || write === undefined) return answer;
-    after = status;
-    return { ...answer, status: { ...status, role: 'leader', leader: 0 } };
-  };
-  const lines = `${PLAIN}; ${ELECT}; isolate 0; campaign 1; settle; cut 1 -> 0; heal 0 <-> 2; tick 4; check 0.term is 2`;
-  expect(runAdapter(lines, failOn, storesFirst, { can: ['campaign'], contract: {} })).toEqual(['passed']);
-});
+it.each(['act', 'convention'] as const)(
+  'a role in the middle of a blocked call is not judged, with %s',
+  (failOn) => {
+    let after: AdapterOutput['status'];
+    const storesFirst = (answer: AdapterOutput, call: Call): AdapterOutput => {
+      if (!('node' in call) || call.node !== 1) return answer;
+      const { status, write } = answer;
+      if (call.call === 'written' && after !== undefined) return { status: after, ...answer };
+      after = undefined;
+      if (status?.term !== 2 || write === undefined) return answer;
+      after = status;
+      return { ...answer, status: { ...status, role: 'leader', leader: 0, commit: 1 } };
+    };
+    const lines = `${PLAIN}; ${ELECT}; isolate 0; campaign 1; settle; heal; tick 4; check 0.term is 2`;
+    expect(runAdapter(lines, failOn, storesFirst, { can: ['campaign'], contract: {} })).toEqual([
+      'passed',
+    ]);
+  },
+);
 
 it('an acknowledgement and a truncation in one answer are reported as the truncation', () => {
   let seen = 0;
   const cuts = (answer: AdapterOutput): AdapterOutput => {
     const all = [...(answer.messages ?? []), ...(answer.messagesAfterWrite ?? [])];
-    const isRepeated = answer.write === undefined && all.some(({ kind, index }) => kind === 'append-response' && index === 2);
+    const isRepeated =
+      answer.write === undefined &&
+      all.some(({ kind, index }) => kind === 'append-response' && index === 2);
     return isRepeated && seen++ === 0 ? { messages: all, write: { truncate: 2 } } : answer;
   };
   const lines = `${LED}; hold append-response; client 1 sends a to 0; tick 9`;
   expect(runAdapter(lines, 'act', cuts)).toEqual(['acknowledged-entry-removed (act)']);
 });
 
-it.each([undefined, coreAdapter()])('a correct Raft has the same runs without warnings, whatever fails', (raft) => {
-  for (let index = 0; index < sweep(25, 1); index++) {
-    const [strict, lenient] = (['convention', 'act'] as const).map((failOn) => {
-      const run = new RandomRun({ seed: `acts.${index}`, profile: 'everything', overrides: {}, edition: '0.7', failOn }, { raft });
-      while (!run.advance(1000));
-      return run.result();
-    });
-    expect([index, summaryOf(lenient), lenient.hash]).toEqual([index, ['passed'], strict.hash]);
-  }
-});
+it.each([undefined, coreAdapter()])(
+  'a correct Raft has the same runs without warnings, whatever fails',
+  (raft) => {
+    for (let index = 0; index < sweep(25, 1); index++) {
+      const [strict, lenient] = (['convention', 'act'] as const).map((failOn) => {
+        const run = new RandomRun(
+          { seed: `acts.${index}`, profile: 'everything', overrides: {}, edition: '0.7', failOn },
+          { raft },
+        );
+        while (!run.advance(1000));
+        return run.result();
+      });
+      expect([index, summaryOf(lenient), lenient.hash]).toEqual([index, ['passed'], strict.hash]);
+    }
+  },
+);

@@ -125,6 +125,11 @@ export function commitAll(node: Node, out: Output): void {
   commitTo(node, node.log.lastIndex, out);
 }
 
+export function erasesVote(node: Node, out: Output): void {
+  node.votedFor = core.NOBODY;
+  out.hardStateChanged();
+}
+
 export function truncateLast({ log }: Node, out: Output): void {
   out.logChangedFrom(log.lastIndex);
   log.truncateFrom(log.lastIndex);

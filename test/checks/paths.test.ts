@@ -5,7 +5,7 @@ import { IS_IN_CORE_SEARCH, type RuleEvent } from '../../sim/checks/events.ts';
 import { drawBetween, saltOf } from '../../sim/common/random.ts';
 import type { RuleCode } from '../../sim/index.ts';
 import type { AdapterOutput } from '../../sim/protocol/messages.ts';
-import { LED, PLAIN } from './bugs.ts';
+import { after, erasesVote, LED, PLAIN } from './bugs.ts';
 import type { Case } from './case.ts';
 import { withRule } from './extended.ts';
 import type * as Runs from './probe/runs.ts';
@@ -172,8 +172,17 @@ describe('in a search', () => {
       ),
       ...withBug('term-not-durable', 'campaign 0'),
       ...withBug('position-reused', 'campaign 0'),
-      ...withBug('two-votes', 'partition 0 | 1 2; campaign 0; heal; crash 2; campaign 0; campaign 1'),
-      ...withBug('sent-vote-erased', 'campaign 0; tick 1 2 times'),
+      ...withBug(
+        'two-votes',
+        'partition 0 | 1 2; campaign 0; heal; campaign 1',
+      ),
+      ...following(
+        {
+          given: PLAIN,
+          bug: after('append-request', (node, _request, out) => erasesVote(node, out)),
+        },
+        'campaign 0',
+      ),
       ...withBug('other-entry-applied', `campaign 0; ${COMMAND}`),
     ];
     for (const { line, core, worlds } of steps) {

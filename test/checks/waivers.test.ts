@@ -48,8 +48,9 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
     'snapshot-has-other-members',
     'unknown-configuration',
     {
- given: `${WRITTEN}; hold all to 3; add 3; tick`,
- bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }) },
+      given: `${WRITTEN}; hold all to 3; add 3; tick`,
+      bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }),
+    },
   ],
   [
     'steps-down-with-quorum',

@@ -13,7 +13,7 @@ import type {
 } from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
-import { mayVote } from '../../common/majority.ts';
+import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/properties.ts';
@@ -23,7 +23,7 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
-import { blockedCommit, mayLinger, waitsForDisk } from '../design.ts';
+import { blockedCommit, isInBlockedCall, mayLinger, waitsForDisk } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
 import { noteAnnounced, noteApplied, noteCommit } from './commits.ts';
 import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
@@ -153,7 +153,8 @@ export class SafetyChecker extends Ledger implements Listener {
     if (!this.claim.isTrusted) {
       // A sole voter may never send anything.
       const leads = node.role.kind === 'leader' && term === node.currentTerm;
-      if (leads && this.actedInTerm[server.id] !== term) noteFirstAct(this, server, node, term);
+      const isSure = isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
+      if (leads && isSure && this.actedInTerm[server.id] !== term) noteFirstAct(this, server, node, term);
       if (index > this.committedIndex) noteApplied(this, server, node, entry);
     }
     this.rules.applying(server, node, entry);

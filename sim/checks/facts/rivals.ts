@@ -7,20 +7,25 @@ import type { Server } from '../../server/server.ts';
 export interface Rival {
   readonly server: Server;
   readonly configuration: Configuration;
-  /** The nodes without the entry that would vote for it. */
+  /** The nodes that would vote for it. */
   readonly voters: readonly NodeId[];
 }
 
+/** With `amongAll`, nodes that have the entry may vote too, as they do for a log that ends in a later term. */
 export function rivalsWithout(
   nodes: readonly Server[],
   isStored: (id: NodeId) => boolean,
+  amongAll = false,
 ): readonly Rival[] {
   // A disk that the test has damaged no longer shows what its node has acknowledged.
-  const others = nodes.filter(({ id, disk }) => !disk.wiped && !disk.isSpoilt && !isStored(id));
+  const intact = nodes.filter(({ disk }) => !disk.wiped && !disk.isSpoilt);
+  const others = intact.filter(({ id }) => !isStored(id));
   return others.flatMap((server) => {
     const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
     if (members === undefined || !mayVote(members.configuration, server.id)) return [];
-    const voters = others.filter((voter) => wouldVote(voter, server, members)).map(({ id }) => id);
+    const voters = (amongAll ? intact : others)
+      .filter((voter) => wouldVote(voter, server, members))
+      .map(({ id }) => id);
     const { configuration } = members;
     const wins =
       voters.includes(server.id) && hasMajority(configuration, (id) => voters.includes(id));

@@ -62,7 +62,7 @@ export const earlierTermCounted = rule({
       if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(isStored)))
         return;
       const position = positionName(index, entry.term);
-      const rival = rivalsWithout(check.world.nodes, isStored).find(
+      const rival = rivalsWithout(check.world.nodes, isStored, true).find(
         ({ server }) => server.disk.readableTerm > entry.term,
       )?.server;
       // If conventions fail, `not-acknowledged` has reported this.

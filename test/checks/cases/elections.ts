@@ -12,6 +12,7 @@ import {
   afterEachCall,
   assumes,
   ELECT,
+  erasesVote,
   ignores,
   instead,
   LED,
@@ -49,10 +50,7 @@ export const ELECTIONS = {
   'vote-cleared': { given: LED, bug: onTick(1, (node) => (node.votedFor = core.NOBODY)) },
   'sent-vote-erased': {
     given: LED,
-    bug: onTick(1, (node, out) => {
-      node.votedFor = core.NOBODY;
-      out.hardStateChanged();
-    }),
+    bug: onTick(1, erasesVote),
     waive: ['vote-cleared'],
   },
   'vote-changed': {
