@@ -45,7 +45,7 @@ const silently = (id: number, deed: (node: core.Node, out: core.Output) => unkno
   });
 
 function usurps(node: core.Node, out: core.Output): void {
-  becomeLeader(node, out);
+  becomeLeader(node);
   for (let tick = 0; tick < node.options.heartbeatTicks; tick++) core.tick(node, 20, out);
 }
 

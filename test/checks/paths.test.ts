@@ -172,10 +172,7 @@ describe('in a search', () => {
       ),
       ...withBug('term-not-durable', 'campaign 0'),
       ...withBug('position-reused', 'campaign 0'),
-      ...withBug(
-        'two-votes',
-        'partition 0 | 1 2; campaign 0; heal; campaign 1',
-      ),
+      ...withBug('two-votes', 'partition 0 | 1 2; campaign 0; heal; campaign 1'),
       ...following(
         {
           given: PLAIN,
@@ -229,6 +226,7 @@ describe('in a search', () => {
           'leaveAppended',
           'served',
         ],
+        'no voter here answers in a term below its vote': ['answersBelowVote'],
         'they come at the end of a test': ['stalled', 'answeredWrongly'],
       },
       [...steps, ...failing].map(({ worlds }) => worlds.all),

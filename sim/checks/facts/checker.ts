@@ -153,8 +153,10 @@ export class SafetyChecker extends Ledger implements Listener {
     if (!this.claim.isTrusted) {
       // A sole voter may never send anything.
       const leads = node.role.kind === 'leader' && term === node.currentTerm;
-      const isSure = isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
-      if (leads && isSure && this.actedInTerm[server.id] !== term) noteFirstAct(this, server, node, term);
+      const isSure =
+        isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
+      if (leads && isSure && this.actedInTerm[server.id] !== term)
+        noteFirstAct(this, server, node, term);
       if (index > this.committedIndex) noteApplied(this, server, node, entry);
     }
     this.rules.applying(server, node, entry);
