@@ -70,7 +70,10 @@ function mayBeRemoved(world: World, { id }: Server): boolean {
   return active.some(({ configuration }) => hasLeft(world, configuration, id));
 }
 
-/** A response that only says where a log ends acknowledges nothing, unless the leader has that entry. */
+/**
+ * A response that only says where a log ends acknowledges nothing, unless the leader has that entry.
+ * A node that pulls also sends it to others, while it looks for the leader.
+ */
 function readLogEnds({ nodes, checker }: World, { items, count }: Bag<Message>): void {
   for (let offset = 0; offset < count; offset++) {
     const response = items[offset] as AppendResponse & { readonly endTerm?: number };
@@ -79,7 +82,8 @@ function readLogEnds({ nodes, checker }: World, { items, count }: Bag<Message>):
     const { core, disk } = nodes[response.to];
     const isCompacted = index <= (core?.log.baseIndex ?? disk.base.index);
     const own = core === null ? disk.writtenAt(index) : core.log.entryAt(index);
-    if ((isCompacted ? checker.committed.at(index) : own)?.term === endTerm) continue;
+    const isShared = (isCompacted ? checker.committed.at(index) : own)?.term === endTerm;
+    if (isShared && checker.wasElected(response.to, response.term)) continue;
     const refusal = 'log-mismatch';
     items[offset] = { ...response, success: false, matchIndex: 0, refusal, rejectedIndex: index };
   }
