@@ -23,5 +23,6 @@ export function noteMixedOptions(world: World): void {
 
 function optionsText({ options, ownSettings }: Server): string {
   // `memberAfterIndex` says which node this is, and is not chosen.
-  return [...Object.entries({ ...options, memberAfterIndex: 0 }), ...ownSettings].sort().join();
+  const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...ownSettings];
+  return all.map(String).sort().join();
 }

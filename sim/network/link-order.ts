@@ -49,6 +49,11 @@ export class LinkOrder {
     if (stream !== undefined) stream.loose = Math.max(stream.loose, this.placeOf(packet));
   }
 
+  /** Takes back every `loosen`. */
+  tighten(): void {
+    for (const stream of this.streams.values()) stream.loose = 0;
+  }
+
   /** Notes that a packet has reached its receiver. */
   arrive(packet: Packet): Turn {
     const [stream, place] = [this.streamOf(packet), this.placeOf(packet)];

@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
+import { runCase } from '../checks/case.ts';
+import { CASES } from '../checks/cases/index.ts';
 import { IS_LONG } from '../setup/sweep.ts';
 
 /** Changes what one node answers. Each start of a node has its own. */
@@ -141,6 +143,11 @@ describe('a request without an answer', () => {
     const { finding, evidence } = run(READ, keepsRead, [], { failOn: 'outcome' }).failure ?? {};
     expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'outcome']);
   });
+});
+
+test('a learner that is still not promoted after the recovery is an outcome', () => {
+  const { failure } = runCase(CASES['no-promotion'], 'fast', { failOn: 'outcome' });
+  expect([failure?.finding?.rule, failure?.evidence]).toEqual(['no-promotion', 'outcome']);
 });
 
 describe('a node that stops', () => {

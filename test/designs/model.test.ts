@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
-import { RandomRun, specText } from '../../fuzz/index.ts';
+import * as language from '../../dsl/index.ts';
+import { RandomRun, Shrinker, specText } from '../../fuzz/index.ts';
 import type { FaultModel, TraceEvent } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/designs/raft/index.ts';
@@ -69,6 +70,23 @@ test.each([
 ])('in the suite, `%s` is %s', (lines, verdict) => {
   const model = { ...TCP, clusterSizes: [3] };
   expect(run(`no convergence; ${lines}`, model, { staysInModel: true }).verdict).toBe(verdict);
+});
+
+test('the suite does not skip a test for messages that only the final recovery releases', () => {
+  const lines =
+    'cluster of 3; campaign 0; settle; hold append-request with entries; client a; tick 8';
+  const { verdict, trace } = run(lines, TCP, { staysInModel: true });
+  expect([verdict, countOutOfTurn(trace)]).toEqual(['passed', 0]);
+});
+
+test('a test is not shrunk out of the model', () => {
+  const sizeAfter = (model: FaultModel) => {
+    const text = 'cluster of 3\ncheck 0.term is 9\n';
+    const shrinker = new Shrinker(language, text, { raft: libraryWith(model), budgetRuns: 15 });
+    while (!shrinker.advance(100));
+    return /cluster of (\d)/.exec(shrinker.best.text)?.[1];
+  };
+  expect([sizeAfter({}), sizeAfter({ clusterSizes: [2, 3] })]).toEqual(['1', '2']);
 });
 
 test('random clusters have a listed size and equal options', () => {
