@@ -1,7 +1,7 @@
 // Looks for one cause behind many of the failures of `run`, `suite` or `fuzz`.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { EvidenceKind, Finding, RaftFactory } from '../../../sim/index.ts';
+import { type EvidenceKind, type Finding, findRule, type RaftFactory } from '../../../sim/index.ts';
 import { commandName, quoted, type Tested } from '../../../sim/view/index.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
@@ -58,7 +58,7 @@ export async function findCommonCause<One extends Case>(
     .sort((one, other) => countOf(other) - countOf(one));
   if (!isMany(largest)) return undefined;
   const [{ message, finding, evidence }] = largest;
-  const rule = evidence === undefined || finding?.rule === '' ? undefined : finding?.rule;
+  const rule = findRule(finding?.rule)?.code;
   const remedy = remedyFor(finding, adapter?.hello.protocol, circumstances);
   const cause = { count: countOf(largest), total, unit, message, rule, evidence, ...remedy };
   return { cases: largest, cause };

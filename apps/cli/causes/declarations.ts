@@ -75,9 +75,10 @@ async function runCorrected<One extends Case>(
   try {
     for (const one of cases) {
       if (signal.aborted) break;
-      const { verdict } = (await one.runOn(corrected)) ?? {};
-      if (verdict !== undefined) ended.ran += 1;
-      if (verdict === 'passed' || verdict === 'skipped') ended[verdict].push(one);
+      const result = await one.runOn(corrected);
+      if (result !== undefined) ended.ran += 1;
+      if (result?.verdict === 'passed') ended.passed.push(one);
+      if (result?.skipped !== undefined) ended.skipped.push(one);
     }
     return ended;
   } finally {

@@ -1,6 +1,6 @@
 // The failures of `run` and `suite`, grouped by their cause.
 
-import { printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
+import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
 import { findingName } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
@@ -20,7 +20,7 @@ export class TestCauses {
     this.engine = engine;
   }
 
-  /** The outcome with its group, if it has a failure that other tests can share. */
+  /** The outcome with its group, if it did not pass in a way that other tests can share. */
   add(outcome: TestOutcome, test: TestCase): TestOutcome {
     const group = groupOf(outcome, this.engine.implementation !== undefined);
     if (group === undefined) return outcome;
@@ -38,7 +38,7 @@ export class TestCauses {
     const cases = [...this.tests]
       .sort(([one], [other]) => bySize(one, other))
       .map(([outcome, test]) => {
-        const { failure, seed } = outcome.result;
+        const { failure, unreached, seed } = outcome.result;
         const runOn: Case['runOn'] = async (raft) =>
           isSilent(outcome.result)
             ? undefined
@@ -47,9 +47,10 @@ export class TestCauses {
                 signal,
                 {},
               );
-        const { finding, evidence, symptom, message = '' } = failure ?? {};
+        const { finding, evidence } = failure ?? {};
+        const message = messageOf(failure ?? unreached);
         const { group = '' } = outcome;
-        return { outcome, group, count: 1, finding, evidence, message: symptom ?? message, runOn };
+        return { outcome, group, count: 1, finding, evidence, message, runOn };
       });
     const found = await findCommonCause(cases, circumstances);
     if (found === undefined) return undefined;
@@ -62,20 +63,31 @@ export class TestCauses {
 
 /** On the built-in Raft, lines that fail alike are still mistakes of their own tests. */
 function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
-  const { failure } = outcome.result;
-  if (failure === undefined || isAccepted(outcome)) return undefined;
+  const { failure, unreached } = outcome.result;
+  if (isAccepted(outcome)) return undefined;
+  if (failure === undefined) return unreached && signatureOf('inconclusive', messageOf(unreached));
   if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
-  const { property, finding, symptom, message, observed } = failure;
+  const { property, finding, message } = failure;
   if (property !== undefined)
     return waivableRuleOf(finding) ?? signatureOf(finding ? findingName(finding) : '', message);
-  return isLibrary ? signatureOf('', `${symptom ?? message}: ${observed}`) : undefined;
+  return isLibrary ? signatureOf('', messageOf(failure)) : undefined;
+}
+
+/** The message of a line says only that it failed. */
+function messageOf(
+  ending?: Pick<Failure, 'message' | 'observed' | 'symptom' | 'property'>,
+): string {
+  const { message = '', symptom = message, observed = '', property } = ending ?? {};
+  return property !== undefined || observed === '' ? symptom : `${symptom}: ${observed}`;
 }
 
 /** From `cluster of` to the statement that failed, or to the last one. */
-function statementsOf(test: TestCase, { result: { failure } }: TestOutcome): string[] {
+function statementsOf(test: TestCase, { result }: TestOutcome): string[] {
   const { cluster, clusterSpan, statements, variables, file } = test;
+  const { failure, unreached } = result;
+  const place = failure === undefined ? unreached : { file: failure.file, line: failure.span.line };
   const failing = statements.findIndex(
-    ({ span }) => failure?.file === file && span.line === failure.span.line,
+    ({ span }) => place?.file === file && span.line === place.line,
   );
   const all = [
     { action: cluster, span: clusterSpan },
