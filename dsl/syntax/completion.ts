@@ -1,7 +1,7 @@
 // What may follow the beginning of a line: commands, nodes, properties and values, for prompts. It is read off
 // the tables of commands, properties and words, so that nothing is listed twice.
 
-import { CAPABILITIES, PROPERTIES } from '../../sim/index.ts';
+import { CAPABILITIES, PROPERTIES, RULES, waiverProblem } from '../../sim/index.ts';
 import { predicates } from '../conditions/condition.ts';
 import { commandsAt, firstWords } from '../statements/kinds.ts';
 import { allForms } from './forms.ts';
@@ -176,6 +176,8 @@ function wordsFor(
   if (part === 'KIND') return first.toLowerCase() === 'expect' ? REQUEST_ERRORS : MESSAGES;
   if (part === 'FAULT') return RANDOM_FAULTS;
   if (part === 'CAPABILITY') return Object.keys(CAPABILITIES);
+  if (part === 'RULE')
+    return RULES.map(({ code }) => code).filter((code) => waiverProblem(code) === undefined);
   if (part === 'PROPERTY') return PROPERTIES.map(({ id }) => id);
   if (part === 'OPTION') return [...CLUSTER_SETTINGS, 'learners', 'logs', 'sessions'];
   return part === 'VALUE' ? valuesOf(words.findLast((each) => each.includes('.'))) : [];

@@ -4,8 +4,12 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { createCluster, runScenario } from '../../api/index.ts';
 import { joinedWarnings } from '../../apps/cli/report/warnings.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { sealed } from '../../apps/system/files/seal.ts';
+import { carriedRun } from '../../apps/system/page/carry.ts';
+import { runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
+import { replayOf } from '../../sim/view/index.ts';
 import { IS_LONG } from '../setup/sweep.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
@@ -152,6 +156,21 @@ test('the API takes both, and its scenarios record them', () => {
   expect(runScenario(ELECTION, { adapter, waive: ['vote-cleared'] }).passed).toBe(true);
   expect(() => runScenario(ELECTION, { waive: ['states-differ'] })).toThrow(RangeError);
   expect(() => createCluster({ failOn: 'harm' as never })).toThrow(RangeError);
+});
+
+test('a page computes its run from a text that has the options as lines', async () => {
+  const engine = await loadEngine();
+  const [test] = engine.parseFile('a.raft', `fail on act\n${ELECTION}`, {
+    read: () => undefined,
+  }).tests;
+  const result = runTest(test, {});
+  const replay = replayOf(result, test, [test], { failOn: 'outcome', waive: ['two-votes'] });
+  expect(
+    await carriedRun({ test, result, replay }, engine, new AbortController().signal),
+  ).toMatchObject({
+    recorded: null,
+    scenario: { text: `fail on outcome\nwaive two-votes\n${ELECTION}` },
+  });
 });
 
 test.runIf(IS_LONG)('with outcome, runs and shrinking go on past a broken act rule', async () => {

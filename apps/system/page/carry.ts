@@ -1,8 +1,8 @@
 // Decides what the page of a test carries: only its scenario, or also its events.
 
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { strictnessLines, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import type { RandomRun } from '../../../fuzz/index.ts';
-import { type Replay, reproduceLine, testedName } from '../../../sim/view/index.ts';
+import { type Replay, reproduceLine, type Tested, testedName } from '../../../sim/view/index.ts';
 import {
   type CarriedRun,
   EVENTS_MAX,
@@ -57,25 +57,42 @@ export async function carriedRun(
   const implementation = testedName(replay.tested, engine.implementation);
   // The page limits its time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
-  // The page takes the edition, and what fails, from the text alone.
-  const { failOn = test.failOn, waive = [] } = replay.tested ?? {};
+  // The page takes the edition from the text alone.
   const isComputable =
     implementation === null &&
     replay.tested?.edition === undefined &&
-    (failOn ?? 'convention') === (test.failOn ?? 'convention') &&
-    waive.every((rule) => test.waive?.includes(rule)) &&
     failure?.doubt === undefined &&
     !(hasOwnLimits || isLost || isLong);
-  const isPreview = isComputable && window.count > PREVIEW_EVENTS;
+  const scenario = scenarioOf(test, seed);
+  // Recorded events name the lines of the file, so they go only with its own text.
+  const text = isComputable ? withStrictness(scenario.text, test, replay.tested) : scenario.text;
+  const isPreview = isComputable && text === scenario.text && window.count > PREVIEW_EVENTS;
   return {
     version: packageVersion(),
     implementation,
     reproduce: reproduceLine(replay),
-    scenario: scenarioOf(test, seed),
+    scenario: { ...scenario, text },
     recorded: isComputable && !isPreview ? null : recordedOf(result, nodes, window),
     ...(isPreview && { isPreview }),
     notices,
   };
+}
+
+/** The text of a file, with the lines that make its test end as it did with `--fail-on` and `--waive`. */
+function withStrictness(text: string, test: TestCase, { failOn, waive = [] }: Tested = {}): string {
+  const isOther = failOn !== undefined && failOn !== (test.failOn ?? 'convention');
+  const added = strictnessLines({
+    failOn: isOther ? failOn : undefined,
+    waive: waive.filter((rule) => test.waive?.includes(rule) !== true),
+  });
+  if (added.length === 0 || test.expectedViolation !== null) return text;
+  const lines = text.split(/\r\n|\n|\r/);
+  const above = lines.slice(0, test.clusterSpan.line - 1);
+  const hasLine = isOther && test.failOn !== undefined;
+  const own = hasLine ? above.findLastIndex((line) => /^\s*fail\s+on\b/i.test(line)) : -1;
+  return [...above.filter((_, at) => at !== own), ...added, ...lines.slice(above.length)].join(
+    '\n',
+  );
 }
 
 /** A random run that has ended, as the scenario of its statements, so that each fault has a line on the page. */
