@@ -340,7 +340,7 @@ describe('a prompt', () => {
     const { type, prompt } = open();
     await type(...ELECT, 'define wait-a-bit', 'tick', 'end');
     expect(prompt.completionOf('un').candidates).toEqual(['undo', 'unwatch']);
-    expect(prompt.completionOf('wai').candidates).toEqual(['wait-a-bit']);
+    expect(prompt.completionOf('wait').candidates).toEqual(['wait-a-bit']);
     expect(prompt.completionOf('help tran').candidates).toEqual(['transfer leadership to']);
     expect(prompt.completionOf('clu').candidates).toEqual(['cluster of']);
     expect(prompt.completionOf('run').candidates).toEqual(['run random']);
