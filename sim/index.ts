@@ -12,6 +12,7 @@ export {
   guardsSafety,
   levelOf,
   needsOf,
+  reportsOf,
   type RuleCode,
   RULES,
   waiverProblem,
@@ -244,3 +245,4 @@ export { reportOverrun } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export { UNREPORTED_TERM } from './common/describe-entry.ts';
 export { takeWarnings } from './tolerance.ts';
+export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

@@ -205,7 +205,8 @@ export class World implements WorldView {
     formatDisks(this.nodes, this.setup.logs ?? [], designOf(this.raft.about));
     for (const { disk } of this.nodes) this.entriesAsked += disk.lastIndex;
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
-    for (const gap of unreportedRules(this.raft.about)) this.noteGap(gap);
+    const unreported = unreportedRules(this.raft.about);
+    if (unreported !== undefined) this.noteGap(unreported);
     for (const [name, value] of this.setup.ownSettings ?? []) noteSetting(this, name, value);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
     if (isOutside(this.raft.about, 'reordering')) this.network.order = new LinkOrder();

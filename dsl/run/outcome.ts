@@ -2,21 +2,22 @@
 
 import {
   answersTo,
+  checkClientHistory,
   clientOf,
   findProperty,
   gapsOf,
   grouped,
-  type Lack,
-  lackIn,
-  skipGap,
   ImplementationFailure,
   IS_PLANTED,
+  type Lack,
+  lackIn,
   matchesFinding,
   nameOf,
-  checkClientHistory,
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
+  type Report,
+  skipGap,
   stateRows,
   takeWarnings,
   type Tolerated,
@@ -156,13 +157,13 @@ export class Outcome {
   }
 
   /** Ends the test because the implementation cannot do what it needs. */
-  skip(lack: Lack & { readonly line: number }): void {
+  skip(lack: Lack & { readonly line: number }, runsWith?: Report): void {
     // Whoever types or programs a test must know at once.
     if (this.state.options.open === true) {
       this.fail('broken', null, this.lackProblem(lack.reason));
       return;
     }
-    this.skipped = { reason: lack.reason, line: lack.line };
+    this.skipped = { reason: lack.reason, line: lack.line, ...(runsWith && { runsWith }) };
     this.unreached = undefined;
     this.state.world.noteGap(skipGap('test', lack));
     this.verdict = 'skipped';

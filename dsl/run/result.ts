@@ -5,11 +5,12 @@ import type {
   CoverageData,
   Divergence,
   EvidenceKind,
-  Gap,
   Finding,
+  Gap,
   Lack,
   Level,
   Reason,
+  Report,
   RuleWarning,
   StateRow,
   Step,
@@ -189,7 +190,12 @@ export interface TestResult {
   /** The rules that broke with weaker evidence than `failOn`, each once; absent if there are none. */
   readonly warnings?: readonly RuleWarning[];
   /** What the implementation cannot do, and the line that needs it. */
-  readonly skipped?: { readonly reason: string; readonly line: number };
+  readonly skipped?: {
+    readonly reason: string;
+    readonly line: number;
+    /** The one further report of the adapter with which the test would run, if there is one. */
+    readonly runsWith?: Report;
+  };
   /** In the suite: the line below which nothing was carried out. Unless something failed, the verdict is `skipped`. */
   readonly unreached?: Unreached;
   /** What was skipped, excused or unchecked. Absent if everything was tested. */

@@ -19,7 +19,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { lackForStatement, lacksFor, setupFor } from './requirements.ts';
+import { lackForStatement, lacksFor, setupFor, stepFor } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
 import { type Recording, withValues } from './recording.ts';
@@ -111,7 +111,7 @@ export class TestRun {
     if (copied !== undefined) return;
     const { raft, startFailure } = this.state.world;
     const lack = lacksFor(test, raft.about, this.state.isPlan).next().value;
-    if (lack !== undefined) this.outcome.skip(lack);
+    if (lack !== undefined) this.outcome.skip(lack, stepFor(test, raft.about, this.state.isPlan));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
     this.watcher.check();

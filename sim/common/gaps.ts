@@ -185,7 +185,8 @@ export function uncheckedOn(about: Implementation): readonly Property[] {
 export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
   const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
     const lack = lackOf(needs, about);
-    if (lack === undefined) return [];
+    // One gap counts all rules that need another report.
+    if (lack === undefined || isReport(lack.code.slice('needs-'.length))) return [];
     return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
   });
   const all = [...always, ...met];

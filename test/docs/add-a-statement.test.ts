@@ -75,9 +75,9 @@ test('one new file and one line in the list add a statement', async () => {
   expect(dsl.highlightPattern().exec('flicker leader')?.groups?.statement).toBe('flicker');
 });
 
-test('four files add a call, which only adapters get that declare it', async () => {
-  for (const list of ['CALLS', 'CAPABILITIES'])
-    addTo('sim/protocol/messages.ts', list, blockFor(list));
+test('five files add a call, which only adapters get that declare it', async () => {
+  addTo('sim/protocol/schema/calls.ts', 'CALLS', blockFor('CALLS'));
+  addTo('sim/protocol/schema/hello.ts', 'CAPABILITIES', blockFor('CAPABILITIES'));
   addTo('sim/common/implementation.ts', 'CAPABILITIES', blockFor('sim/common/implementation.ts'));
   writeFileSync(join(copy, 'dsl/statements/evict.ts'), blockFor('dsl/statements/evict.ts'));
   appendFileSync(join(copy, 'dsl/statements/index.ts'), "export { evict } from './evict.ts';");

@@ -50,7 +50,11 @@ export function coreAdapter(core: Core = cleanCore, seed?: string): Adapter {
   return new Adapter(() => connectionTo(() => answerer(core, seed)));
 }
 
-export function answerer(core: Core = cleanCore, seed?: string): (call: Call) => unknown {
+export function answerer(
+  core: Core = cleanCore,
+  seed?: string,
+  hasProgress = true,
+): (call: Call) => unknown {
   const nodes: (CoreNode | undefined)[] = [];
   const answer = (call: Call): unknown => {
     if (call.call === 'hello') return HELLO;
@@ -61,7 +65,7 @@ export function answerer(core: Core = cleanCore, seed?: string): (call: Call) =>
         if (outputs.length > 0 || ticks === call.count) return { ticks, outputs };
       }
     }
-    if (call.call === 'start') nodes[call.node] = new CoreNode(core, call, seed);
+    if (call.call === 'start') nodes[call.node] = new CoreNode(core, call, seed, hasProgress);
     if (call.call === 'stop') nodes[call.node] = undefined;
     return nodes[call.node]?.answer(call) ?? {};
   };
@@ -81,14 +85,18 @@ class CoreNode {
   private readonly writes: WritePosition[] = [];
   /** The names of reads. To the core, a read is its offset here. */
   private readonly reads: string[] = [];
-  private readonly reported = new Map<string, string>();
+  private readonly hasProgress: boolean;
+  /** What was reported last. */
+  private status: Status | undefined;
+  private progress = '';
   private unapplied: Entry[] = [];
   private base: LogBase;
   private ticks = 0;
   private limit = Infinity;
   private failsWrite = false;
 
-  constructor(core: Core, call: Call<'start'>, seed?: string) {
+  constructor(core: Core, call: Call<'start'>, seed: string | undefined, hasProgress: boolean) {
+    this.hasProgress = hasProgress;
     this.timerSalt = seed === undefined ? call.seed : saltOf(seed, `timer/${call.id}`);
     this.core = core;
     this.out = new core.Output();
@@ -119,7 +127,9 @@ class CoreNode {
 
   answer(call: Call): AdapterOutput {
     const { reason } = (this.carryOut(call) ?? {}) as { reason?: string };
-    return { ...this.output(), ...(reason === undefined ? {} : { refused: reason }) };
+    const output = this.output();
+    if (reason !== undefined) output.refused = reason;
+    return output;
   }
 
   private carryOut(call: Call): unknown {
@@ -185,52 +195,52 @@ class CoreNode {
     const { node, out } = this;
     if (this.failsWrite && out.write.needed) return { stopped: 'a write failed' };
     const { role, currentTerm: term, votedFor: vote, leaderId: leader, commitIndex: commit } = node;
-    const reads = [...out.reads]
-      .filter(({ request }) => request.client === this.seed)
-      .map((read) => ({ ...read, request: this.reads[read.request.sequence] }));
-    const peers =
-      role.kind === 'leader'
-        ? role.targets.map((id) => ({
-            id,
-            match: role.matchIndex[id] ?? 0,
-            next: Math.max(0, role.nextIndex[id] ?? 0),
-          }))
-        : [];
+    const output: AdapterOutput = {};
+    const status = { role: role.kind as Status['role'], term, vote, leader, commit };
+    if (!isSameStatus(status, this.status)) output.status = this.status = status;
+    const peers = this.hasProgress ? this.ifNew(this.peers()) : undefined;
+    if (peers !== undefined && peers.length > 0) output.progress = peers;
+    if (out.isEmpty && this.unapplied.length === 0) return output;
+    if ([...out.events].some(({ kind }) => kind === 'transfer-aborted'))
+      output.transferAborted = true;
+    if (out.write.needed) output.write = this.write();
+    if (out.messages.count > 0) output.messages = listOf(out.messages).map(messageTo);
+    if (out.messagesAfterWrite.count > 0)
+      output.messagesAfterWrite = listOf(out.messagesAfterWrite).map(messageTo);
+    const committed = this.takeCommitted();
+    if (committed.length > 0) output.committed = committed.map(entryTo);
+    for (const read of listOf(out.reads)) {
+      if (read.request.client !== this.seed) continue;
+      const request = this.reads[read.request.sequence];
+      if (read.ok) (output.reads ??= []).push({ request, index: read.readIndex });
+      else (output.failed ??= []).push({ call: 'read', request, why: read.reason });
+    }
+    for (const { index } of committed) this.core.acknowledgeApply(node, index);
+    out.clear();
+    return output;
+  }
+
+  private peers(): NonNullable<AdapterOutput['progress']> {
+    const { role } = this.node;
+    if (role.kind !== 'leader') return [];
+    return role.targets.map((id) => ({
+      id,
+      match: role.matchIndex[id] ?? 0,
+      next: Math.max(0, role.nextIndex[id] ?? 0),
+    }));
+  }
+
+  private takeCommitted(): readonly Entry[] {
+    const { node, out } = this;
     // The core applies entries after a snapshot of the same call, but an answer has them before it.
     if (out.install !== null)
       this.unapplied = this.unapplied.filter(({ index }) => index > node.lastApplied);
-    this.unapplied.push(...out.committed);
+    this.unapplied.push(...listOf(out.committed));
     const due = this.unapplied.filter(({ index }) => index <= this.limit);
-    const committed = out.install === null ? this.unapplied.splice(0, due.length) : [];
-    const parts = {
-      status: this.ifNew('status', {
-        role: role.kind as Status['role'],
-        term,
-        vote,
-        leader,
-        commit,
-      }),
-      transferAborted: [...out.events].some(({ kind }) => kind === 'transfer-aborted') || undefined,
-      progress: this.ifNew('progress', peers),
-      write: out.write.needed ? this.write() : undefined,
-      messages: [...out.messages].map(messageTo),
-      messagesAfterWrite: [...out.messagesAfterWrite].map(messageTo),
-      committed: committed.map(entryTo),
-      reads: reads.flatMap((read) =>
-        read.ok ? { request: read.request, index: read.readIndex } : [],
-      ),
-      failed: reads.flatMap((read) =>
-        read.ok ? [] : { call: 'read', request: read.request, why: read.reason },
-      ),
-    };
-    for (const { index } of committed) this.core.acknowledgeApply(node, index);
-    out.clear();
-    const isEmpty = (part: unknown): boolean =>
-      part === undefined || (Array.isArray(part) && part.length === 0);
-    return Object.fromEntries(Object.entries(parts).filter(([, part]) => !isEmpty(part)));
+    return out.install === null ? this.unapplied.splice(0, due.length) : [];
   }
 
-  private write(): AdapterOutput['write'] {
+  private write(): NonNullable<AdapterOutput['write']> {
     const { log, currentTerm: term } = this.node;
     const { fromIndex, snapshot, movesBase } = this.out.write;
     const { install } = this.out;
@@ -249,12 +259,26 @@ class CoreNode {
     };
   }
 
-  private ifNew<Value>(name: string, value: Value): Value | undefined {
-    const text = JSON.stringify(value);
-    if (this.reported.get(name) === text) return undefined;
-    this.reported.set(name, text);
-    return value;
+  private ifNew<Value>(progress: Value): Value | undefined {
+    const text = JSON.stringify(progress);
+    if (this.progress === text) return undefined;
+    this.progress = text;
+    return progress;
   }
+}
+
+function isSameStatus(one: Status, other: Status | undefined): boolean {
+  return (
+    one.role === other?.role &&
+    one.term === other.term &&
+    one.vote === other.vote &&
+    one.leader === other.leader &&
+    one.commit === other.commit
+  );
+}
+
+function listOf<Item>({ items, count }: cleanCore.Bag<Item>): Item[] {
+  return items.slice(0, count);
 }
 
 function snapshotTo({ index, term, configuration, data, ...rest }: Snapshot): AdapterSnapshot {

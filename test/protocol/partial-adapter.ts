@@ -42,7 +42,7 @@ export function partialAnswerer(
   reports: readonly Report[],
   { core = cleanCore, hasReads = false }: Choices = {},
 ): Answerer {
-  const whole = answerer(core);
+  const whole = answerer(core, undefined, reports.includes('writes'));
   const boxes = new Map<number, Box>();
   const reduce = (node: number, output: AdapterOutput): AdapterOutput =>
     reduced(boxes.get(node)?.take(output) ?? output, reports);
@@ -89,15 +89,15 @@ function helloOf(hello: HelloAnswer, reports: readonly Report[], hasReads: boole
 }
 
 function reduced(output: AdapterOutput, reports: readonly Report[]): AdapterOutput {
-  const all = { ...output };
+  const { status, transferAborted, ...rest } = output;
+  const all: AdapterOutput =
+    reports.includes('status') || (status ?? transferAborted) === undefined ? output : rest;
   const opaque = ({ to, body }: AdapterMessage): AdapterMessage => ({
     kind: 'other',
     term: 0,
     to,
     body,
   });
-  if (!reports.includes('status')) delete all.status;
-  if (!reports.includes('status')) delete all.transferAborted;
   if (reports.includes('messages')) return all;
   if (all.messages !== undefined) all.messages = all.messages.map(opaque);
   if (all.messagesAfterWrite !== undefined)
@@ -130,7 +130,7 @@ class Box {
     return { ...restored, ...this.take(this.whole({ ...call, ...this.disk }) as AdapterOutput) };
   }
 
-  take({ write, committed = [], progress: _, ...rest }: AdapterOutput): AdapterOutput {
+  take({ write, committed = [], ...rest }: AdapterOutput): AdapterOutput {
     const output: AdapterOutput = rest;
     if (rest.status !== undefined)
       Object.assign(this.disk, { term: rest.status.term, vote: rest.status.vote });
@@ -181,7 +181,11 @@ class Box {
     const kept = disk.entries.filter(({ index }) => index < (truncate ?? Infinity));
     disk.entries = [...kept, ...entries].filter(({ index }) => index > compact);
     if (state !== undefined) disk.state = state;
-    return JSON.stringify(disk);
+    // Most of a disk stays as it is, and writing all of it out again would take most of a run.
+    const log = disk.entries.reduce((text, entry) => `${text}${text && ','}${textOf(entry)}`, '');
+    const head = disk.snapshot === undefined ? '' : `"snapshot":${textOf(disk.snapshot)},`;
+    const tail = JSON.stringify({ term: disk.term, vote: disk.vote, state: disk.state }).slice(1);
+    return `{${head}"entries":[${log}],${tail}`;
   }
 
   private load({ index, term, data }: AdapterSnapshot): string[] {
@@ -189,4 +193,12 @@ class Box {
     this.last = { index, term };
     return [...this.commands];
   }
+}
+
+const TEXTS = new WeakMap<object, string>();
+
+function textOf(part: object): string {
+  const text = TEXTS.get(part) ?? JSON.stringify(part);
+  TEXTS.set(part, text);
+  return text;
 }

@@ -21,7 +21,8 @@ import {
   StatusSchema,
   TickAnswerSchema,
 } from '../../sim/protocol/messages.ts';
-import { type Cells, code, table } from './table.ts';
+import { type Cells, code, list, table } from './table.ts';
+import { reportFor } from '../../sim/index.ts';
 
 /** Objects with a table of their own, by their fields, because optional fields have copies. */
 const OBJECTS = new Map<unknown, string>(
@@ -52,8 +53,12 @@ export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
   'adapter hello': () => fieldsOf(HelloAnswerSchema),
   'adapter capabilities': () =>
     table(
-      ['in `can`', 'what it makes possible'],
-      Object.entries(CAPABILITIES).map(([name, meaning]) => [code(name), meaning]),
+      ['in `can`', 'what it makes possible', 'needs in `reports`'],
+      Object.entries(CAPABILITIES).map(([name, meaning]) => [
+        code(name),
+        meaning,
+        list([reportFor(name) ?? []].flat()),
+      ]),
     ),
   'adapter tick': () => fieldsOf(TickAnswerSchema),
   'adapter output': () => fieldsOf(OutputSchema),

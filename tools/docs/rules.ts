@@ -1,6 +1,14 @@
 // The manual's tables of rules, of what they need, and of waivers.
 
-import { levelOf, needsOf, PROPERTIES, RULES, WAIVERS } from '../../sim/index.ts';
+import {
+  levelOf,
+  needsOf,
+  PROPERTIES,
+  REPORTS,
+  reportsOf,
+  RULES,
+  WAIVERS,
+} from '../../sim/index.ts';
 import { DESIGNS } from '../../sim/checks/design.ts';
 import { code, list, table } from './table.ts';
 
@@ -12,7 +20,16 @@ function evidenceText({ evidence, guardsSafety = false }: (typeof RULES)[number]
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   rules: () =>
     table(
-      ['rule', 'property', 'evidence', 'what must be true', 'source', 'needs', 'waivers'],
+      [
+        'rule',
+        'property',
+        'evidence',
+        'what must be true',
+        'source',
+        'reports',
+        'needs',
+        'waivers',
+      ],
       PROPERTIES.flatMap(({ id, name, level }) =>
         RULES.filter(({ property }) => property === id).map((rule) => [
           code(rule.code),
@@ -20,6 +37,7 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
           evidenceText(rule),
           rule.says,
           rule.source,
+          reportsOf(rule).length === REPORTS.length ? 'all' : list(reportsOf(rule)),
           list(needsOf(rule)),
           list(rule.waivers ?? []),
         ]),

@@ -6,13 +6,15 @@ import {
   CORE,
   Coverage,
   EDITIONS,
+  type NextStep,
+  nextStepOf,
   type RuleCounts,
-  type RuleCoverage,
   ruleCoverage,
+  type RuleCoverage,
   rulesOff,
   type RuleWaiver,
-  situationsOn,
   type SituationId,
+  situationsOn,
 } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
@@ -38,14 +40,18 @@ export interface Reach {
   readonly rulesOff?: RuleCounts['off'] | undefined;
   /** The adapter's, if it has any. */
   readonly waivers?: readonly RuleWaiver[] | undefined;
+  /** If the adapter does not report everything. */
+  readonly nextStep?: NextStep | undefined;
 }
 
 export function reachOf(about = CORE.about): Reach {
+  const nextStep = nextStepOf(about);
   return {
     situations: situationsOn(about),
     faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault) && isInModel(about, fault)),
     rulesOff: rulesOff(about),
     ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
+    ...(nextStep && { nextStep }),
   };
 }
 

@@ -84,6 +84,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     failOn: session.failOn ?? 'convention',
     ruleWarnings: warningsIn(totals, tools),
     waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
+    nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: examiner.knownSummary(totals),
     shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),

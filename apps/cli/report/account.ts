@@ -2,7 +2,7 @@
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { EvidenceKind, Gap, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
+import type { EvidenceKind, Gap, NextStep, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
 import type { KnownSummary } from '../../system/known/list.ts';
 import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
@@ -21,6 +21,8 @@ export interface Account {
   readonly ruleWarnings?: readonly ShownWarning[];
   readonly waivers?: readonly UsedWaiver[];
   readonly commonCause?: CommonCause | undefined;
+  /** If the adapter does not report everything. */
+  readonly nextStep?: NextStep | undefined;
   /** With `--known`. */
   readonly knownFindings?: KnownSummary | undefined;
 }
@@ -79,12 +81,18 @@ export function accountSentences(account: Account): string[] {
 }
 
 /** A sentence for each used waiver, each gap and each known finding. */
-export function accountLines({ gaps, waivers = [], knownFindings }: Account): string[] {
+export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Account): string[] {
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(({ kind, runs, text }) => `${kind} in ${counted(runs, 'run')}: ${text}`),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
+    ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ];
+}
+
+export function nextStepLine({ report, rules, tests }: NextStep): string {
+  const more = tests === undefined ? '' : ` and ${counted(tests, 'test')}`;
+  return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }
 
 function knownLines({ file, seen, stale, added }: KnownSummary): string[] {

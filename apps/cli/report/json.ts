@@ -4,7 +4,7 @@ import { type Failure, isInconclusive } from '../../../dsl/index.ts';
 import {
   endpointName,
   findProperty,
-  uncheckedOn,
+  uncheckedProperties,
   requestName,
   type RequestPath,
   type StateRow,
@@ -31,7 +31,7 @@ export function createJsonReporter(out: Output): Reporter {
     begin: ({ implementation }) => {
       if (implementation === undefined) return;
       const { name, version } = implementation;
-      const unchecked = uncheckedOn(implementation).map(({ id }) => id);
+      const unchecked = uncheckedProperties(implementation).map(({ id }) => id);
       line({ type: 'implementation', name, version, unchecked });
     },
     unreadable: (file, message) => line({ type: 'unreadable', file, message }),

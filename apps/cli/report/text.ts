@@ -4,10 +4,11 @@ import type { TestResult } from '../../../dsl/index.ts';
 import {
   type Implementation,
   nameOf,
+  PROPERTIES,
   requestName,
   type RequestPath,
   type TraceEvent,
-  uncheckedOn,
+  uncheckedProperties,
 } from '../../../sim/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { EXIT } from '../../system/exit.ts';
@@ -26,7 +27,7 @@ import {
   ruleNotes,
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
-import { accountLines, isWholeTest } from './account.ts';
+import { accountLines, isWholeTest, nextStepLine } from './account.ts';
 import { type CommonCause, commonCauseLines, commonCauseReminder } from './common-cause.ts';
 import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
@@ -59,6 +60,9 @@ export interface TextReporterOptions {
   readonly coverage?: boolean | undefined;
 }
 
+/** More unchecked properties than this are only counted. */
+const UNCHECKED_NAMED = 5;
+
 /** The report for people. */
 export class TextReporter implements Reporter {
   private readonly options: TextReporterOptions;
@@ -81,8 +85,12 @@ export class TextReporter implements Reporter {
     this.seed = printable(header.seed);
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
-      const unchecked = uncheckedOn(header.implementation).map(({ name }) => name);
-      const rest = unchecked.length === 0 ? '' : `; not checked: ${unchecked.join(', ')}`;
+      const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);
+      const names =
+        unchecked.length > UNCHECKED_NAMED
+          ? `${unchecked.length} of ${PROPERTIES.length} properties`
+          : unchecked.join(', ');
+      const rest = unchecked.length === 0 ? '' : `; not checked: ${names}`;
       const what = `tests ${printable(nameOf(header.implementation))}${rest}`;
       this.print(hanging(what, this.width));
     }
@@ -173,7 +181,7 @@ export class TextReporter implements Reporter {
     if (suite === undefined) lines.push(...this.skipLines());
     // Skipped tests have a list of their own.
     const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
-    const account = accountLines({ ...summary, gaps });
+    const account = accountLines({ ...summary, gaps, nextStep: undefined });
     if (account.length > 0)
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width));
@@ -189,6 +197,8 @@ export class TextReporter implements Reporter {
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }
+    if (summary.nextStep !== undefined)
+      lines.push(...hanging(nextStepLine(summary.nextStep), this.width));
     lines.push(...summaryLines(summary, this.seed, style, this.width));
     this.print(lines);
   }

@@ -189,6 +189,7 @@ class Run {
         rules: this.tally.rulesOn(implementation),
         failOn: this.options.failOn ?? implementation?.failOn ?? 'convention',
         ...this.tally.toleratedOn(implementation),
+        nextStep: this.tally.nextStepOn(implementation),
         commonCause,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.swept } }),

@@ -3,9 +3,11 @@
 import type { Verdict } from '../../../dsl/index.ts';
 import {
   CORE,
+  nextStepOf,
+  type Report,
   type RuleCounts,
-  type RuleCoverage,
   ruleCoverage,
+  type RuleCoverage,
   rulesOff,
 } from '../../../sim/index.ts';
 import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
@@ -48,6 +50,8 @@ export class Tally {
   /** Runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
+  /** By report: the skipped tests that need only that. */
+  private readonly unlocked: Partial<Record<Report, number>> = {};
   /** Tests of the suite that are inconclusive, and do not fail by that. */
   inconclusive = 0;
   badFiles = 0;
@@ -77,6 +81,8 @@ export class Tally {
 
   count(outcome: TestOutcome): void {
     const { result, difference } = outcome;
+    const step = result.skipped?.runsWith;
+    if (step !== undefined) this.unlocked[step] = (this.unlocked[step] ?? 0) + 1;
     if (isAccepted(outcome)) {
       this.accepted += 1;
       return;
@@ -101,6 +107,10 @@ export class Tally {
   rulesOn(about = CORE.about): readonly RuleCoverage[] {
     const { runs, waived, gaps } = this;
     return ruleCoverage({ runs, waived, gaps, off: rulesOff(about) });
+  }
+
+  nextStepOn(about = CORE.about): Account['nextStep'] {
+    return nextStepOf(about, this.unlocked);
   }
 
   /** What the runs went on past. */

@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
-import { isNewer, SITUATIONS } from '../../../sim/index.ts';
+import { isNewer, REPORTS, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/list.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -47,6 +47,7 @@ const ShardFileSchema = closed({
     faults: Type.Array(oneOf(RANDOM_FAULTS)),
     rulesOff: optional(Type.Record(Text, Text)),
     waivers: optional(Type.Array(closed({ rule: Text, reason: Text }))),
+    nextStep: optional(closed({ report: oneOf(REPORTS), rules: Type.Integer({ minimum: 0 }) })),
   } satisfies FieldsOf<Reach>),
   known: optional(
     closed({
