@@ -29,6 +29,7 @@ export {
   reportFor,
   REPORTS,
   reportsLess,
+  UNREPORTED_TERM,
   withReport,
 } from './common/model.ts';
 export {
@@ -79,6 +80,8 @@ export {
   entriesText,
   isForeign,
   isHeartbeat,
+  isOpaque,
+  kindText,
   packetBody,
   packetDetails,
   packetText,
@@ -243,6 +246,5 @@ export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
-export { UNREPORTED_TERM } from './common/describe-entry.ts';
 export { takeWarnings } from './tolerance.ts';
 export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

@@ -82,8 +82,9 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     reads: 'number',
     help: 'the latest term the node has seen',
     topic: 'term',
-    read: ({ core, disk, hasOpaqueDisk }) =>
-      core?.currentTerm ?? (hasOpaqueDisk ? undefined : disk.term),
+    // An opaque disk does not show its term, so the last one that the node reported counts.
+    read: ({ core, disk, hasOpaqueDisk, termAtCrash }) =>
+      core?.currentTerm ?? (hasOpaqueDisk ? termAtCrash : disk.term),
   },
   {
     name: 'votedFor',

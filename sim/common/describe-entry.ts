@@ -4,9 +4,7 @@ import type { Entry } from '../../core/index.ts';
 import { commandText } from './command.ts';
 import { configurationText } from './describe-requests.ts';
 import { positionName } from './endpoint.ts';
-
-/** The term of a command whose entry is not reported. No leader has it. Its index counts only commands. */
-export const UNREPORTED_TERM = 0;
+import { UNREPORTED_TERM } from './model.ts';
 
 /** An entry: `4@2 foo`, `3@2 no-op`; or `command 3: foo`, if only the order of commands is known. */
 export function entryText(entry: Entry): string {

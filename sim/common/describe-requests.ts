@@ -5,6 +5,7 @@ import { type Configuration, NOBODY } from '../../core/index.ts';
 import { commandText } from './command.ts';
 import { endpointName, positionName } from './endpoint.ts';
 import { isJoint } from './majority.ts';
+import { UNREPORTED_TERM } from './model.ts';
 
 /** A configuration: `{0 1 2}`, `{0 1 2} to {1 2 3}` while joint, `{0 1 2} with learner 3`. */
 export function configurationText(configuration: Configuration): string {
@@ -56,7 +57,10 @@ export function answerText(answer: Answer): string {
   if (!answer.ok) return refusedText(answer);
   switch (answer.kind) {
     case 'applied': {
-      const where = `at ${positionName(answer.index, answer.term)}`;
+      const where =
+        answer.term === UNREPORTED_TERM
+          ? `as command ${answer.index}`
+          : `at ${positionName(answer.index, answer.term)}`;
       return answer.result.outcome === 'done'
         ? `done ${where}`
         : `refused ${where}: the value is ${valueText(answer.result.value)}`;

@@ -11,6 +11,9 @@ export function isReported({ reports }: Implementation, report: Report): boolean
   return reports?.has(report) ?? true;
 }
 
+/** The term of a command whose entry is not reported. No leader has it. Its index counts only commands. */
+export const UNREPORTED_TERM = 0;
+
 /** The reports that an adapter leaves out, in the order in which it can add them. */
 export function missingReports(about: Implementation): readonly Report[] {
   return REPORTS.filter((report) => !isReported(about, report));

@@ -229,6 +229,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   if (server.core !== null && world.setup.hasDurableMachines === true)
     keepApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
+  server.termAtCrash = server.core?.currentTerm ?? server.termAtCrash;
   server.core = null;
   server.condition = 'down';
   server.since = world.now;

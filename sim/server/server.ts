@@ -144,6 +144,8 @@ export class Server {
 
   /** Whether its disk holds only a library's opaque `state`, and neither a term nor a log. */
   hasOpaqueDisk = false;
+  /** Its term when it last crashed. */
+  termAtCrash: Term = 0;
 
   disk = new Disk();
   clock: Clock = { ratePercent: 100, carry: 0, stoppedUntil: 0 };

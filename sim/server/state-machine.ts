@@ -12,7 +12,6 @@ import {
   isPlainValue,
   isReadCommand,
 } from '../common/command.ts';
-import { UNREPORTED_TERM } from '../common/describe-entry.ts';
 import { isProbe } from '../common/endpoint.ts';
 import { foldNumber, foldText } from '../common/hash.ts';
 import {
@@ -23,6 +22,7 @@ import {
   readState,
   restoredState,
 } from './custom-state-machine.ts';
+import { UNREPORTED_TERM } from '../common/model.ts';
 
 /** What applying an entry came to. `expired`: its session is over, and it had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };

@@ -12,6 +12,7 @@ import { isSameRequest, type Packet } from '../common/packet.ts';
 import { RequestPlace, type Stage } from './request-places.ts';
 import type { TraceChange } from './trace-change.ts';
 import type { TraceEvent } from './trace.ts';
+import { UNREPORTED_TERM } from '../common/model.ts';
 
 /** One step of the path. */
 export interface PathStep {
@@ -286,7 +287,7 @@ export class RequestPath {
     const place = this.places.find((known) => known.index === index && known.term === term);
     place?.holders.get(event.node)?.add('applied');
     const without = outcomeText(this.request, outcome, change.found);
-    const text = `applies ${index}@${term}${without}`;
+    const text = `applies ${term === UNREPORTED_TERM ? `it as command ${index}` : `${index}@${term}`}${without}`;
     this.note(event, text, outcome === 'done' ? 'progress' : 'trouble');
   }
 

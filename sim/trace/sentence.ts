@@ -2,7 +2,7 @@
 
 import { endpointName, requestName, WORLD } from '../common/endpoint.ts';
 import { answerText } from '../common/describe-requests.ts';
-import { isHeartbeat, packetBody } from './describe.ts';
+import { isHeartbeat, kindText, packetBody } from './describe.ts';
 import { fateOf } from './fates.ts';
 import { faultVerb } from './find-event.ts';
 import type { TraceEvent } from './trace.ts';
@@ -24,7 +24,7 @@ export function subjectOf(event: TraceEvent): 'node' | 'part' | 'other' {
 export function sentenceOf(event: TraceEvent, namesHeartbeats = true): string {
   const { node, kind, text, message } = event;
   if (message !== null && kind !== 'send' && kind !== 'deliver') {
-    const what = namesHeartbeats && isHeartbeat(message) ? 'heartbeat' : message.kind;
+    const what = namesHeartbeats && isHeartbeat(message) ? 'heartbeat' : kindText(message);
     return `${endpointName(message.from)}’s ${what} to ${endpointName(message.to)} ${fateOf(event).text}`;
   }
   const name = endpointName(node);
@@ -41,10 +41,10 @@ export function deedOf(event: TraceEvent): string {
     return `makes term ${change.term} and the log up to ${change.lastIndex} durable`;
   if (message === null) return text;
   const body = packetBody(message);
-  if (kind === 'deliver')
-    return `receives ${endpointName(message.from)}’s ${message.kind} (${body})`;
+  const what = body === '' ? kindText(message) : `${kindText(message)} (${body})`;
+  if (kind === 'deliver') return `receives ${endpointName(message.from)}’s ${what}`;
   if (kind !== 'send') return sentenceOf(event);
   if (message.kind === 'client-response')
     return `answers ${requestName(message.request)}: ${answerText(message.answer)}`;
-  return `sends ${endpointName(message.to)} its ${message.kind} (${body})`;
+  return `sends ${endpointName(message.to)} its ${what}`;
 }

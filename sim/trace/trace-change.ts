@@ -2,6 +2,7 @@
 // text.
 
 import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
+import type { Report } from '../common/model.ts';
 
 /** A place in a log. Index 0 is the start of an empty log. */
 export interface LogEnd {
@@ -65,6 +66,8 @@ export type TraceChange =
       readonly commitIndex: LogIndex;
       /** The last index that a snapshot has replaced, and the last entry of each term after it. */
       readonly log?: { readonly base: LogIndex; readonly terms: readonly LogEnd[] };
+      /** If its adapter does not report `writes`: all that it leaves out. The fields that need these mean nothing. */
+      readonly unreported?: readonly Report[];
     }
   /** A snapshot took the place of the log up to there. */
   | {

@@ -11,6 +11,7 @@ import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { ApplyOutcome, LogEnd, TraceChange } from './trace-change.ts';
 import type { TraceLog } from './trace.ts';
+import type { Report } from '../common/model.ts';
 
 /** Records changes of term, vote, role, log and commitIndex. `changedFrom` is 0 when the log is as it was. */
 export function traceStep(
@@ -137,21 +138,23 @@ export function traceStart(
   trace: TraceLog,
   server: Server,
   core: NodeView,
-  hasStatus: boolean,
+  unreported: readonly Report[],
 ): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);
   const isFirst = server.incarnation === 1;
-  if (isFirst && term === 0 && end.index === 0) return;
+  const hasStatus = !unreported.includes('status');
+  if (isFirst && term === 0 && end.index === 0 && !server.hasOpaqueDisk) return;
   const entries = end.index === 1 ? '1 entry' : `${end.index} entries`;
   const change: TraceChange = {
     kind: 'start',
     role: role.kind,
-    term: hasStatus ? term : -1,
+    term,
     votedFor,
     end,
     commitIndex,
     log: logShape(core),
+    ...(server.hasOpaqueDisk && { unreported }),
   };
   const text = `starts${hasStatus ? ` in term ${term}` : ''}${server.hasOpaqueDisk ? '' : ` with ${entries}`}`;
   trace.note(server.id, isFirst ? 'note' : 'fault', text, change);

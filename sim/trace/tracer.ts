@@ -28,7 +28,7 @@ import {
   traceStep,
 } from './trace-step.ts';
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
-import { isReported } from '../common/model.ts';
+import { missingReports } from '../common/model.ts';
 
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
@@ -44,7 +44,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   started(server: Server, core: NodeView): void {
-    traceStart(this, server, core, isReported(this.world.raft.about, 'status'));
+    traceStart(this, server, core, missingReports(this.world.raft.about));
   }
 
   retired({ id, reason, condition }: Server): void {

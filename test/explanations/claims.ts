@@ -499,6 +499,11 @@ const ENTRIES: readonly Claim[] = [
 
 const REQUESTS: readonly Claim[] = [
   [
+    'n# has applied # of # commands, and n# applied the next one in tick #',
+    (w, [, count, , by, tick]) =>
+      w.changes('apply', by).some((each) => each.index === count + 1 && each.tick === tick),
+  ],
+  [
     '(\\S+) \\(.*\\) has been waiting since tick #, sent (?:once|# times)(?:,(?: last)? to n#)?',
     (w, [, since, times, to], [name]) => {
       const sent = requestsOf(w, name).filter(({ i }) => i > (endOf(w, name).at(-1)?.i ?? -1));

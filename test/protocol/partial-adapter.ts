@@ -111,6 +111,8 @@ class Box {
   private readonly call: Call<'start'>;
   private readonly disk: Disk;
   private commands: string[] = [];
+  /** Confirmed reads whose index is not applied yet. */
+  private reads: NonNullable<AdapterOutput['reads']> = [];
   private last = { index: 0, term: 0 };
 
   constructor(whole: Answerer, call: Call<'start'>) {
@@ -130,7 +132,7 @@ class Box {
     return { ...restored, ...this.take(this.whole({ ...call, ...this.disk }) as AdapterOutput) };
   }
 
-  take({ write, committed = [], ...rest }: AdapterOutput): AdapterOutput {
+  take({ write, committed = [], reads = [], ...rest }: AdapterOutput): AdapterOutput {
     const output: AdapterOutput = rest;
     if (rest.status !== undefined)
       Object.assign(this.disk, { term: rest.status.term, vote: rest.status.vote });
@@ -140,6 +142,11 @@ class Box {
     if (applied.length > 0) output.applied = applied;
     this.commands.push(...applied);
     this.last = committed.at(-1) ?? this.last;
+    if (reads.length + this.reads.length > 0) {
+      const waiting = [...this.reads, ...reads];
+      output.reads = waiting.filter(({ index }) => index <= this.last.index);
+      this.reads = waiting.filter(({ index }) => index > this.last.index);
+    }
     // An answer has room for one write.
     const chore = write === undefined && rest.stopped === undefined ? this.chore() : undefined;
     const done = chore === undefined ? {} : (this.whole(chore) as AdapterOutput);

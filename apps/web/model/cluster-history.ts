@@ -113,7 +113,11 @@ export class ClusterHistory {
           head: change.end.index > change.index ? node.head : -1,
         };
       case 'start':
-        return this.started(id, change);
+        return {
+          ...this.started(id, change),
+          ...(change.unreported && { unreported: change.unreported }),
+          ...(change.unreported?.includes('status') === true && { state: 'running' }),
+        };
       case 'stop':
         return { state: change.condition, isPaused: false, view: '' };
       case 'fault':

@@ -42,6 +42,8 @@ export interface NodeState {
   readonly row: number;
   /** Its role, or why it does not run. A follower that knows itself to be a learner is a `learner`. */
   readonly state: string;
+  /** What its adapter does not report, if that includes its writes. */
+  readonly unreported?: readonly string[] | undefined;
   readonly isPaused: boolean;
   readonly isApplyPaused: boolean;
   /** The number of writes that its disk has not made durable, and the first index in them (Infinity for none). */

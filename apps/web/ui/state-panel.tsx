@@ -35,9 +35,9 @@ export function StatePanel() {
             <tr>
               <th scope="row">n{id}</th>
               <td>{statusOf(node, id).join(', ')}</td>
-              <td>{node.term}</td>
-              <td>{node.vote < 0 ? '-' : `n${node.vote}`}</td>
-              <td>{node.commit}</td>
+              <td>{node.unreported?.includes('status') ? '?' : node.term}</td>
+              <td>{node.unreported ? '?' : node.vote < 0 ? '-' : `n${node.vote}`}</td>
+              <td>{node.unreported ? '?' : node.commit}</td>
               <td>{timers && canCampaign(node) ? `${timers[id] ?? 0} %` : '-'}</td>
             </tr>
           ))}
@@ -55,7 +55,7 @@ export function StatePanel() {
       <h2>Logs, as index@term</h2>
       {nodes.value.map((node, id) => (
         <p>
-          <b>n{id}</b> {logText(node)}
+          <b>n{id}</b> {node.unreported ? 'not reported' : logText(node)}
         </p>
       ))}
       {requests.length > 0 && <h2>Clients that wait</h2>}

@@ -61,6 +61,10 @@ function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): str
   const { write, committed, status } = output;
   if (extent.hasEntries || !isReported(adapter.about, 'writes')) return undefined;
   if (write?.snapshot !== undefined || (write?.entries ?? []).length > 0) return undefined;
-  if ((committed ?? []).length === 0 && (status?.commit ?? 0) === 0) return undefined;
-  return 'commits, but no node has reported an entry in a `write`: report them in `write.entries`, or leave `writes` out of `reports` in `hello`';
+  const acknowledges = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])].some(
+    ({ kind, refused, index = 0 }) => kind === 'append-response' && refused !== true && index > 0,
+  );
+  if (!acknowledges && (committed ?? []).length === 0 && (status?.commit ?? 0) === 0)
+    return undefined;
+  return 'commits or acknowledges entries, but no node has reported an entry in a `write`: report them in `write.entries`, or leave `writes` out of `reports` in `hello`';
 }

@@ -57,6 +57,7 @@ type Drawing = Omit<Fact, 'event'>;
 
 function drawingOf(event: TraceEvent): Drawing | null {
   const { kind, text, change } = event;
+  if (change?.kind === 'start' && change.unreported !== undefined) return faultOf(event);
   switch (kind) {
     case 'send':
     case 'deliver':
@@ -95,7 +96,10 @@ const UP: LaneChange = { kind: 'mode', mode: 'up' };
  */
 function faultOf({ text, change }: TraceEvent): Drawing {
   if (change?.kind === 'start') {
-    const role = { kind: 'role', role: change.role, term: change.term } as const;
+    const isUnknown = change.unreported?.includes('status') === true;
+    const role = isUnknown
+      ? ({ kind: 'role', role: '', term: -1 } as const)
+      : ({ kind: 'role', role: change.role, term: change.term } as const);
     return { sort: 'up', text, change: role };
   }
   const code = change?.kind === 'fault' ? change.code : '';

@@ -6,6 +6,7 @@ import type { DiagramItem } from './model.ts';
 
 /** The state of one lane. */
 export interface LaneState {
+  /** Empty if it is not reported. */
   readonly role: string;
   /** -1 while unknown. */
   readonly term: number;

@@ -5,6 +5,8 @@ import {
   entriesText,
   isForeign,
   isHeartbeat,
+  isOpaque,
+  kindText,
   type Packet,
   packetBody,
   packetDetails,
@@ -19,7 +21,7 @@ import { printable } from '../text/printable.ts';
 
 /** A message in full, without its endpoints: `vote-request term 3, log ends at 4@2`. */
 export function messageText(packet: Packet): string {
-  return printable(`${packet.kind} ${packetBody(packet)}`);
+  return printable(`${kindText(packet)} ${packetBody(packet)}`.trimEnd());
 }
 
 /** The same in short pieces, for pictures: `append t2`, `3@2 x = 5`, `commit 2`. */
@@ -50,7 +52,7 @@ export function shortMessage(packet: Packet): readonly string[] {
       return [printable(packetBody(packet))];
     default:
       return [
-        'term' in packet
+        'term' in packet && !isOpaque(packet)
           ? `${packet.kind} t${packet.term} ${printable(packetDetails(packet))}`.trim()
           : messageText(packet),
       ];
@@ -127,6 +129,7 @@ export function foldText({ count, responses, again, lost }: FoldItem): string {
 
 /** The state of a node when the window opens: `leader in term 3`, `down`. */
 export function standingText({ role, term, mode }: LaneState): string {
+  if (role === '') return mode;
   const what = mode === 'paused' ? `paused ${role}` : mode === 'down' ? mode : role;
   return term < 0 ? what : `${what} in term ${term}`;
 }

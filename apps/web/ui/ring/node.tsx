@@ -55,7 +55,8 @@ export function RingNode({
   const isNew = statusOf(before, id).join() !== statusOf(node, id).join() || before.vote !== vote;
   const hasTimer = canCampaign(node) && timeline.value.timers.size > 0;
   const waited = timeline.value.timers.get(tick.value)?.[id] ?? 0;
-  const hasTerm = radius >= 18 && state !== 'absent';
+  const hasStatus = node.unreported?.includes('status') !== true;
+  const hasTerm = radius >= 18 && state !== 'absent' && hasStatus;
   const last = lastIndexOf(timeline.value, node);
   const cells = Math.min(last, CELLS_MAX);
   const [x = 0, y = 0] = spots.get(id) ?? [];
@@ -66,7 +67,7 @@ export function RingNode({
     <g transform={`translate(${x} ${y})`} class={classes({ absent: state === 'absent' })}>
       <g
         class={`node ${hueOf(term)}`}
-        aria-label={`n${id} term ${term} ${wish.status.join(', ')}`}
+        aria-label={`n${id} ${hasStatus ? `term ${term} ` : ''}${wish.status.join(', ')}`}
         aria-haspopup="dialog"
         {...pressable((element) => openNodeMenu(id, element.getBoundingClientRect()))}
       >

@@ -1,0 +1,173 @@
+// Adapters that report less: what runs, what is skipped, and what a report may show.
+
+import { describe, expect, it } from 'vitest';
+import * as core from '../../core/index.ts';
+import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import { nextStepOf, type RaftFactory, type Report, REPORTS } from '../../sim/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { failureSections } from '../../sim/view/index.ts';
+import { answerer } from './core-adapter.ts';
+import { partialAdapter, partialAnswerer } from './partial-adapter.ts';
+
+function run(lines: string, raft: RaftFactory, trace = false): TestResult {
+  const text = `edition 0.7\ncluster of 3\n${lines.replaceAll('; ', '\n')}`;
+  return runTest(parseFile('test.raft', text).tests[0], { raft, trace });
+}
+
+/** An adapter that reports `reports`, with changes to its `hello` and to its other answers. */
+function changed(
+  reports: readonly Report[],
+  hello: object,
+  change = (answer: AdapterOutput, _call: Call): object => answer,
+): Adapter {
+  return new Adapter(() =>
+    connectionTo(() => {
+      const answer = partialAnswerer(reports);
+      return (call) =>
+        call.call === 'hello'
+          ? { ...(answer(call) as object), ...hello }
+          : change(answer(call) as AdapterOutput, call);
+    }),
+  );
+}
+
+const BEHIND_SNAPSHOT = 'tick 40; crash 2; client a b c d e f g h; tick 60; restart 2; tick 20';
+
+describe('a black box', () => {
+  it('serves writes and reads, and catches up from its own snapshots', () => {
+    const lines = `client 1 writes x = 1; ${BEHIND_SNAPSHOT}; check 2 has applied h; client 2 reads x from 2 expecting 1`;
+    const { verdict, trace = [] } = run(lines, partialAdapter([]), true);
+    const texts = trace.map(({ text }) => text);
+    expect(verdict).toBe('passed');
+    expect(texts).toContainEqual(expect.stringMatching(/^loads a snapshot of \d+ commands/));
+    expect(texts.filter((text) => /term|follower|other|@|\blog\b/.test(text))).toEqual([]);
+  });
+
+  it('fails if a snapshot lacks a command, and shows only what was reported', () => {
+    const raft = changed([], {}, (answer) =>
+      answer.restored ? { ...answer, restored: answer.restored.slice(1) } : answer,
+    );
+    const { failure } = run(BEHIND_SNAPSHOT, raft);
+    expect(failure?.finding).toMatchObject({ rule: 'commands-differ', facts: ['from-snapshot'] });
+    expect(
+      failureSections(failure!, { columns: 100 })
+        .map((lines) => lines.join('\n'))
+        .join('\n\n'),
+    ).toMatchInlineSnapshot(`
+      "violates  state machine safety (paper Figure 3, section 5.4.3), at line 8
+      level     harm
+      why       n0 acknowledged c0.1 in tick 72
+
+      tick 41   n0’s other to n2 is lost: the node is down (24 times until tick 99)
+      tick 71   n0 answers c0.1: done at 1@0
+      tick 75   n0 answers c0.2: done at 2@0
+      tick 100  n2 starts
+      tick 101  n2 receives n0’s other (), then loads a snapshot of 3 commands
+
+      node  state  applied
+      n0    up           8
+      n1    up           8
+      n2    up           0"
+    `);
+  });
+
+  it('fails if a node never applies the new write', () => {
+    const step: typeof core.step = (node, message, out) =>
+      node.id === 2 ? undefined : core.step(node, message, out);
+    const { failure } = run('tick 1', partialAdapter([], { core: { ...core, step } }));
+    expect(failure?.finding?.rule).toBe('member-behind');
+    expect(failure?.why).toMatchInlineSnapshot(`
+      [
+        "n2 has applied 0 of 1 commands, and n0 applied the next one in tick 29",
+      ]
+    `);
+  });
+});
+
+describe('a test that needs more', () => {
+  const box = partialAdapter([]);
+  const withStatus = partialAdapter(['status']);
+
+  it.each([
+    ['crash leader', box, 'status'],
+    ['elect 0', box, 'status'],
+    ['tick until one leader', box, 'status'],
+    ['when 0.term > 1: crash 0', box, 'status'],
+    ['hold vote-request', withStatus, 'messages'],
+    ['check leader hears a quorum', withStatus, 'messages'],
+    ['check 0.term <= 1.lastIndex', withStatus, 'writes'],
+    ['check 0 has foo', withStatus, 'writes'],
+    ['crash 0 with torn tail', withStatus, 'writes'],
+  ])('%s', (line, raft, report) => {
+    const { skipped } = run(line, raft);
+    expect(skipped).toMatchObject({ line: 3, runsWith: report });
+    expect(skipped?.reason).toContain(`add \`${report}\` to \`reports\``);
+  });
+
+  it('is skipped if only the run shows that', () => {
+    const { skipped } = run('define stop $node; crash $node; end; stop leader', box);
+    expect(skipped?.reason).toContain('add `status`');
+  });
+
+  it('counts for the next step', () => {
+    expect(nextStepOf(box.about)?.report).toBe('status');
+    expect(nextStepOf(withStatus.about, {})?.report).toBe('writes');
+    expect(nextStepOf(withStatus.about, { messages: 99 })).toMatchObject({
+      report: 'messages',
+      tests: 99,
+    });
+    expect(nextStepOf(partialAdapter(REPORTS).about)).toBeUndefined();
+  });
+});
+
+it('a node can be elected by its status alone', () => {
+  const { verdict } = run('elect 1; elect 2; check 2.state is leader', partialAdapter(['status']));
+  expect(verdict).toBe('passed');
+});
+
+describe('a fault of the adapter', () => {
+  const failsOn =
+    (name: string) =>
+    (answer: AdapterOutput, { call }: Call) =>
+      call === name ? { adapterError: 'KeyError at adapter.py:7' } : answer;
+  const all = { reports: REPORTS };
+
+  it.each([
+    ['own code fails on n0: KeyError', () => changed([], {}, failsOn('propose'))],
+    ['own code fails in `tick`: KeyError', () => changed([], {}, failsOn('tick'))],
+    ['has started without a `status`', () => changed([], { reports: ['status'] })],
+    ['all of its messages have the kind `other`', () => changed(['status', 'writes'], all)],
+    ['has `applied`, but', () => changed(['status'], { reports: ['status', 'writes'] })],
+    [
+      'no node has reported an entry',
+      () => changed(REPORTS, {}, (answer) => (answer.write ? { ...answer, write: {} } : answer)),
+    ],
+    ['lacks `status`', () => changed(['status'], { reports: [], can: [] })],
+    ['lacks `messages`', () => changed(['status', 'messages'], { reports: ['status'] })],
+    [
+      'lacks `writes`',
+      () => changed(REPORTS, { reports: ['status', 'messages'], can: [], contract: {} }),
+    ],
+  ])('%s', (words, create) => {
+    const { verdict, failure } = run('client a; tick 60', create());
+    expect(failure?.message).toContain(words);
+    expect([verdict, failure?.property, failure?.finding]).toEqual([
+      'broken',
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it('a capability needs its report', () => {
+    expect(() => changed([], { can: ['snapshots'] })).toThrow('which needs `writes` in `reports`');
+  });
+
+  it('version 2 has no fields of version 3', () => {
+    const create = () => {
+      const answer = answerer();
+      return (call: Call) => (call.call === 'start' ? { applied: [] } : answer(call));
+    };
+    const { failure } = run('tick', new Adapter(() => connectionTo(create)));
+    expect(failure?.message).toContain('`applied`, which version 2 of the protocol does not have');
+  });
+});

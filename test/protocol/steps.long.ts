@@ -1,0 +1,29 @@
+// The built-in Raft passes random runs at every step of an adapter. WHITEWATER_BLACK_BOX_RUNS=5000 makes that many
+// runs on the black box.
+
+import { expect, it } from 'vitest';
+import { RandomRun } from '../../fuzz/index.ts';
+import { NEWEST_EDITION, type Report } from '../../sim/index.ts';
+import { partialAdapter } from './partial-adapter.ts';
+
+const RUNS = 20;
+
+it.each<[string, readonly Report[], boolean, number]>([
+  ['a black box', [], false, Number(process.env.WHITEWATER_BLACK_BOX_RUNS ?? 2 * RUNS)],
+  ['a black box that confirms reads', [], true, RUNS],
+  ['status', ['status'], false, RUNS],
+  ['status and messages', ['status', 'messages'], true, RUNS],
+  ['status and writes', ['status', 'writes'], true, RUNS],
+])('%s', (_name, reports, hasReads, runs) => {
+  const raft = partialAdapter(reports, { hasReads });
+  const failures = Array.from({ length: runs }, (_, at) => `1.${at + 1}`).flatMap((seed) => {
+    const run = new RandomRun(
+      { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION },
+      { raft },
+    );
+    while (!run.advance(10_000)) continue;
+    const { verdict, failure } = run.result();
+    return verdict === 'passed' ? [] : `${seed}: ${failure?.message ?? verdict}`;
+  });
+  expect(failures).toEqual([]);
+});
