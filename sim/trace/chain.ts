@@ -168,8 +168,10 @@ function weightOf(event: TraceEvent): number {
       return 7;
     case 'fault':
       return line === 0 || ORDERS.includes(faultVerb(event)) ? 0 : 5;
-    case 'stop':
     case 'start':
+      // The first start of a black box only says that it is one.
+      return kind === 'note' && change.unreported !== undefined ? 0 : 5;
+    case 'stop':
     case 'install':
       return 5;
     case 'core':

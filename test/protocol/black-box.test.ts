@@ -58,11 +58,11 @@ describe('a black box', () => {
       level     harm
       why       n0 acknowledged c0.1 in tick 72
 
-      tick 41   n0’s other to n2 is lost: the node is down (24 times until tick 99)
-      tick 71   n0 answers c0.1: done at 1@0
-      tick 75   n0 answers c0.2: done at 2@0
-      tick 100  n2 starts
-      tick 101  n2 receives n0’s other (), then loads a snapshot of 3 commands
+      tick 0
+      tick 40   n2 crashes (line 4)
+      tick 41   n0’s message to n2 is lost: the node is down (24 times until tick 99)
+      tick 75   n0 answers c0.2: done as command 2
+      tick 101  n2 receives n0’s message, then loads a snapshot of 3 commands
 
       node  state  applied
       n0    up           8
@@ -137,7 +137,10 @@ describe('a fault of the adapter', () => {
     ['own code fails in `tick`: KeyError', () => changed([], {}, failsOn('tick'))],
     ['has started without a `status`', () => changed([], { reports: ['status'] })],
     ['all of its messages have the kind `other`', () => changed(['status', 'writes'], all)],
-    ['has `applied`, but', () => changed(['status'], { reports: ['status', 'writes'] })],
+    [
+      'has `applied`, but',
+      () => changed(REPORTS, {}, (answer) => ({ ...answer, applied: ['0.1 a'] })),
+    ],
     [
       'no node has reported an entry',
       () => changed(REPORTS, {}, (answer) => (answer.write ? { ...answer, write: {} } : answer)),

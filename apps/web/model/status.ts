@@ -3,7 +3,16 @@
 import { counted } from '../../../sim/view/index.ts';
 import type { NodeState } from './timeline.ts';
 
-const ROLES = ['leader', 'candidate', 'pre-candidate', 'follower', 'learner', 'read-only'];
+/** `running` stands for a role that is not reported. */
+const ROLES = [
+  'running',
+  'leader',
+  'candidate',
+  'pre-candidate',
+  'follower',
+  'learner',
+  'read-only',
+];
 
 export function isRunning({ state }: Pick<NodeState, 'state'>): boolean {
   return ROLES.includes(state);
