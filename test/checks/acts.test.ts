@@ -178,6 +178,17 @@ it('an acknowledgement and a truncation in one answer are reported as the trunca
   expect(runAdapter(lines, 'act', cuts)).toEqual(['acknowledged-entry-removed (act)']);
 });
 
+it('an entry that is applied and truncated in one answer is not called uncommitted', () => {
+  let seen = 0;
+  const cuts = (answer: AdapterOutput): AdapterOutput => {
+    const isFollowing = answer.status?.role === 'follower' && answer.committed?.[0]?.index === 2;
+    return isFollowing && seen++ === 0 ? { ...answer, write: { truncate: 2 } } : answer;
+  };
+  const found = runAdapter(`${WRITTEN}; no convergence`, 'outcome', cuts);
+  expect(found[1]).toBe('warns of entry-removed (act)');
+  expect(found.join()).not.toContain('uncommitted-entry-applied');
+});
+
 it.each([undefined, coreAdapter()])(
   'a correct Raft has the same runs without warnings, whatever fails',
   (raft) => {

@@ -4,7 +4,7 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const uncommittedEntryApplied = rule({
   property: 'state-machine-safety',
@@ -16,7 +16,7 @@ export const uncommittedEntryApplied = rule({
   reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, node, entry) {
-      if (!isCommitted(check.ledger, node, entry.index))
+      if (!isCommitted(check.ledger, node, entry.index) && !isCutAfterwards(check, node, entry))
         check.fail(server.id, uncommitted(server, node, entry));
     },
   },
@@ -43,6 +43,16 @@ export const otherEntryApplied = rule({
 
 function isCommitted({ committed }: Ledger, node: NodeView, index: LogIndex): boolean {
   return index < committed.length && index <= node.commitIndex;
+}
+
+/** A library's answer may apply a committed entry and then truncate it. Only the truncation is wrong. */
+function isCutAfterwards(
+  { ledger, world }: Check,
+  node: NodeView,
+  { index, term }: Entry,
+): boolean {
+  const isCut = index > node.log.lastIndex && index <= world.before.lastIndex;
+  return node.isMirror === true && isCut && ledger.commitOf(index)?.term === term;
 }
 
 function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry): Breach {
