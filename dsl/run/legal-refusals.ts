@@ -1,11 +1,17 @@
 // Requests that Raft lets a library refuse, although the built-in Raft carries them out. No adapter declares that, so it
-// shows only in the answer. A test of the suite that needs such a request is skipped.
+// shows only in the answers. A test of the suite that fails for want of such a request is skipped.
 
-import type { Ended, MemberChange } from '../../core/client/index.ts';
+import type { Ask, MemberChange, Refusal } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import type { Lack, World } from '../../sim/index.ts';
 
-/** The thesis (4.2.2) suggests a transfer of leadership before the removal. */
+/** What a leader has refused. */
+export interface LegalRefusal {
+  readonly by: NodeId;
+  readonly lack: Lack;
+}
+
+/** An operator can transfer leadership first (thesis 4.2.2). */
 const OWN_REMOVAL: Lack = {
   code: 'refuses-own-removal',
   reason: 'its leader refuses to remove itself',
@@ -17,16 +23,27 @@ const LAGGING_TARGET: Lack = {
   reason: 'its leader refuses to hand over to a follower that is behind',
 };
 
-/** What a library lacks if it has refused a request with `error`. Undefined if it had no such reason. */
-export function lackBehind(ended: Ended, error: string, world: World): Lack | undefined {
-  const { ask } = ended.operation;
-  const leader = world.nodes.at(ended.answeredBy)?.core;
-  if (world.raft.about.can.has('core') || leader?.role.kind !== 'leader') return undefined;
+/** Call it in the tick in which the answer arrives. Undefined if the node had no such reason. */
+export function legalRefusalOf(
+  ask: Ask,
+  by: NodeId,
+  { reason }: Refusal,
+  world: World,
+): LegalRefusal | undefined {
+  const leader = world.nodes.at(by)?.core;
+  if (reason !== 'refused' || leader?.role.kind !== 'leader') return undefined;
   if (ask.kind === 'change')
-    return error === 'refused' && takesVoteOf(leader.id, ask.change) ? OWN_REMOVAL : undefined;
-  if (ask.kind !== 'transfer' || !['refused', 'not-caught-up'].includes(error)) return undefined;
-  const target = world.nodes.at(ask.target)?.core;
-  return target && target.log.lastIndex < leader.log.lastIndex ? LAGGING_TARGET : undefined;
+    return takesVoteOf(by, ask.change) ? { by, lack: OWN_REMOVAL } : undefined;
+  const target = ask.kind === 'transfer' ? world.nodes.at(ask.target)?.core : undefined;
+  const isBehind = (target?.log.lastIndex ?? Infinity) < leader.log.lastIndex;
+  return isBehind ? { by, lack: LAGGING_TARGET } : undefined;
+}
+
+/** Whether the leader has not begun its removal after all. It may have refused only for a while. */
+export function stands({ by, lack }: LegalRefusal, { nodes }: World): boolean {
+  const votersOf = ({ core }: World['nodes'][number]) => core?.configuration.voters ?? [];
+  const hasBegun = nodes.map(votersOf).some((ids) => ids.length > 0 && !ids.includes(by));
+  return lack !== OWN_REMOVAL || !hasBegun;
 }
 
 function takesVoteOf(id: NodeId, change: MemberChange): boolean {

@@ -1,15 +1,15 @@
 // What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a warning.
 
-import type { Ended } from '../../core/client/index.ts';
+import type { Ask, Ended, Refusal } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
-import { endpointName, refusedText } from '../../sim/index.ts';
+import { endpointName, type Lack, refusedText } from '../../sim/index.ts';
 import type { Warnings } from '../warnings/warnings.ts';
 import type { Condition, Statement, Predicate } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Place } from './frames.ts';
-import { lackBehind } from './legal-refusals.ts';
+import { type LegalRefusal, legalRefusalOf, stands } from './legal-refusals.ts';
 import { errorOf, PendingRequests, refusalOf } from './pending.ts';
 import type { Problem } from './result.ts';
 import type { RunState } from './run.ts';
@@ -24,6 +24,8 @@ export class Operations {
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
   private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
+  /** In the suite, by client: what a leader has refused with a right to, and has not done since. */
+  private refusals = new Map<number, LegalRefusal>();
 
   constructor(state: RunState, warnings: Warnings) {
     this.state = state;
@@ -35,12 +37,18 @@ export class Operations {
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
     copy.transfers = this.transfers;
+    copy.refusals = new Map(this.refusals);
     return copy;
   }
 
   /** Whether no operation is in progress. */
   get isIdle(): boolean {
     return this.pending.isEmpty && this.transfers.length === 0;
+  }
+
+  /** What the library has refused to do for the test, although Raft allows that. */
+  get lack(): Lack | undefined {
+    return [...this.refusals.values()].find((refusal) => stands(refusal, this.state.world))?.lack;
   }
 
   /** Adds a request that a statement has just made. */
@@ -52,26 +60,46 @@ export class Operations {
   /** Examines the requests that have ended since the last call. */
   check(fail: (place: Place, problem: Problem) => void): void {
     const { world } = this.state;
+    if (this.state.test.suite !== undefined) this.noteRepeatedRequests();
     this.pending.takeEnded(world, (asked, ended) => {
       const { place } = asked;
       const { ask } = ended.operation;
       const error = errorOf(ended, asked, world);
+      const { client } = ended.request;
+      if (error === undefined) this.refusals.delete(client);
+      else if (ended.outcome.status === 'error' && ended.refusal !== null)
+        this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { target: ask.target, place }];
-      if (error === undefined || this.allows(place, ended.request.client, error)) return;
+      if (error === undefined || this.allows(place, client, error)) return;
       if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
       else if (world.edition.failsOnRefusal) {
         const { action } = place.statement;
         const isClaim = action.kind === 'clientReads' && action.expecting !== null;
-        const lack = lackBehind(ended, error, world);
-        fail(place, {
-          ...refusalOf(ended, error),
-          ...(isClaim && { evidence: 'outcome' }),
-          ...(lack && { lack }),
-        });
+        fail(place, { ...refusalOf(ended, error), ...(isClaim && { evidence: 'outcome' }) });
       }
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
+  }
+
+  /** An operator that is refused asks again until its time is over. */
+  private noteRepeatedRequests(): void {
+    for (const { client, place } of this.pending.list()) {
+      const outstanding = this.state.world.clients.get(client)?.outstanding;
+      if (outstanding?.refused)
+        this.noteRefusal(client, place, outstanding.operation.ask, outstanding.refused);
+    }
+  }
+
+  private noteRefusal(
+    client: number,
+    place: Place,
+    ask: Ask,
+    { by, answer }: { readonly by: NodeId; readonly answer: Refusal },
+  ): void {
+    if (place.allowed?.includes(answer.reason) === true) return;
+    const refusal = legalRefusalOf(ask, by, answer, this.state.world);
+    if (refusal !== undefined) this.refusals.set(client, refusal);
   }
 
   /** Notes the operations that are still in progress at the end of the test. */

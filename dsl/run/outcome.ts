@@ -117,8 +117,9 @@ export class Outcome {
     const at = { file, line: span.line, statement: this.textOf(span, { file }) };
     const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
     const { finding } = classify(failing, test, world.tolerated);
-    const consequence = consequenceOf(this.state, problem, finding);
-    if (consequence === 'skips' && problem.lack) this.skip({ ...problem.lack, line: at.line });
+    const { lack } = this.operations;
+    const consequence = consequenceOf(this.state, problem, finding, lack);
+    if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });
     else if (consequence === 'warns') warnOfClaim(this.state, at, problem);
     else if (consequence === 'leaves-out' || problem.evidence === undefined) {
       const { message, observed } = problem;

@@ -7,7 +7,6 @@ import type {
   EvidenceKind,
   Finding,
   Gap,
-  Lack,
   Level,
   Reason,
   Report,
@@ -57,8 +56,6 @@ export interface Problem {
   readonly difference?: readonly string[];
   /** If an operation was refused, the error as `expect error` names it. */
   readonly refusal?: string;
-  /** If Raft allows that refusal, what the implementation cannot do. */
-  readonly lack?: Lack;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
   /** The request whose answer was wrong. */

@@ -1,18 +1,25 @@
 // What a failed line means in a test of the suite. That test was written without the library in mind, so it fails only at
 // a claim, and only with evidence that is strong enough. In all other tests, every line fails.
 
-import { fails, type Finding, matchesFinding, type RuleWarning } from '../../sim/index.ts';
+import {
+  fails,
+  type Finding,
+  type Lack,
+  matchesFinding,
+  type RuleWarning,
+} from '../../sim/index.ts';
 import type { Problem, TestResult, Unreached } from './result.ts';
 import type { RunState } from './run.ts';
 
 /** A line of the test's text. */
 type Line = Pick<Unreached, 'file' | 'line' | 'statement'>;
 
-/** Whether a failed line fails its test, skips it, is a warning, or leaves out the lines below it. */
+/** Whether a failed line fails its test, skips it, is a warning, or leaves out the lines below it. `lack`: see `Operations`. */
 export function consequenceOf(
   { test, world }: RunState,
-  { evidence, lack }: Problem,
+  { evidence }: Problem,
   finding: Finding | undefined,
+  lack: Lack | undefined,
 ): 'fails' | 'skips' | 'warns' | 'leaves-out' {
   if (test.suite === undefined) return 'fails';
   // It ends its test as it did when it was listed, so that nothing behind it comes up.

@@ -69,6 +69,21 @@ test('it names what would unlock skipped tests, and a state that was not reached
   expect(status).toBe(0);
 });
 
+test.runIf(IS_LONG).each([
+  ['reconfiguration/removed-leader-counts-without-itself.raft', 'change', 'remove itself'],
+  ['transfer/target-lags.raft', 'transfer', 'a follower that is behind'],
+  // Its target has the whole log.
+  ['transfer/two-nodes.raft', 'transfer', undefined],
+])('%s is skipped only if Raft allows the refusal', async (scenario, call, reason) => {
+  const refusing = DESIGNS.replace(
+    /if \(role\w*\.transfer !== null\) return "leadership/,
+    `if (request.call === "${call}") return "no"; $&`,
+  );
+  const [, result] = objectsIn((await library('paper', refusing).suite(scenario, '--json')).out);
+  if (reason === undefined) expect(result.verdict).toBe('failed');
+  else expect(result.skipped).toMatchObject({ reason: expect.stringContaining(reason) as unknown });
+});
+
 describe('a defect', () => {
   test('has its topic, its section and its level', async () => {
     const { status, out } = await withBug().suite(...FIGURE_8);
