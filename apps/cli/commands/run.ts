@@ -64,7 +64,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
   const suite = program
     .command('suite')
     .description(
-      'Runs the scenarios that hold for every Raft, and sums them up by topic. A failure means a defect.',
+      'Runs the scenarios that hold for every Raft, and sums them up by topic. A test whose setup cannot be reached is inconclusive.',
     )
     .summary('run the scenarios that ship on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
