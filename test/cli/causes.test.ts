@@ -42,7 +42,11 @@ test('a rule that fails most tests leads, with the smallest case and the line to
   expect(objects.filter(({ type }) => type === 'test')).toHaveLength(4);
   const { command, hello } = objects.at(-1)?.commonCause as Record<string, string>;
   expect((await whitewater(folder, command.split(' ').slice(1))).status).toBe(0);
-  useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention', ...JSON.parse(`{${hello}}`) });
+  useOddLibrary('hides-vote', {
+    protocol: 3,
+    failOn: 'convention',
+    ...(JSON.parse(`{${hello}}`) as object),
+  });
   expect((await whitewater(folder, RUN)).status).toBe(0);
 });
 

@@ -6,7 +6,7 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import { answerer } from '../protocol/core-adapter.ts';
 
 /** `hides-vote`: a leader reports no vote, which breaks `vote-cleared`. `no-entry`: a new leader appends nothing, undeclared. */
-export type Oddity = 'hides-vote' | 'no-entry';
+type Oddity = 'hides-vote' | 'no-entry';
 
 export function oddLibrary(oddity: Oddity, declared: Partial<HelloAnswer> = {}): Adapter {
   return new Adapter(() =>
@@ -17,7 +17,8 @@ export function oddLibrary(oddity: Oddity, declared: Partial<HelloAnswer> = {}):
           const hello = answer(call) as HelloAnswer;
           return { ...hello, options: hello.options.filter((one) => one !== 'noOp'), ...declared };
         }
-        if (oddity === 'hides-vote') return JSON.parse(JSON.stringify(answer(call), withoutVote));
+        if (oddity === 'hides-vote')
+          return JSON.parse(JSON.stringify(answer(call), withoutVote)) as unknown;
         const isStart = call.call === 'start';
         return answer(isStart ? { ...call, options: { ...call.options, noOp: false } } : call);
       };

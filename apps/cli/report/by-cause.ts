@@ -7,7 +7,7 @@ import type { Diagnosed, Reporter, RunHeader, RunSummary, TestOutcome } from './
 import type { TextReporter } from './text.ts';
 
 /** The outcomes of each group, the smallest case first, and the largest group first. */
-export function groupsOf<Outcome extends TestOutcome>(outcomes: readonly Outcome[]): Outcome[][] {
+function groupsOf<Outcome extends TestOutcome>(outcomes: readonly Outcome[]): Outcome[][] {
   const groups = new Map<string, Outcome[]>();
   for (const outcome of outcomes.toSorted(bySize)) {
     const { group } = outcome;
