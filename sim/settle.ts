@@ -10,7 +10,7 @@ import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
 /**
- * `polling`: nodes ask each other for a leader, which only time can end. The deliveries did not suffice
+ * `polling`: nodes keep asking each other, as for a leader, which only time can end. The deliveries did not suffice
  * for the requests of clients (`busy`), or for what nodes send by themselves (`endless`).
  */
 export type Settling = 'settled' | 'polling' | 'busy' | 'endless';
@@ -32,7 +32,7 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   let seen = 0;
   for (let count = 0; count <= most; count++) {
     if (world.halted) return 'settled';
-    if (polls?.isEndless === true && wheel.count > 0) return 'polling';
+    if (polls?.isCertain === true && wheel.count > 0) return 'polling';
     if (world.raft.workAhead !== null && seen <= 0) {
       // What is sent from now on arrives after these.
       const last = world.now + world.network.latencyMin;
@@ -47,6 +47,7 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
     if (!isClient(to)) completeWrites(world, world.nodes[to]);
     polls?.note(packet);
   }
+  if (polls?.isLikely === true) return 'polling';
   return most - lastRequest < DELIVERIES_PER_REQUEST ? 'busy' : 'endless';
 }
 
@@ -54,10 +55,12 @@ function completeWrites(world: World, server: Server): void {
   if (server.disk.pending.length > 0) completeDueWrites(world, server, Number.MAX_SAFE_INTEGER);
 }
 
-/** Counts the rounds in which no leader takes part, nobody votes, and nothing is committed. */
+/** Counts the rounds in which nobody votes, nothing is committed, and no leader sends one of Raft's messages. */
 class Polls {
   private readonly world: World;
   private rounds = 0;
+  /** Those at the end in which no leader took part at all. */
+  private roundsWithoutLeader = 0;
   /** A round delivers as many packets as were in flight when it began. */
   private left: number;
   private committedIndex: number;
@@ -68,19 +71,26 @@ class Polls {
     this.committedIndex = world.checker.committedIndex;
   }
 
-  get isEndless(): boolean {
+  /** Whether more deliveries are pointless. A leader may be sending a long snapshot, so it gets them all. */
+  get isCertain(): boolean {
+    return this.roundsWithoutLeader >= POLLS_MAX;
+  }
+
+  get isLikely(): boolean {
     return this.rounds >= POLLS_MAX;
   }
 
   note({ kind, from, to }: Packet): void {
     const { nodes, checker, network } = this.world;
     const leads = (end: number): boolean => !isClient(end) && nodes[end].state === 'leader';
-    const hasCommitted = checker.committedIndex > this.committedIndex;
-    if (leads(from) || leads(to) || kind.includes('vote') || hasCommitted) this.rounds = 0;
+    const isProgress = kind.includes('vote') || checker.committedIndex > this.committedIndex;
+    if (isProgress || (leads(from) && kind !== 'other')) this.rounds = 0;
+    if (isProgress || leads(from) || leads(to)) this.roundsWithoutLeader = 0;
     this.committedIndex = checker.committedIndex;
     this.left -= 1;
     if (this.left > 0) return;
     this.rounds += 1;
+    this.roundsWithoutLeader += 1;
     this.left = network.wheel.count;
   }
 }

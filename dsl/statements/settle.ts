@@ -19,7 +19,10 @@ export const settle = statement({
     const ids = nodes.flatMap((one) => nodesOf(one, run));
     const end = world.trySettling(nodes.length === 0 ? null : ids, SETTLE_MAX);
     if (end === 'polling')
-      world.note('`settle` gave up', `in tick ${world.now}, nodes kept asking for a leader`);
+      world.note(
+        '`settle` gave up',
+        `in tick ${world.now}, nodes kept polling each other, which only time can end`,
+      );
     if (end === 'settled' || end === 'polling') return unmatched;
     if (end === 'endless' && world.edition.stopsEndlessExchanges)
       reportOverrun(world, { of: 'settle', deliveries: SETTLE_MAX });

@@ -70,8 +70,6 @@ export const endlessExchange = rule({
       const most = grouped(overrun.deliveries);
       const packets = inFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
       report(check, packets, {
-        // What we cannot read may be a way of polling.
-        ...(mostFrequent(packets)?.kind === 'other' && { evidence: 'convention' }),
         message: `messages go in circles: after ${most} deliveries in tick ${world.now}, the cluster has not settled`,
         expected: `no messages in flight after at most ${most} deliveries`,
         observed: `messages still in flight: ${grouped(world.network.wheel.count)}`,
