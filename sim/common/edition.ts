@@ -48,7 +48,7 @@ export interface Edition {
   readonly distrustsHints: boolean;
   /** `time out` and `nominate` fail if a voter does not ask for votes. Otherwise the test gets a note. */
   readonly failsOnIdleTimeout: boolean;
-  /** A host that stops a removed leader stores its commit index, even if a write of it is under way. */
+  /** A host that stops a removed leader stores its commit index. Otherwise it does so only at the third stop for one removal. */
   readonly storesCommitOnRemoval: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;

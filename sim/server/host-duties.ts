@@ -10,6 +10,9 @@ import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
 
+/** If one removal stops a leader so often, the host itself keeps the cluster from recovering. */
+const STOPS_OF_A_CIRCLE = 3;
+
 /** The duties before a node learns that a write is durable. A removed leader may not survive that. */
 export function beforeConfirming(world: World, server: Server, core: Node): void {
   const isDue = !world.raft.about.removedLeaderStepsDown && world.edition.stopsRemovedLeadersAtOnce;
@@ -35,11 +38,11 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (world.settings.hostsHelp === false) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
   noteHelp(world, server, 'stops it, because it leads although it was removed');
-  const isStoring = server.disk.pending.some(
-    (write) => write.commitIndex >= core.configurationIndex,
-  );
   crashNode(world, server, 'it led, and applied its own removal');
-  if (!isStoring || world.edition.storesCommitOnRemoval) storeCommitIndex(server, core);
+  server.removalStops = [...server.removalStops, core.configurationIndex];
+  const stops = server.removalStops.filter((index) => index === core.configurationIndex).length;
+  if (world.edition.storesCommitOnRemoval || stops >= STOPS_OF_A_CIRCLE)
+    storeCommitIndex(server, core);
   server.restartAt = world.now + 1;
 }
 

@@ -128,6 +128,8 @@ export class Server {
   incarnation = 0;
   /** @internal Of a wiped node: who knows its new identity, with the last message id before that. Replaced, never changed. */
   knownTo: ReadonlyMap<NodeId, number> = KNOWN_TO_NOBODY;
+  /** @internal For each time that its host stopped it as a removed leader: the index of the removal. Replaced, never changed. */
+  removalStops: readonly LogIndex[] = [];
   /** Tick in which it starts again by itself; 0 for never. */
   restartAt = 0;
   /** Tick in which it was paused; -1 when it runs. What arrives meanwhile waits in `backlog`. */

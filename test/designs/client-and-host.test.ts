@@ -97,6 +97,12 @@ describe('`settle`', () => {
     ]);
   });
 
+  test.runIf(IS_LONG)('does the same if the leader answers the polls', () => {
+    const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
+    const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
+    expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
+  });
+
   test.runIf(IS_LONG)('does not blame nodes for the requests of clients', () => {
     const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
     const { verdict, failure } = run(lines, usual, [], { trace: false });
@@ -172,6 +178,8 @@ test('a removed leader that its host has stopped starts with the commit index th
   const watches: Habit = (id) => (_, call) => {
     if (call.call === 'start' && id === 0) ({ commit } = call);
   };
-  const { verdict } = run(`no convergence; ${LED}; remove 0; tick 10`, watches, ['keeps-leading']);
+  const { verdict } = run(`edition 0.7; no convergence; ${LED}; remove 0; tick 10`, watches, [
+    'keeps-leading',
+  ]);
   expect([verdict, commit]).toEqual(['passed', 2]);
 });
