@@ -1,10 +1,12 @@
 // Random runs on an adapter that does not report everything. They draw only what can be carried out, and keep
 // clients busy: commands are all that shows a bug, finds the leader, and makes a library take snapshots.
 
+import { lackForStatement, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
 import {
   type Implementation,
   isReported,
   presumedLeader,
+  REPORTS,
   reportsLess,
   type World,
 } from '../../sim/index.ts';
@@ -55,4 +57,16 @@ export function aimed(line: string, world: World): string {
   if (isReported(world.raft.about, 'status')) return line;
   const id = presumedLeader(world)?.id;
   return line.replace(/ to leader\b( without redirects)?/, id === undefined ? '' : ` to ${id}$1`);
+}
+
+/** Whether a step of a fault sequence is left out, because it needs another report. Of a named fault, it counts as skipped. */
+export function isUnreported(
+  { action }: Statement,
+  about: Implementation,
+  words: readonly string[],
+): boolean {
+  if (!reportsLess(about) || !words.every((word) => RANDOM_PROFILES.some((one) => one === word)))
+    return false;
+  const code = lackForStatement(action, about)?.code;
+  return REPORTS.some((report) => code === `needs-${report}`);
 }

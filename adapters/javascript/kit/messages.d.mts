@@ -617,7 +617,7 @@ export interface Message {
 export interface Read {
   /** The one of the call. */
   request: string;
-  /** The read may be answered once this entry is applied. */
+  /** The read may be answered once this entry is applied. Ignored if `reports` lacks `writes`. */
   index: number;
 }
 

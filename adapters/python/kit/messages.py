@@ -580,7 +580,7 @@ class Message(_Message, total=False):
 class Read(TypedDict):
     # The one of the call.
     request: str
-    # The read may be answered once this entry is applied.
+    # The read may be answered once this entry is applied. Ignored if `reports` lacks `writes`.
     index: int
 
 
