@@ -71,7 +71,7 @@ function otherCommand(
       answer === undefined
         ? []
         : [
-            `${endpointName(answer.answeredBy)} acknowledged ${requestName(request)} in tick ${answer.endedAt}`,
+            `${requestName(request)} had succeeded: the answer of ${endpointName(answer.answeredBy)} arrived in tick ${answer.endedAt}`,
           ],
   };
 }
