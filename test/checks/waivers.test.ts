@@ -57,6 +57,14 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
     'storage-error',
     { given: `${LED}; disk 0 fails next write`, adapter: UNCHANGED },
   ],
+  [
+    'leader-never-elected',
+    'during-write',
+    {
+      given: `${PLAIN}; hold vote-response; campaign 2; settle; crash 2`,
+      declares: lacking('concurrent-writes'),
+    },
+  ],
   ['full-disk', 'not-promised', { declares: lacking('stalled-disks') }],
   ['removed-leader-leads', 'left-to-host', { declares: { removedLeaderStepsDown: false } }],
   [

@@ -1,7 +1,9 @@
 import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
+import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
+import { blocksOnWrites } from '../design.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, rule } from '../rule.ts';
 
@@ -12,11 +14,13 @@ export const leaderNeverElected = rule({
   says: 'A follower names as its leader only a node that has been elected.',
   source: 'paper 5.2',
   reports: ['status'],
+  waivers: ['during-write'],
   on: {
     followerChanged(check, server, node) {
       const { ledger } = check;
-      if (namesOther(ledger, node) && !ledger.hasLed(node.leaderId, -1, node.currentTerm))
-        check.fail(server.id, wrongLeader(ledger, server, node));
+      if (!namesOther(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm)) return;
+      if (mayHaveWonUnseen(ledger, node)) return check.waive('during-write');
+      check.fail(server.id, wrongLeader(ledger, server, node));
     },
   },
 });
@@ -45,6 +49,25 @@ export const leaderOfEarlierTerm = rule({
 /** Whether a node follows one that was not elected in its term. */
 function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolean {
   return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
+}
+
+/** Whether the named node was sent a quorum's votes, and may have crashed in the write that followed its victory. */
+function mayHaveWonUnseen(
+  { world, votes }: Ledger,
+  { leaderId: id, currentTerm }: NodeView,
+): boolean {
+  const configuration = world.nodes.at(id)?.configurations.at(-1)?.configuration;
+  if (configuration === undefined || !blocksOnWrites(world)) return false;
+  // A crash ends the record of its campaign.
+  const campaign = world.evidence?.campaignOf(id);
+  return votes.some((given) =>
+    [...given.keys()].some(
+      (term) =>
+        term <= currentTerm &&
+        campaign?.term !== term &&
+        hasMajority(configuration, (voter) => voter === id || votes[voter]?.get(term) === id),
+    ),
+  );
 }
 
 function wrongLeader(
