@@ -1,7 +1,8 @@
 // Other implementations run in processes of their own, where every call costs a round trip. What
 // nodes get in a tick is mostly known when it begins, and nodes share nothing, so they can take it
 // in one go. The world still hands out what follows in its own order. If something else comes first,
-// a node starts again from before the wrong guess, which is slow but changes nothing.
+// a node starts again from before the wrong guess, which changes nothing, but is so slow that
+// protocol/guess-budget.ts limits it.
 
 import type { Node, NodeId } from '../core/index.ts';
 import { isClient } from './common/endpoint.ts';
@@ -27,6 +28,8 @@ interface Prospect {
 
 /** More packets than these are looked at only once, or the time would grow with their square. */
 const PACKETS_MAX = 200;
+/** The most entries that are searched for a membership change. */
+const ENTRIES_MAX = 16;
 
 /**
  * Lets nodes take the packets that are due in a tick, and then a tick of their clocks if those move
@@ -61,7 +64,10 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
     if (waiting.includes(to)) seen = Math.min(seen, offset);
     else if (packet.kind !== 'other' && isCertain(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
-      steps.push({ node: server.core, packet, isDurable });
+      const isLate = isDurable && writesUntil > world.now && !syncsAtOnce(world, server);
+      const isInDoubt = isLate || world.network.order?.isBehind(packet) === true;
+      const isLast = mayLeadToSnapshot(world, server.core, packet, steps.length);
+      steps.push({ node: server.core, packet, isDurable, isInDoubt, isLast });
       if (mayInterrupt(world, server)) waiting.push(to);
     } else waiting.push(to);
   }
@@ -73,10 +79,20 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
     clocks.push(server.core);
     if (ticks === 1 && endsWriteNext(world, server)) writing.push(server.core);
   }
-  if (steps.length + clocks.length > 0) world.raft.workAhead?.(steps, clocks, writing);
+  if (steps.length + clocks.length > 0)
+    world.raft.workAhead?.(steps, clocks, writing, isCalm(world, due));
   const looksAgain =
     seen < due.length && due.length <= PACKETS_MAX && !due.slice(seen).some(isRead);
   return looksAgain ? seen : due.length;
+}
+
+/** Whether no test can step in between two events, and no rule can run out and let a packet pass. */
+function isCalm(world: World, due: readonly Packet[]): boolean {
+  const { beforeEvent, afterEvent, isOnlyWatched, network } = world;
+  if (beforeEvent !== null || (afterEvent !== null && !isOnlyWatched)) return false;
+  return !network.rules.some(
+    ({ filter, remaining }) => remaining < due.length && due.some((one) => matches(filter, one)),
+  );
 }
 
 /** The order of shuffled packets, up to a read, or to where the end of a write may change the draws. */
@@ -127,8 +143,8 @@ function isCertain({ nodes, generation, onArrival }: World, packet: AheadPacket)
 }
 
 /**
- * Reads that are guessed can be refused in another order, on which stored tickets rely. So they are
- * guessed only in the first look at packets that are not shuffled.
+ * A read gets its name when it is listed, and reads are refused in the order of their names, on which
+ * stored replay ids rely. So they are listed only in the first look at packets that are not shuffled.
  */
 function isRead(packet: Packet): boolean {
   return packet.kind === 'client-request' && packet.ask.kind === 'read';
@@ -138,6 +154,23 @@ function isRead(packet: Packet): boolean {
 function mayInterrupt(world: World, server: RunningServer): boolean {
   const { core } = server;
   return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
+}
+
+/** The same because of what a packet may commit, after at most so many other proposals. */
+function mayLeadToSnapshot(world: World, core: Node, packet: AheadPacket, others: number): boolean {
+  const { log, lastApplied, snapshot } = core;
+  const isAppend = packet.kind === 'append-request';
+  const reach = isAppend
+    ? packet.leaderCommit
+    : log.lastIndex + (isClient(packet.from) ? others + 1 : 0);
+  if (reach <= lastApplied) return false;
+  if (isSnapshotDue(world, core, reach)) return true;
+  if (snapshot === null || world.raft.about.membersCountOn !== 'apply') return false;
+  // A host takes a snapshot for a new member. Entries that the node lacks may add one.
+  if (reach > lastApplied + ENTRIES_MAX || (isAppend && reach > log.lastIndex)) return true;
+  for (let index = lastApplied + 1; index <= reach; index++)
+    if (log.entryAt(index)?.kind === 'configuration') return true;
+  return false;
 }
 
 function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): boolean {

@@ -155,6 +155,8 @@ export class World implements WorldView {
   /** Called around events by whatever drives the world. Not part of its state; a copy has none. */
   beforeEvent: BeforeEvent | null = null;
   afterEvent: (() => void) | null = null;
+  /** @internal Whether `afterEvent` changes nothing, unless it ends the run. */
+  isOnlyWatched = false;
   /** Called when a message reaches its node; returning true takes it away from the node. A copy has none. */
   onArrival: ((message: Message) => boolean) | null = null;
 

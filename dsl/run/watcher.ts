@@ -195,6 +195,7 @@ export class Watcher {
   private attach(): void {
     const { world } = this.state;
     world.afterEvent = this.hasConditions ? () => this.check() : null;
+    world.isOnlyWatched = !this.hasRules;
     world.beforeEvent =
       this.appointments.length === 0
         ? null

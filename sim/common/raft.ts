@@ -39,6 +39,10 @@ export interface Ahead {
   readonly packet: AheadPacket;
   /** Whether a write that follows from it is durable at once. */
   readonly isDurable: boolean;
+  /** Whether the packet may still be lost, or another call come before the end of that write. */
+  readonly isInDoubt?: boolean;
+  /** Whether the node may get a snapshot after it, so that later guesses would often be wrong. */
+  readonly isLast?: boolean;
 }
 
 /** A call that other implementations may refuse for reasons that the core does not have. */
@@ -85,13 +89,14 @@ export interface Raft extends Pick<
    * Lets nodes take what the world is about to give them: first these packets, each node's in order,
    * then one tick of each node in `ticking`, then the end of a write for those of them in `writing`.
    * Nodes that are still ahead take nothing. The calls follow, and may come after others that could
-   * not be foreseen. Null if nothing is gained by it.
+   * not be foreseen, unless `isCalm`: then the first thing listed for a node is its next call. Null if nothing is gained by it.
    */
   readonly workAhead:
     | ((
         steps: readonly Ahead[],
         ticking: readonly core.Node[],
         writing?: readonly core.Node[],
+        isCalm?: boolean,
       ) => void)
     | null;
   /** The network has delivered or lost a snapshot that this node sent. */

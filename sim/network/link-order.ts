@@ -63,6 +63,11 @@ export class LinkOrder {
     return 'in-order';
   }
 
+  /** Whether a later packet of its link has arrived. */
+  isBehind(packet: Packet): boolean {
+    return this.placeOf(packet) < (this.streamOf(packet)?.received ?? 0);
+  }
+
   private streamOf(packet: Packet): Stream | undefined {
     return this.streams.get(this.places.get(packet)?.link ?? -1);
   }

@@ -34,6 +34,7 @@ import {
   Unsupported,
 } from '../index.ts';
 import type { Adapter } from './adapter.ts';
+import type { Turn } from './agenda.ts';
 import { AdapterFailure } from './connection.ts';
 import { standsStill } from './former-names.ts';
 import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
@@ -44,7 +45,7 @@ import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
-import type { Turn } from './remote-node.ts';
+import { askTick } from './round-trip.ts';
 import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
 
@@ -92,8 +93,9 @@ export class AdapterRaft implements Raft {
     steps: readonly Ahead[],
     ticking: readonly Node[],
     writing: readonly Node[] = [],
+    isCalm = false,
   ): void {
-    workAhead(this.adapter, steps, ticking, writing);
+    workAhead(this.adapter, steps, ticking, writing, isCalm);
   }
 
   tick(node: Node, _electionTimeout: number, out: Output): void {
@@ -102,10 +104,10 @@ export class AdapterRaft implements Raft {
     mirror.writesInRow = 0;
     mirror.unheardTicks += 1;
     if (remote.reach('tick') === undefined) {
-      this.workAhead([], [node]);
+      askTick(this.adapter, remote);
       remote.reach('tick');
     }
-    for (const delivery of remote.deliveries) remote.ask({ call: 'delivered', ...delivery });
+    for (const delivery of remote.deliveries) ask(node, { call: 'delivered', ...delivery });
     if (remote.deliveries.length > 0) remote.deliveries = [];
     if (!this.isFirstVersion) ageTransfer(node);
     handOut(mirrored(node), out);
@@ -139,7 +141,6 @@ export class AdapterRaft implements Raft {
 
   private countWriteInRow({ id, mirror }: MirroredNode): void {
     mirror.writesInRow += 1;
-    this.adapter.writesInRow = Math.max(this.adapter.writesInRow, mirror.writesInRow + 1);
     if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
     const message = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row: report each write once`;
     throw new AdapterFailure('unclear', message);
@@ -323,8 +324,7 @@ function mirrored(node: Node): MirroredNode {
 function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
   const { remote, mirror } = mirrored(node);
   if (call.call !== 'snapshot') mirror.writesInRow = 0;
-  const ahead = turn === undefined ? undefined : remote.reach(turn, call);
-  return (ahead ?? remote.ask(call)).refused;
+  return (remote.reach(turn, call) ?? remote.ask(call)).refused;
 }
 
 /** The same, and hands out what follows. */

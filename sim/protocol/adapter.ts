@@ -4,9 +4,11 @@ import type { Implementation, Raft, RaftFactory } from '../index.ts';
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
+import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
 import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
 import { KnownPast, type Past, UNBORN } from './past.ts';
+import { WriteHabits } from './write-habits.ts';
 
 /** Answers that are remembered are all forgotten when they take about this much memory. */
 const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
@@ -26,8 +28,9 @@ export class Adapter implements RaftFactory {
   private receivedBefore = 0;
   /** The numbers of the nodes that it has. */
   readonly nodes = new Set<number>();
-  /** The most writes in a row that a call has led to. It makes guesses better, and decides nothing. */
-  writesInRow = 1;
+  /** These two last as long as the adapter. They choose what is guessed, and decide nothing. */
+  readonly budget = new GuessBudget();
+  readonly habits = new WriteHabits();
   private lastNumber = 0;
   /** Whether the present run has not been repeated yet. */
   private isFirstAttempt = true;

@@ -1,6 +1,6 @@
 // Makes the calls that the world expects next in one round trip. See sim/look-ahead.ts.
 
-import type { Message, Node, RequestId } from '../../core/index.ts';
+import type { Node, RequestId } from '../../core/index.ts';
 import { type Ahead, type AheadPacket, readCommand, readsThroughLog } from '../index.ts';
 import { standsStill } from './former-names.ts';
 import type { Adapter } from './adapter.ts';
@@ -10,8 +10,10 @@ import { type NodeCall, WRITTEN } from './past.ts';
 import { RoundTrip } from './round-trip.ts';
 import { commandData } from './translate.ts';
 
-/** The most ends of writes that are guessed for one packet. */
+/** The most ends of writes that are guessed for one packet. Guessing too many does no harm. */
 const GUESSED_WRITES_MAX = 5;
+/** Packets of one kind after which the writes that follow from it count as known. */
+const SEEN_MIN = 20;
 
 /** See `Raft.workAhead`. */
 export function workAhead(
@@ -19,49 +21,43 @@ export function workAhead(
   steps: readonly Ahead[],
   ticking: readonly Node[],
   writing: readonly Node[],
+  isCalm: boolean,
 ): void {
-  const clocks = ticking.filter((node) => !isAhead(node) && !standsStill(node));
-  if (steps.length + clocks.length === 0) return;
-  const trip = new RoundTrip();
-  for (const { node, packet, isDurable } of steps.filter((step) => !isAhead(step.node))) {
+  const trip = new RoundTrip(adapter, isCalm);
+  for (const { node, packet, isDurable, isInDoubt = false, isLast = false } of steps) {
     const { remote } = node as MirroredNode;
     const turn = packet.kind === 'client-request' ? packet.request : packet;
-    trip.add(remote, turn, callFor(node as MirroredNode, packet));
-    if (isDurable) trip.addWrites(remote, writesAfter(node, packet, adapter.writesInRow));
+    const isListed = remote.agenda.list(turn, trip);
+    // A read on the agenda gets its name now, even if it is not guessed.
+    if (packet.kind === 'client-request' && packet.ask.kind === 'read') {
+      if (isListed) callFor(node as MirroredNode, packet);
+      else trip.close(remote);
+    }
+    if (!trip.takes(remote, turn, isInDoubt)) continue;
+    const habit = isDurable ? adapter.habits.of(node, packet) : null;
+    trip.add(remote, turn, callFor(node as MirroredNode, packet), habit);
+    if (isLast) trip.close(remote);
+    if (habit === null) continue;
+    trip.addWrites(remote, Math.min(habit.most, GUESSED_WRITES_MAX));
+    if (habit.seen < SEEN_MIN || habit.most > GUESSED_WRITES_MAX) trip.close(remote);
   }
-  for (const node of clocks) trip.addTick((node as MirroredNode).remote);
+  const clocks: Node[] = [];
+  for (const node of ticking) {
+    const { remote } = node as MirroredNode;
+    if (standsStill(node)) continue;
+    remote.agenda.list('tick', trip);
+    if (!trip.takes(remote, 'tick')) continue;
+    trip.addTick(remote);
+    clocks.push(node);
+  }
   for (const node of writing) {
     const { remote, mirror } = node as MirroredNode;
     const isNext = clocks.includes(node) && remote.deliveries.length === 0;
-    if (isNext && mirror.writes[0] > 0) trip.add(remote, 'written', WRITTEN);
+    if (isNext && mirror.writes[0] > 0 && trip.takes(remote, 'written'))
+      trip.add(remote, 'written', WRITTEN);
   }
-  trip.make(adapter);
+  trip.make();
 }
-
-function isAhead(node: Node): boolean {
-  return (node as MirroredNode).remote.answerAhead !== undefined;
-}
-
-/** How many writes may follow from a packet, one after the other. Guessing too many does no harm. */
-function writesAfter({ role, currentTerm, log }: Node, packet: AheadPacket, inRow: number): number {
-  if (packet.kind === 'client-request') {
-    return packet.ask.kind === 'command' && role.kind === 'leader' ? 1 : 0;
-  }
-  const most = Math.min(inRow, GUESSED_WRITES_MAX);
-  if ('term' in packet && packet.term > currentTerm) return most;
-  if (packet.kind !== 'append-request') return HARMLESS.has(packet.kind) ? 0 : most;
-  if (packet.entries.length === 0) return 0;
-  return packet.prevLogIndex < log.lastIndex ? Math.min(most, 2) : 1;
-}
-
-/** Kinds of messages after which a node has nothing to write, unless their term is new to it. */
-const HARMLESS: ReadonlySet<Message['kind']> = new Set([
-  'append-response',
-  'pre-vote-request',
-  'read-request',
-  'read-response',
-  'snapshot-response',
-]);
 
 export function callFor(node: MirroredNode, packet: AheadPacket): NodeCall {
   if (packet.kind !== 'client-request') return { call: 'step', body: (packet as Carried).body };

@@ -22,11 +22,14 @@ export class Past {
   readonly asked: Asked;
   /** Null if there was one, but it is not kept. */
   readonly answer: AdapterOutput | null;
+  /** The most calls that it takes to repeat it. */
+  readonly length: number;
 
   constructor(before: Past | null, asked: Asked, answer: AdapterOutput | null) {
     this.before = before;
     this.asked = asked;
     this.answer = answer;
+    this.length = before === null ? 0 : before.length + 1;
   }
 
   /** The past after one more call or tick, if its answer is known. */

@@ -1,8 +1,9 @@
 // One node that an adapter runs: what it was asked, and what it said that was not handed out yet.
 
-import type { Message, NodeId, RequestId } from '../../core/index.ts';
+import type { NodeId, RequestId } from '../../core/index.ts';
 import { isSameRequest } from '../index.ts';
 import type { Adapter } from './adapter.ts';
+import { Agenda, type Turn } from './agenda.ts';
 import type { Connection } from './connection.ts';
 import type { AdapterOutput } from './messages.ts';
 import {
@@ -14,16 +15,19 @@ import {
   NOTHING,
   type Past,
   UNBORN,
+  WRITTEN,
 } from './past.ts';
+import type { WriteHabit } from './write-habits.ts';
 
-/** What the world comes to: a message, the request of a client, the end of a write, or a tick. */
-export type Turn = Message | RequestId | 'written' | 'tick';
+/** What one guess adds to a past at most: its call, and the ends of its writes. */
+const CALLS_PER_GUESS = 6;
 
 /** What a node did ahead of its turn. */
 interface Guess {
   readonly turn: Turn;
   readonly past: Past;
   readonly output: AdapterOutput;
+  readonly habit: WriteHabit | null;
   next: Guess | null;
 }
 
@@ -44,6 +48,7 @@ export class RemoteNode {
   deliveries: { readonly to: NodeId; readonly arrived: boolean }[] = [];
   /** Reads that it has not confirmed yet, by name. Those that are only expected have not begun. */
   reads = new Map<string, { readonly request: RequestId; readonly hasBegun: boolean }>();
+  readonly agenda = new Agenda();
   private readonly adapter: Adapter;
   /** Names this node since its last start. No other one of the cluster ever has the same name. */
   private readonly name: string;
@@ -54,7 +59,12 @@ export class RemoteNode {
   /** What is expected to come next, and what the node has answered to it. */
   private firstGuess: Guess | null = null;
   private lastGuess: Guess | null = null;
-  /** Everything before that. */
+  /** The repeats that the budget has set aside in case one of these is wrong. */
+  private staked = 0;
+  /** It learns from the writes that have followed the last call. */
+  private habit: WriteHabit | null = null;
+  private writesInRow = 0;
+  /** Everything before the guesses. */
   private past: Past;
   /** The adapter may have lost it, and it may be behind, or have gone another way. */
   private instance: Instance = { number: 0, past: UNBORN, owner: null };
@@ -67,6 +77,7 @@ export class RemoteNode {
 
   /** Another node in the same state. The adapter gets it once both are needed. */
   copy(): RemoteNode {
+    this.agenda.reach(undefined);
     this.goBack();
     if (this.instance.owner === this) this.instance.owner = null;
     return Object.assign(new RemoteNode(this.adapter, this.name, this.past), {
@@ -105,32 +116,55 @@ export class RemoteNode {
   }
 
   stop(): void {
+    this.endGuesses();
     if (this.instance.owner === this) this.adapter.stop(this.instance.number);
   }
 
   /** Makes a call. The answer is also among those to be handed out. */
   ask(call: NodeCall): AdapterOutput {
     this.goBack();
+    if (call !== WRITTEN) this.habit = null;
     const known = this.past.find(call);
     if (known !== undefined) return this.advance(known, known.answer);
     const output = this.adapter.ask((connection) =>
       connection.call(addressed(this.wake(connection), call)),
     );
+    this.adapter.budget.earn();
     this.instance.past = this.past.add(call, output);
     return this.advance(this.instance.past, output);
   }
 
+  /** Sets aside what a wrong guess would cost. Returns false if the budget does not have that. */
+  stake(): boolean {
+    const { budget } = this.adapter;
+    const more = CALLS_PER_GUESS + (this.staked > 0 ? 0 : this.age + CALLS_PER_GUESS);
+    if (!budget.covers(more)) return false;
+    budget.take(more);
+    this.staked += more;
+    return true;
+  }
+
   /** Takes note of what the node has just answered to something that is expected to come next. */
-  guess(turn: Turn, asked: Asked, output: AdapterOutput): void {
+  guess(turn: Turn, asked: Asked, output: AdapterOutput, habit: WriteHabit | null = null): void {
+    if (turn !== 'tick') this.adapter.budget.earn();
     this.instance.past = this.expected.add(asked, output);
-    this.addGuess({ turn, past: this.instance.past, output, next: null });
+    this.addGuess({ turn, past: this.instance.past, output, habit, next: null });
   }
 
   /** The same with an answer that is remembered. Returns whether there is one. */
-  recall(turn: Turn, asked: Asked): boolean {
+  recall(turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
     const past = this.expected.find(asked);
-    if (past !== undefined) this.addGuess({ turn, past, output: past.answer, next: null });
+    if (past !== undefined) this.addGuess({ turn, past, output: past.answer, habit, next: null });
     return past !== undefined;
+  }
+
+  /** How many calls it would repeat if it had to start again. */
+  get age(): number {
+    return this.past.length;
+  }
+
+  get isAhead(): boolean {
+    return this.firstGuess !== null;
   }
 
   /** The last answer that the node gave ahead of its turn; undefined unless it is ahead. */
@@ -139,14 +173,24 @@ export class RemoteNode {
   }
 
   /** The world has come to something. Returns the answer if the node has given it already. */
-  reach(turn: Turn, call?: NodeCall): AdapterOutput | undefined {
+  reach(turn: Turn | undefined, call?: NodeCall): AdapterOutput | undefined {
+    this.agenda.reach(turn);
     const guess = this.firstGuess;
-    if (guess?.turn !== turn || readNameOf(guess.past.asked) !== readNameOf(call)) {
+    if (
+      guess === null ||
+      guess.turn !== turn ||
+      readNameOf(guess.past.asked) !== readNameOf(call)
+    ) {
       this.goBack();
       return undefined;
     }
     this.firstGuess = guess.next;
-    if (guess.next === null) this.lastGuess = null;
+    if (guess.next === null) this.endGuesses();
+    if (turn !== 'written') {
+      this.habit = guess.habit;
+      this.writesInRow = 0;
+      if (guess.habit !== null) guess.habit.seen += 1;
+    }
     return this.advance(guess.past, guess.output);
   }
 
@@ -193,12 +237,24 @@ export class RemoteNode {
 
   /** Returns to the state before all guesses, because something else comes next. */
   private goBack(): void {
+    const { lastGuess } = this;
+    if (lastGuess === null) return;
+    // Answers from memory have not moved the node in the adapter.
+    if (this.instance.past === lastGuess.past) this.adapter.budget.take(lastGuess.past.length);
+    this.endGuesses();
+  }
+
+  private endGuesses(): void {
+    this.adapter.budget.giveBack(this.staked);
+    this.staked = 0;
     this.firstGuess = null;
     this.lastGuess = null;
   }
 
   private advance(past: Past, output: AdapterOutput): AdapterOutput {
     this.past = past;
+    if (output.write !== undefined && this.habit !== null)
+      this.habit.most = Math.max(this.habit.most, ++this.writesInRow);
     if (output !== NOTHING) this.outputs.push(output);
     return output;
   }

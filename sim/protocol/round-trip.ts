@@ -1,54 +1,107 @@
 // Calls that nodes get ahead of their turn, all in one go.
 
 import type { Adapter } from './adapter.ts';
+import type { Turn } from './agenda.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
 import type { AdapterOutput, Call, TickAnswer } from './messages.ts';
-import { addressed, type NodeCall, NOTHING, WRITTEN } from './past.ts';
-import type { RemoteNode, Turn } from './remote-node.ts';
+import { addressed, type Asked, type NodeCall, NOTHING, WRITTEN } from './past.ts';
+import type { RemoteNode } from './remote-node.ts';
+import type { WriteHabit } from './write-habits.ts';
+
+/** If a test can step in, packets are lost so often that guesses pay only for nodes with so short a past. */
+const RESTLESS_AGE_MAX = 100;
 
 interface Question {
   readonly remote: RemoteNode;
   readonly turn: Turn;
   readonly asked: NodeCall;
+  readonly habit: WriteHabit | null;
   /** Whether it counts only if the answer before it has a write. Otherwise it changes nothing. */
   readonly needsWrite: boolean;
 }
 
-/** Add what is expected in its order, with all ticks in a row, and then `make` it. */
+/** Lets one node take the tick that the world has come to. Errors: throws an `AdapterFailure`. */
+export function askTick(adapter: Adapter, remote: RemoteNode): void {
+  const trip = new RoundTrip(adapter, true);
+  trip.addTick(remote);
+  trip.make();
+}
+
+/** Add what it `takes` in the expected order, with all ticks in a row, and then `make` it. */
 export class RoundTrip {
+  private readonly adapter: Adapter;
+  /** Whether the first thing that is expected of each node is certain. */
+  private readonly isCalm: boolean;
   private readonly questions: Question[] = [];
   private readonly ticking: RemoteNode[] = [];
   /** How many questions come before the tick. */
   private tickOffset = -1;
+  /** Nodes of which something was taken. */
+  private readonly begun: RemoteNode[] = [];
   /** Nodes with an answer that is not remembered, so that none after it is either. */
   private readonly open: RemoteNode[] = [];
+  /** Nodes of which nothing more is taken. */
+  private readonly closed: RemoteNode[] = [];
 
-  add(remote: RemoteNode, turn: Turn, asked: NodeCall, needsWrite = false): void {
-    if (!this.open.includes(remote)) {
-      if (needsWrite && remote.answerAhead?.write === undefined) return;
-      if (remote.recall(turn, asked)) return;
-      this.open.push(remote);
-    }
-    this.questions.push({ remote, turn, asked, needsWrite });
+  constructor(adapter: Adapter, isCalm: boolean) {
+    this.adapter = adapter;
+    this.isCalm = isCalm;
+  }
+
+  /** Whether one more thing may be guessed for a node. Any but the first depends on an answer. */
+  takes(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
+    if (this.closed.includes(remote)) return false;
+    const isFirst = !this.begun.includes(remote);
+    const isCertain = isFirst && this.isCalm && !isInDoubt && !this.adapter.budget.isInDebt;
+    const isWorthIt = this.isCalm || (isFirst && turn === 'tick') || remote.age <= RESTLESS_AGE_MAX;
+    const isTaken = isWorthIt && !(isFirst && remote.isAhead) && (isCertain || remote.stake());
+    if (!isTaken) this.closed.push(remote);
+    else if (isFirst) this.begun.push(remote);
+    return isTaken;
+  }
+
+  close(remote: RemoteNode): void {
+    this.closed.push(remote);
+  }
+
+  /** `habit` learns how many writes follow. */
+  add(remote: RemoteNode, turn: Turn, asked: NodeCall, habit: WriteHabit | null = null): void {
+    if (!this.recalls(remote, turn, asked, habit))
+      this.questions.push({ remote, turn, asked, habit, needsWrite: false });
   }
 
   /** Adds the ends of so many writes, in case each call leads to another. */
   addWrites(remote: RemoteNode, count: number): void {
-    for (let left = count; left > 0; left--) this.add(remote, 'written', WRITTEN, true);
+    for (let left = count; left > 0; left--) {
+      if (!this.open.includes(remote) && remote.answerAhead?.write === undefined) return;
+      if (this.recalls(remote, 'written', WRITTEN, null)) continue;
+      this.questions.push({
+        remote,
+        turn: 'written',
+        asked: WRITTEN,
+        habit: null,
+        needsWrite: true,
+      });
+    }
   }
 
   addTick(remote: RemoteNode): void {
-    if (!this.open.includes(remote)) {
-      if (remote.recall('tick', 1)) return;
-      this.open.push(remote);
-    }
+    if (this.recalls(remote, 'tick', 1, null)) return;
     this.ticking.push(remote);
     this.tickOffset = this.questions.length;
   }
 
   /** Errors: throws an `AdapterFailure`. */
-  make(adapter: Adapter): void {
-    if (this.open.length > 0) adapter.ask((connection) => this.exchange(connection));
+  make(): void {
+    if (this.open.length > 0) this.adapter.ask((connection) => this.exchange(connection));
+  }
+
+  /** Takes the answer from memory, if it is there. */
+  private recalls(remote: RemoteNode, turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
+    if (this.open.includes(remote)) return false;
+    if (remote.recall(turn, asked, habit)) return true;
+    this.open.push(remote);
+    return false;
   }
 
   private exchange(connection: Connection): void {
@@ -86,6 +139,10 @@ export class RoundTrip {
   }
 }
 
-function takeAnswer({ remote, turn, asked, needsWrite }: Question, output: AdapterOutput): void {
-  if (!needsWrite || remote.answerAhead?.write !== undefined) remote.guess(turn, asked, output);
+function takeAnswer(
+  { remote, turn, asked, habit, needsWrite }: Question,
+  output: AdapterOutput,
+): void {
+  if (!needsWrite || remote.answerAhead?.write !== undefined)
+    remote.guess(turn, asked, output, habit);
 }

@@ -29,7 +29,8 @@ function distant(create: () => Answer, length = 100) {
   const callsIn = (work: () => unknown): number => {
     made.length = 0;
     work();
-    return made.filter(({ call }) => call !== 'stop').length;
+    // How ticks and the ends of writes are guessed depends on the runs before.
+    return made.filter(({ call }) => !['stop', 'written', 'tick'].includes(call)).length;
   };
   return { adapter: new Adapter(open), callsIn };
 }

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import {
   built,
@@ -16,14 +16,17 @@ import {
   wholeNumber,
 } from './processes.ts';
 import { ratioText, spreadOf, table } from './report.ts';
+import { shippedAdapters } from './shipped.ts';
 
 const HELP = `npm run bench -- adapter [options] [CASE …]
   etcd-1, etcd-2             fuzz on etcd's raft 3.7.0, with one job or two
   hashicorp-1, hashicorp-2   the same on hashicorp/raft, with a fifth of the runs
   shrink                     shrink the first failure of etcd's raft 3.5.4
+  openraft-0.9.26, …         fuzz on an adapter in adapters/bin, with one job
+  each                       the same on each adapter that all contenders have
   --rounds N      measurements per contender (default 3)
   --runs N        runs of a campaign (default 1000)
-  --against REV   also measure the command and the adapters of this commit
+  --against REV   also measure the command and the adapters of this commit, or of a built checkout
   --json          one JSON object a case instead of the report`;
 
 /** Only a released edition makes the same runs in every commit. */
@@ -47,6 +50,19 @@ const CASES = new Map<string, Case>([
   ['hashicorp-2', (runs) => session('hashicorp-1.8.0', Math.ceil(runs / 5), 2)],
   ['shrink', () => shrinking('etcd-3.5.4')],
 ]);
+
+/** Libraries that are so slow that they get a fifth of the runs. */
+const SLOW = /^(hashicorp|microraft|kraft|pysyncobj)-/;
+
+function caseOf(name: string): Case {
+  const named = CASES.get(name);
+  if (named !== undefined) return named;
+  const adapters = shippedAdapters(root);
+  if (adapters.includes(name))
+    return (runs) => session(name, SLOW.test(name) ? Math.ceil(runs / 5) : runs, 1);
+  const names = [...CASES.keys(), 'each', ...adapters];
+  throw new UsageError(`there is no case ${name}; choose from ${names.join(', ')}`);
+}
 
 function session(adapter: string, runs: number, jobs: number): ReturnType<Case> {
   return (build) => {
@@ -88,6 +104,7 @@ function timed(build: string, adapter: string, words: readonly string[]) {
 
 /** A folder with the command and the adapters of a commit. It is kept for the next time. */
 function buildOf(revision: string): string {
+  if (existsSync(join(revision, 'bin/whitewater.js'))) return resolve(revision);
   const words = ['rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`];
   const folder = join(built, outputOf('git', words).trim());
   const mark = join(folder, 'is-built');
@@ -116,16 +133,16 @@ function main(): void {
   const { against } = values;
   const rounds = wholeNumber('--rounds', values.rounds);
   const runs = wholeNumber('--runs', values.runs);
-  const cases = (positionals.length > 0 ? positionals : [...CASES.keys()]).map((name) => {
-    const prepare = CASES.get(name);
-    if (prepare !== undefined) return { name, prepare };
-    throw new UsageError(`there is no case ${name}; choose from ${[...CASES.keys()].join(', ')}`);
-  });
+  const names = positionals.length > 0 ? positionals : [...CASES.keys()];
+  // A wrong name is an error before anything is built.
+  for (const name of names) if (name !== 'each') caseOf(name);
   mkdirSync(built, { recursive: true });
   const builds = against === undefined ? [root] : [root, buildOf(against)];
-  const rows = cases.map(({ name, prepare }) => {
+  const common = builds.map(shippedAdapters).reduce((a, b) => a.filter((name) => b.includes(name)));
+  const cases = names.flatMap((name) => (name === 'each' ? common : [name]));
+  const rows = cases.map((name) => {
     progress(`bench: ${name}`);
-    const [now, before] = inTurns(builds, rounds, prepare(runs)) as [Timing[], Timing[]?];
+    const [now, before] = inTurns(builds, rounds, caseOf(name)(runs)) as [Timing[], Timing[]?];
     const ratio = before && spreadOf(now.map(({ speed }, round) => speed / before[round].speed));
     if (values.json) console.log(JSON.stringify({ case: name, now, before, ratio }));
     return [name, ...cellsOf(now), ...(ratio ? [...cellsOf(before), ratioText(ratio)] : [])];

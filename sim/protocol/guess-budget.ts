@@ -1,0 +1,34 @@
+// A wrong guess makes a node repeat all calls since its start. So a guess that can be wrong needs a stake
+// of that many calls, from a credit that only new calls earn. Whatever a library does, repeats then stay a
+// small share of an adapter's calls, from its first run on.
+
+/** New calls that pay for one repeat. Ticks earn nothing, so the share is a fifth at most, with or without them. */
+const CALLS_PER_REPEAT = 4;
+
+/** It decides how many round trips a run takes, and nothing about the run. */
+export class GuessBudget {
+  /** In new calls. */
+  private credit = 0;
+
+  /** Whether a guess that seemed certain was wrong, and is not paid for yet. */
+  get isInDebt(): boolean {
+    return this.credit < 0;
+  }
+
+  /** A node has answered a new call. */
+  earn(): void {
+    this.credit += 1;
+  }
+
+  covers(repeats: number): boolean {
+    return this.credit >= repeats * CALLS_PER_REPEAT;
+  }
+
+  take(repeats: number): void {
+    this.credit -= repeats * CALLS_PER_REPEAT;
+  }
+
+  giveBack(repeats: number): void {
+    this.credit += repeats * CALLS_PER_REPEAT;
+  }
+}

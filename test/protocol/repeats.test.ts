@@ -1,0 +1,58 @@
+// A wrong guess of the look-ahead repeats a node's calls from its start. At most a fifth of all calls
+// may be such repeats, whatever a library does.
+
+import { expect, test } from 'vitest';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { type AdapterOutput, connectionTo } from '../../sim/protocol/index.ts';
+import { countCalls, randomScenario } from '../../tools/bench/count-calls.ts';
+import { shippedAdapters } from '../../tools/bench/shipped.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { IS_LONG, sweep } from '../setup/sweep.ts';
+import type { Answer } from './mistakes.ts';
+
+/** After its nth message, a node makes `count(n)` writes in a row that change nothing. */
+function withExtraWrites(count: (n: number) => number): Answer {
+  const answer = createDesign('paper');
+  const nodes = new Map<number, { steps: number; left: number }>();
+  return (call) => {
+    if (call.call === 'start') nodes.set(call.node, { steps: 0, left: 0 });
+    if (call.call !== 'step' && call.call !== 'written') return answer(call);
+    const node = nodes.get(call.node)!;
+    if (call.call === 'written' && node.left > 0) return --node.left > 0 ? { write: {} } : {};
+    const output = answer(call) as AdapterOutput;
+    if (call.call === 'written' || output.write !== undefined) return output;
+    node.left = count(++node.steps);
+    return node.left > 0 ? { ...output, write: {} } : output;
+  };
+}
+
+const IDLE = `cluster of 5\ntick ${sweep(2000, 200)}\n`;
+
+test('a library that saves on every heartbeat repeats nothing', () => {
+  const { calls, repeats } = countCalls(() => connectionTo(() => withExtraWrites(() => 1)), IDLE);
+  expect(calls).toBeGreaterThan(500);
+  expect(repeats).toBe(0);
+});
+
+test.each([30, 70])('nor much, if it writes more than ever after each %i messages', (period) => {
+  const surprising = () => withExtraWrites((n) => (n % period === 0 ? n / period : 0));
+  const { calls, repeats } = countCalls(() => connectionTo(surprising), IDLE);
+  expect(repeats / calls).toBeLessThanOrEqual(0.2);
+});
+
+test('a library with blocking storage, in a random run', () => {
+  const open = () => connectionTo(() => createDesign('like-openraft'));
+  const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100)));
+  expect(repeats / calls).toBeLessThanOrEqual(0.2);
+});
+
+const SHIPPED = shippedAdapters('.').flatMap((name) =>
+  [200, 2000].map((ticks) => ({ name, ticks })),
+);
+
+test.runIf(IS_LONG).each(SHIPPED)('$name in $ticks ticks', ({ name, ticks }) => {
+  const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
+  const { calls, repeats } = countCalls(open, randomScenario(ticks));
+  expect(calls).toBeGreaterThan(100);
+  expect(repeats / calls).toBeLessThanOrEqual(0.2);
+});
