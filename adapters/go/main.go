@@ -30,7 +30,7 @@ func start(host *blocking.Host, call *protocol.Call) (blocking.Library, error) {
 	least, most := call.Options.ElectionTimeoutTicksMin, call.Options.ElectionTimeoutTicksMax
 	saved := raft.State{Vote: raft.Nobody}
 	if call.State != "" {
-		saved = decode[raft.State]([]byte(call.State))
+		decode([]byte(call.State), &saved)
 	}
 	return node{raft.New(raft.Config{
 		ID:             call.ID,
@@ -57,7 +57,9 @@ func (n node) Do(call *protocol.Call) error {
 	case "tick":
 		n.server.Tick()
 	case "step":
-		n.server.Receive(decode[raft.Message](call.Body))
+		var m raft.Message
+		decode(call.Body, &m)
+		n.server.Receive(m)
 	case "propose":
 		return n.server.Propose(call.Data)
 	default:
@@ -74,9 +76,8 @@ func encode(value any) []byte {
 	return data
 }
 
-func decode[T any](data []byte) (value T) {
-	if err := json.Unmarshal(data, &value); err != nil {
+func decode(data []byte, value any) {
+	if err := json.Unmarshal(data, value); err != nil {
 		panic("cannot decode: " + err.Error())
 	}
-	return value
 }

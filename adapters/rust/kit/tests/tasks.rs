@@ -48,6 +48,7 @@ impl Library for Puppet {
                 let request = Message { to: 1, body: "a b".into(), ..Message::default() };
                 self.say(self.0.request(request).await?);
             }
+            "tell" => self.0.send(Message { to: 1, body: "c".into(), ..Message::default() }),
             "apply" => {
                 for index in 1..=3 {
                     self.0.may_apply(index).await;
@@ -171,6 +172,15 @@ fn a_request_is_served_once_and_answered_only_to_the_start_that_sent_it() {
     assert!(step(&mut peer, &request).messages.is_empty());
     assert!(step(&mut restarted, &response).log.is_empty());
     assert_eq!(step(&mut caller, &response).log, ["A B"]);
+}
+
+#[test]
+fn each_message_without_a_response_is_served() {
+    let (mut sender, mut peer) = (start(0, 1), start(1, 2));
+    for _ in 0..2 {
+        let message = propose(&mut sender, "tell").messages.remove(0);
+        assert!(step(&mut peer, &message).messages[0].body.ends_with(" C"));
+    }
 }
 
 #[test]

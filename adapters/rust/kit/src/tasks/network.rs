@@ -59,8 +59,18 @@ impl Host {
             network.waiting.insert(network.last, (message.to, waiting));
             network.last
         };
-        self.send(REQUEST, id, message);
+        self.post(REQUEST, id, message);
         response.await.map_err(|_| Lost)
+    }
+
+    /// Sends a message that has no response. [`Library::serve`] gets it, and returns `None`.
+    pub fn send(&self, message: Message) {
+        let id = {
+            let network = &mut *lock(&self.network);
+            network.last.number += 1;
+            network.last
+        };
+        self.post(REQUEST, id, message);
     }
 
     pub(super) async fn receive(&self, packet: &str, library: &impl Library) {
@@ -72,7 +82,7 @@ impl Host {
         } else if lock(&self.network).served.insert(id)
             && let Some(response) = library.serve(body.into()).await
         {
-            self.send(RESPONSE, id, Message { to: id.caller, ..response });
+            self.post(RESPONSE, id, Message { to: id.caller, ..response });
         }
     }
 
@@ -88,7 +98,7 @@ impl Host {
     }
 
     /// No message waits for a write here. The library must see to that, and the checks show if not.
-    fn send(&self, direction: &str, id: RequestId, message: Message) {
+    fn post(&self, direction: &str, id: RequestId, message: Message) {
         let body = format!("{direction} {} {} {} {}", id.caller, id.seed, id.number, message.body);
         self.report(|out| out.messages.push(Message { body, ..message }));
     }
