@@ -17,5 +17,8 @@ export function standsStill(node: Node): boolean {
 function wouldRunAhead({ id, options, configuration, mirror }: MirroredNode): boolean {
   const { about, hello } = mirror.adapter;
   if (options.preVote || options.checkQuorum || hello.protocol === 1) return false;
-  return about.can.has('timeouts') && isVoter(configuration, id);
+  if (!isVoter(configuration, id)) return false;
+  if (about.can.has('timeouts')) return true;
+  // Any other node may need time to answer a leader, so it gets all ticks but that of a timeout.
+  return hello.protocol >= 3 && mirror.unheardTicks + 1 >= options.electionTimeoutTicksMin;
 }
