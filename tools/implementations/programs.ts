@@ -33,4 +33,5 @@ export const PROGRAMS: readonly Program[] = [
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
+  built('PySyncObj', 'pysyncobj', '0.3.17'),
 ];

@@ -12,6 +12,7 @@ const LANGUAGES: Partial<Record<string, string>> = {
   '.rs': 'Rust',
   '.java': 'Java',
   '.mjs': 'JavaScript',
+  '.py': 'Python',
 };
 const TESTS = /\/(findings|tests?)\/|_test\.go$/;
 
