@@ -7,7 +7,7 @@ export const REPORTS = ['status', 'messages', 'writes'] as const;
 
 export type Report = (typeof REPORTS)[number];
 
-export function isReported({ reports }: Implementation, report: Report): boolean {
+export function isReported({ reports }: Pick<Implementation, 'reports'>, report: Report): boolean {
   return reports?.has(report) ?? true;
 }
 

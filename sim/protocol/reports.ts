@@ -29,7 +29,7 @@ export function contradictionInReports({
 export function undeclaredIn(
   output: AdapterOutput,
   { protocol }: HelloAnswer,
-  about: Implementation,
+  about: Pick<Implementation, 'reports'>,
 ): string | undefined {
   const { applied, restored, adapterError } = output;
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {

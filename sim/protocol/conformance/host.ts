@@ -1,7 +1,7 @@
 // A small host for an adapter. It stores what nodes write and delivers what they send, as the
 // simulator does, so that `check-adapter` can ask for one thing at a time.
 
-import { HELLO_DEFAULTS, type Report } from '../../index.ts';
+import { HELLO_DEFAULTS, isReported, type Report, REPORTS } from '../../index.ts';
 import type { Connection } from '../connection.ts';
 import { contractOf } from '../hello.ts';
 import type {
@@ -13,10 +13,10 @@ import type {
   Members,
   SENT_IF_LISTED,
 } from '../messages.ts';
+import { undeclaredIn } from '../reports.ts';
 import { ownSettingsOf } from '../start.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
-import { ensureDeclared } from './undeclared.ts';
 
 export const OPTIONS = {
   electionTimeoutTicksMin: 10,
@@ -87,6 +87,7 @@ export class ConformanceHost {
   presumedLeader: ConformanceNode | undefined;
   /** The ticks of `run` so far. */
   now = 0;
+  private readonly about: { readonly reports: ReadonlySet<Report> };
   private isolated: readonly number[] = [];
   private readonly offers: AdapterSnapshot[] = [];
   private readonly wantingSnapshot = new Set<ConformanceNode>();
@@ -103,6 +104,7 @@ export class ConformanceHost {
     const { preVote = usual.preVote, checkQuorum = usual.checkQuorum } = hello.fixed ?? {};
     this.connection = connection;
     this.hello = hello;
+    this.about = { reports: new Set(hello.reports ?? REPORTS) };
     this.members = members;
     this.takeNumber = takeNumber;
     const listed = Object.entries(LISTED_OPTIONS).filter(([name]) =>
@@ -119,7 +121,7 @@ export class ConformanceHost {
   }
 
   reports(report: Report): boolean {
-    return this.hello.reports?.includes(report) ?? true;
+    return isReported(this.about, report);
   }
 
   /** The leader of the highest term. */
@@ -330,7 +332,8 @@ export class ConformanceHost {
       );
     }
     if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
-    ensureDeclared(this, output);
+    const undeclared = undeclaredIn(output, this.hello, this.about);
+    ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);
     if (wantsSnapshot) this.wantingSnapshot.add(node);

@@ -18,10 +18,10 @@ export interface Skip {
 
 export function skipOf(check: ConformanceCheck, hello: HelloAnswer): Skip | undefined {
   const { needs = [], reports = [], faults = [], rules = [] } = check;
-  const lacks = needs.find((capability) => !hello.can.includes(capability));
-  if (lacks !== undefined) return { lacks };
   const unreported = reports.find((report) => hello.reports?.includes(report) === false);
   if (unreported !== undefined) return { unreported };
+  const lacks = needs.find((capability) => !hello.can.includes(capability));
+  if (lacks !== undefined) return { lacks };
   const fault = faults.find((one) => hello.model?.excludes?.includes(one));
   if (fault !== undefined) return { excluded: fault };
   const voters = votersFor(check, hello);
