@@ -293,12 +293,15 @@ export class AdapterRaft implements Raft {
   }
 }
 
-function libraryOf({ hello }: Adapter): Library {
+function libraryOf({ hello, about }: Adapter): Library {
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
     afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
     order(node, order, out) {
       if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
+      // Any opaque message may be one of its leader.
+      if (order.call === 'step' && !isReported(about, 'messages'))
+        mirrored(node).mirror.unheardTicks = 0;
       return act(node, order as NodeCall, out);
     },
     stored: (node) => mirrored(node).mirror.stored,

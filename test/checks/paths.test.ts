@@ -29,7 +29,12 @@ function expectAllBut(
   expect(unheard.sort()).toEqual(Object.values(absent).flat().sort());
 }
 
+const OF_BLACK_BOXES: Absent = {
+  'the log is known': ['commandInDoubt', 'restoringCommands'],
+};
+
 const OF_ADAPTERS: Absent = {
+  ...OF_BLACK_BOXES,
   'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
 };
 
@@ -115,6 +120,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
   expect(heard.map(({ result }) => result)).toEqual(['passed', ...codes, 'crash', 'endless-call']);
   expectAllBut(
     {
+      ...OF_BLACK_BOXES,
       'the protocol has no recovery': ['served'],
       'the host checks the disk before the library starts': ['startsDamaged'],
     },

@@ -56,12 +56,12 @@ describe('a black box', () => {
     ).toMatchInlineSnapshot(`
       "violates  state machine safety (paper Figure 3, section 5.4.3), at line 8
       level     harm
-      why       n0 acknowledged c0.1 in tick 72
+      why       c0.1 had succeeded: the answer of n0 arrived in tick 72
 
-      tick 0
-      tick 40   n2 crashes (line 4)
       tick 41   n0’s message to n2 is lost: the node is down (24 times until tick 99)
+      tick 71   n0 answers c0.1: done as command 1
       tick 75   n0 answers c0.2: done as command 2
+      tick 100  n2 starts
       tick 101  n2 receives n0’s message, then loads a snapshot of 3 commands
 
       node  state  applied
@@ -123,6 +123,16 @@ describe('a test that needs more', () => {
 it('a node can be elected by its status alone', () => {
   const { verdict } = run('elect 1; elect 2; check 2.state is leader', partialAdapter(['status']));
   expect(verdict).toBe('passed');
+});
+
+it.each<[Report[], string]>([
+  [[], 'tick 1 40 times'],
+  [['status'], 'campaign 1 by force'],
+])('with the reports %j, a test that breaks a lease excuses lease reads', (reports, line) => {
+  const raft = partialAdapter(reports, { hasReads: true });
+  const text = `edition 0.7\nno convergence\ncluster of 3 with leaseReads on\nisolate 1 for 25\ntick 60\n${line}`;
+  const { gaps = [] } = runTest(parseFile('test.raft', text).tests[0], { raft });
+  expect(gaps.map(({ code }) => code)).toContain('lease-reads/broken-lease');
 });
 
 describe('a fault of the adapter', () => {

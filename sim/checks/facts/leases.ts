@@ -12,6 +12,7 @@ import { insideOf, type NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
+import { isReported } from '../../common/model.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class Leases {
@@ -48,7 +49,7 @@ export class Leases {
 
   /** While a leader's clock is stopped, its lease does not end. Followers only wait longer. */
   private stopped(server: Server): void {
-    if (leadsByLease(server))
+    if (leadsByLease(server, this.world))
       this.voidLeases(`the clock of ${server.name} was stopped while it led`);
   }
 
@@ -127,7 +128,9 @@ export class Leases {
   }
 
   private leadersByLease(except: NodeId): readonly Server[] {
-    return this.world.nodes.filter((server) => server.id !== except && leadsByLease(server));
+    return this.world.nodes.filter(
+      (server) => server.id !== except && leadsByLease(server, this.world),
+    );
   }
 
   private voidLeases(why: string): void {
@@ -159,6 +162,8 @@ function leaseTicks({ options, clock }: Server): number {
   return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
 }
 
-function leadsByLease({ core, options }: Server): boolean {
-  return options.leaseReads && core?.role.kind === 'leader';
+/** Any running node of a black box may. */
+function leadsByLease({ core, options }: Server, { raft }: World): boolean {
+  if (!options.leaseReads || core === null) return false;
+  return core.role.kind === 'leader' || !isReported(raft.about, 'status');
 }
