@@ -18,6 +18,7 @@ import { targetPath } from '../files/target.ts';
 import { FORMAT, type KnownCase, type KnownFile, readKnownFile, UNEXPLAINED } from './format.ts';
 import { presentForms } from './former-lines.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
+import { movedFinding } from './moved.ts';
 import { Scenarios, shippedName } from './scenarios.ts';
 
 /** What is known about a test, with the reason of each entry. */
@@ -91,7 +92,17 @@ export class KnownFindings {
 
   /** Runs the scenario of each case, to see whether the case counts. */
   async verify(): Promise<void> {
+    // Once a case has moved, its scenario runs further.
+    while (await this.verifyOnce()) {
+      this.patterns.length = 0;
+      this.stale.clear();
+    }
+  }
+
+  /** Returns whether a case has moved. */
+  private async verifyOnce(): Promise<boolean> {
     const { findings } = this.file;
+    let hasMoved = false;
     const all = findings.flatMap(({ cases }) => cases);
     const known = all.map(patternOf).filter(isSpecific);
     const results = new Map<string, TestResult | string>();
@@ -107,24 +118,27 @@ export class KnownFindings {
         results.set(key, result);
         if (typeof result === 'string')
           this.stale.set(one, { entry, problem: result, hasRun: false });
-        else this.judge(one, entry, result);
+        else if (!this.confirm(one, entry, result)) {
+          const moved = movedFinding(patternOf(one), findingsOf(result));
+          if (moved === undefined) this.stale.set(one, { entry, ...insteadOf(result) });
+          else restate(one, moved);
+          hasMoved ||= moved !== undefined;
+        }
       }
     }
+    return hasMoved;
   }
 
   /** Counts a case if its scenario has shown it. A line that the suite has reworded takes its present text. */
-  private judge(one: KnownCase, entry: number, result: TestResult): void {
+  private confirm(one: KnownCase, entry: number, result: TestResult): boolean {
     for (const form of formsOf(one)) {
       const found = findingsOf(result).find((each) => matchesFinding(form, each));
       if (found === undefined) continue;
-      if (isOfLine(form) && !matchesFinding(patternOf(one), found)) {
-        delete one.facts;
-        delete one.after;
-        Object.assign(one, fieldsOf(found));
-      }
-      return this.count(one, entry, result);
+      if (!matchesFinding(patternOf(one), found)) restate(one, found);
+      this.count(one, entry, result);
+      return true;
     }
-    this.stale.set(one, { entry, ...insteadOf(result) });
+    return false;
   }
 
   /** A test as the suite runs it. */
@@ -231,6 +245,13 @@ function patternOf({
 function formsOf(one: KnownCase): FindingPattern[] {
   const [pattern, scenario] = [patternOf(one), shippedName(one)];
   return scenario !== undefined && isOfLine(pattern) ? presentForms(scenario, pattern) : [pattern];
+}
+
+/** Makes a case name another finding. `save` writes that. */
+function restate(one: KnownCase, finding: Finding): void {
+  delete one.facts;
+  delete one.after;
+  Object.assign(one, fieldsOf(finding));
 }
 
 function isOfLine({ property }: Finding): boolean {

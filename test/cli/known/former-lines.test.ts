@@ -1,4 +1,4 @@
-// Lists of known findings outlast changes to the lines of the suite.
+// Lists of known findings outlast changes to the lines of the suite, and to the moments of rules.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/known/format.ts';
 import { formerLines, presentForms } from '../../../apps/system/known/former-lines.ts';
 import { KnownFindings } from '../../../apps/system/known/list.ts';
+import { movedFinding } from '../../../apps/system/known/moved.ts';
 import { IS_LONG } from '../../setup/sweep.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
@@ -51,6 +52,22 @@ test('a case follows its line, whatever broke before it, and is saved with the p
 test('it accepts no other line', async () => {
   const { known } = await verified({ ...ALONE, rule: 'tick until one leader' });
   expect(known.patterns).toEqual([]);
+});
+
+test('a case goes on counting if the rule before it is no longer reported', async () => {
+  const folder = folderWith({ 'a.raft': 'cluster of 1\ncheck one leader\n' });
+  const rule = 'check one leader';
+  const { known, saved } = await verified({ ...ALONE, rule, scenario: join(folder, 'a.raft') });
+  expect(known.patterns).toMatchObject([{ rule, after: [] }]);
+  expect(saved.findings[0].cases[0].after).toBeUndefined();
+});
+
+test('a wrong acknowledgement can become a truncation, and nothing else', () => {
+  const of = (rule: string) => ({ property: 'durable-promises', rule, facts: [], after: [] });
+  const [listed, cut] = [of('acknowledges-other-entries'), of('acknowledged-entry-removed')];
+  expect(movedFinding(listed, [of('vote-not-durable'), cut])).toEqual(cut);
+  expect(movedFinding(listed, [of('vote-not-durable')])).toBeUndefined();
+  expect(movedFinding(cut, [{ ...cut, facts: ['by-snapshot'] }])).toBeUndefined();
 });
 
 test('the second of two equal lines can become the first, and a refusal stays', () => {
