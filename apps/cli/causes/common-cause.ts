@@ -29,7 +29,7 @@ export interface Circumstances extends Pick<CommonCause, 'total' | 'unit'> {
 }
 
 /** The cases that have a cause, and what is known of it without looking at the first of them. */
-interface Found<One extends Case> {
+export interface Found<One extends Case> {
   readonly cases: readonly One[];
   readonly cause: Omit<CommonCause, 'smallest'>;
 }
