@@ -157,6 +157,9 @@ class Running:
                 reported[name] = text
         if "statusAfterWrite" in news:  # Which of the two counts now depends on the disk.
             reported.pop("status", None)
+        elif "status" in news and getattr(self.node, "is_writing", False):
+            # A commit index counts only as far as the log goes, which the rest of the call changes.
+            del reported["status"]
         return news
 
 

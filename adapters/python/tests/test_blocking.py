@@ -87,6 +87,16 @@ class Blocking(unittest.TestCase):
         )
         self.assertEqual(self.call("written"), {"status": {**STATUS, "term": 2, "commit": 1}})
 
+    def test_a_status_that_went_with_a_write_is_repeated_after_it(self) -> None:
+        def act(library: Library) -> None:
+            library.state.update(term=2)
+            write(library)
+
+        self.begin(ALL)
+        self.call("propose", data=act)
+        self.assertEqual(self.call("written"), {"status": {**STATUS, "term": 2}})
+        self.assertEqual(self.call("written"), {})
+
     def test_calls_and_ticks_wait_in_order_while_the_clock_goes_on(self) -> None:
         self.begin([])
         self.call("propose", data=write)
