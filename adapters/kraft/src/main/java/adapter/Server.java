@@ -220,13 +220,13 @@ final class Server implements Node {
     }
   }
 
-  /** Kafka's log can only begin where a snapshot ends. */
+  /** Kafka's log can only begin where a snapshot ends, and not above its high watermark. */
   @Override
   public void compact(long index) {
     driver.thread.execute(
         () ->
             log.latestSnapshotId()
-                .filter(id -> id.offset() <= index)
+                .filter(id -> id.offset() <= Math.min(index, log.highWatermark().offset()))
                 .ifPresent(log::deleteBeforeSnapshot));
   }
 }
