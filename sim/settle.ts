@@ -17,6 +17,8 @@ export type Settling = 'settled' | 'polling' | 'busy' | 'endless';
 
 /** So many messages in a row, each caused by the one before, show that nodes poll. */
 const POLLS_MAX = 50;
+/** Duplicated polls multiply, so a round would otherwise grow with each one. */
+const ROUND_PACKETS_MAX = 100;
 /** A client's request explains so many of the deliveries that follow it. */
 const DELIVERIES_PER_REQUEST = 1_000;
 
@@ -67,7 +69,7 @@ class Polls {
 
   constructor(world: World) {
     this.world = world;
-    this.left = world.network.wheel.count;
+    this.left = Math.min(world.network.wheel.count, ROUND_PACKETS_MAX);
     this.committedIndex = world.checker.committedIndex;
   }
 
@@ -91,6 +93,6 @@ class Polls {
     if (this.left > 0) return;
     this.rounds += 1;
     this.roundsWithoutLeader += 1;
-    this.left = network.wheel.count;
+    this.left = Math.min(network.wheel.count, ROUND_PACKETS_MAX);
   }
 }

@@ -51,7 +51,7 @@ function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolea
   return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
 }
 
-/** Whether the named node was sent a quorum's votes, and may have crashed in the write that followed its victory. */
+/** Whether the named node was sent a quorum's votes, and may have crashed or resigned behind the write that followed its victory. */
 function mayHaveWonUnseen(
   { world, votes }: Ledger,
   { leaderId: id, currentTerm }: NodeView,
@@ -59,7 +59,8 @@ function mayHaveWonUnseen(
   const configuration = world.nodes.at(id)?.configurations.at(-1)?.configuration;
   if (configuration === undefined || !blocksOnWrites(world)) return false;
   // A crash ends the record of its campaign.
-  const campaign = world.evidence?.campaignOf(id);
+  const campaign =
+    world.nodes[id].core?.role.kind === 'follower' ? undefined : world.evidence?.campaignOf(id);
   return votes.some((given) =>
     [...given.keys()].some(
       (term) =>
