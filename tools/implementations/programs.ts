@@ -32,6 +32,7 @@ export const PROGRAMS: readonly Program[] = [
   built('openraft', 'openraft', '0.9.26'),
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
+  built('Kafka KRaft', 'kraft', '4.4.0'),
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
   built('PySyncObj', 'pysyncobj', '0.3.17'),
 ];

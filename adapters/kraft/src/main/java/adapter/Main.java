@@ -22,6 +22,10 @@ public final class Main {
               "A candidate stores its vote before it asks for others. As leader, it replaces that"
                   + " vote on its disk by the fact that it leads."),
           new Waiver(
+              "claims-better-log",
+              "A leader that resigns before its first append names its epoch as that of its log."
+                  + " It won that epoch, so it has every entry that was committed up to its end."),
+          new Waiver(
               "leads-without-quorum",
               "A leader collects fetches for 1.5 fetch timeouts, so it may lead for 3 after its"
                   + " quorum's last one. It has no lease, and commits nothing meanwhile."));
