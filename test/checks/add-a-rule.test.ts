@@ -69,7 +69,12 @@ it('is in the coverage of rules, with its waiver', () => {
       waived: Object.fromEntries(names.map((name) => [name, 1])),
       gaps: [],
     }).at(-1);
-  expect(lineOf([])).toEqual({ rule: CODE, property: 'commit-durability', status: 'checked' });
+  expect(lineOf([])).toEqual({
+    rule: CODE,
+    evidence: 'act',
+    property: 'commit-durability',
+    status: 'checked',
+  });
   expect(lineOf(waived)).toMatchObject({
     status: 'waived',
     waivers: [{ waiver: 'during-write', runs: 1 }],

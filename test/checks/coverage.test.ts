@@ -42,6 +42,7 @@ it('the summary of `run` has every rule, and counts the runs that used a waiver'
   expect(having(rules, 'waived')).toEqual([
     {
       rule: 'times-out-early',
+      evidence: 'convention',
       property: 'no-disruption',
       status: 'waived',
       waivers: [{ waiver: 'hurried', reason: WAIVERS.hurried, runs: 2 }],

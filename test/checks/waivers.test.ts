@@ -143,7 +143,9 @@ describe('a rule that needs something', () => {
   });
 
   it('is off on the built-in Raft only if its case needs another implementation', () => {
-    const others = Object.entries(CASES).filter(([, { adapter, declares }]) => adapter ?? declares);
+    const others = Object.entries(CASES).filter(
+      ([, { adapter, declares, reports }]) => adapter ?? declares ?? reports,
+    );
     expect(Object.keys(rulesOff(CORE.about)).sort()).toEqual(others.map(([code]) => code).sort());
   });
 });
