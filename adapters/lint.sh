@@ -42,8 +42,12 @@ lint_java() {
     return 1
   fi
   java $quick -cp "$tools/*" com.puppycrawl.tools.checkstyle.Main -c $config/checkstyle.xml "${files[@]}"
-  javac -J$quick -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes" \
-    -cp "kraft/target/adapter.jar:microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
+  # Two calls, because both adapters have a package `adapter`.
+  local javac=(javac "-J$quick" -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes")
+  mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*')
+  "${javac[@]}" -cp "microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
+  mapfile -t files < <(find kraft/src -name '*.java')
+  "${javac[@]}" -cp kraft/target/adapter.jar "${files[@]}"
 }
 
 lint_python() {
