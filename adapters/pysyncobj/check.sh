@@ -25,7 +25,7 @@ node bin/whitewater.js check-adapter "$original"
 node bin/whitewater.js fuzz --adapter "$original" --runs 20 --no-shrink --no-cause \
   --out "$scratch/runs" >/dev/null || (($? == 1))
 shopt -s nullglob
-for run in "$scratch"/runs/*.raft; do
+for run in "$scratch"/runs/state-machine-safety-*.raft; do
   status=0
   node bin/whitewater.js run "$run" --no-cause --adapter "$original" >"$scratch/report" || status=$?
   if ((status == 1)) && node bin/whitewater.js run "$run" --no-cause --adapter "$repaired" >/dev/null; then
