@@ -6,7 +6,7 @@ import {
   checkConformance,
   transcript,
 } from '../../sim/protocol/index.ts';
-import { HINTS, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
+import { hintFor, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
 import { AdapterProcess } from '../system/adapter/process.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
@@ -116,7 +116,7 @@ function linesOf(result: ConformanceResult, style: Style, width: number): string
   const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
-    facts.hint = failure.kind === 'exited' ? EXIT_HINT : HINTS[failure.kind];
+    facts.hint = failure.kind === 'exited' ? EXIT_HINT : hintFor(failure);
   }
   const lines = Object.entries(facts).flatMap(([title, text]) =>
     text.split('\n').flatMap((line, at) => fieldOf(at === 0 ? title : '', line, style, width)),

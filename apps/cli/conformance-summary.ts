@@ -10,6 +10,7 @@ const REASONS = [
   ['lacks', '`can` does not have'],
   ['excluded', '`model` excludes'],
   ['waived', 'the adapter waives'],
+  ['waitsFor', 'an earlier check did not get'],
 ] as const;
 
 export function summaryOf(results: readonly ConformanceResult[], style: Style): string {
@@ -21,7 +22,9 @@ export function summaryOf(results: readonly ConformanceResult[], style: Style): 
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
   const reasons = REASONS.flatMap(([field, words]) => {
     const names = results.flatMap((result) => result[field] ?? []);
-    const list = [...new Set(names)].map((name) => `\`${name}\``).join(', ');
+    const list = [...new Set(names)]
+      .map((name) => (field === 'waitsFor' ? name : `\`${name}\``))
+      .join(', ');
     return names.length === 0 ? [] : [{ count: names.length, why: `because ${words} ${list}` }];
   });
   if (reasons.length <= 1) return [...parts, ...reasons.map(({ why }) => why)].join(', ');
@@ -46,7 +49,14 @@ export function nextStep(
       failed.failure === undefined
         ? 'Start with the first failure, because it often causes the others.'
         : 'The other checks have to wait until this works.';
-    return step(`${why} To see all its calls:`, `${check} --grep ${quoted(failed.name)} --trace`);
+    const calls = step(
+      `${why} To see all its calls:`,
+      `${check} --grep ${quoted(failed.name)} --trace`,
+    );
+    if (failed.failure !== undefined) return calls;
+    const defect =
+      'If the adapter reports what the library really does, the library has a defect. Leave it in, and go on with:';
+    return `${calls}\n${step(defect, `fuzz --adapter ${quoted(command)}`)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = REPORTS.find((report) => !isReported(about, report));

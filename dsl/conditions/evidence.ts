@@ -17,6 +17,8 @@ export interface FailedClaim {
   readonly marks?: EventMarks | undefined;
   /** Whether `within` gave a wait its own deadline. */
   readonly hasDeadline?: boolean;
+  /** The tick in which a wait began. */
+  readonly since?: number;
 }
 
 const STATUS_PROPERTIES: ReadonlySet<string> = new Set([
@@ -36,7 +38,15 @@ export function evidenceOfClaim(condition: Condition, claim: FailedClaim): Evide
   const asker = kind === 'eventually' ? 'check' : kind;
   const parts = condition.kind === (isWanted ? 'and' : 'or') ? condition.terms : [condition];
   const failed = parts.filter((part) => holds(part, scope, asker, marks) !== isWanted);
+  if (kind === 'eventually' && isStillCommitting(scope, claim.since ?? 0)) return 'convention';
   return strongest(failed.map((part) => ofCondition(part, isWanted, claim)));
+}
+
+/** A wait that ends while the cluster still commits may only have been too short for a slow library. */
+function isStillCommitting({ world: { checker, nodes, now } }: Scope, since: number): boolean {
+  const last = checker.commitOf(checker.committedIndex);
+  const timeout = Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
+  return last !== undefined && last.tick > Math.max(since, now - timeout);
 }
 
 function strongest(kinds: readonly EvidenceKind[]): EvidenceKind {

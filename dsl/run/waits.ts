@@ -49,7 +49,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
     const hasDeadline = within !== null;
     return {
       ...(kind === 'eventually' && {
-        evidence: evidenceOfClaim(condition, { kind, scope, marks, hasDeadline }),
+        evidence: evidenceOfClaim(condition, { kind, scope, marks, hasDeadline, since }),
       }),
       message: `this ${verdict}`,
       symptom: `\`${expected}\` ${verdict}`,

@@ -1,8 +1,10 @@
 // The timing requirement of paper section 5.6: messages and writes must be much faster than
 // election timeouts. With other settings, a correct cluster may never make progress.
 
+import { blocksOnWrites } from '../checks/design.ts';
+import { designOf } from '../common/design.ts';
 import { type Excuse, excuseOf } from '../common/gaps.ts';
-import { mayVote } from '../common/majority.ts';
+import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
@@ -20,7 +22,7 @@ export function timingExcuse(
 ): Excuse | undefined {
   if (isIdle(world, servers)) return undefined;
   return (
-    excuseOf('slow-messages', latencyReason(world, servers)) ??
+    excuseOf('slow-messages', latencyReason(world, servers) ?? lateVotesReason(world, servers)) ??
     excuseOf('equal-timeouts', tieReason(world, servers, candidates)) ??
     excuseOf(
       'short-terms',
@@ -56,6 +58,31 @@ export function latencyReason(world: World, servers: readonly Server[]): string 
   const contact = heartbeat + 2 * message;
   if (contact > least) {
     return `a leader may wait ${contact} ticks for an answer, with a heartbeat every ${heartbeat} and messages of up to ${message}, and the shortest election timeout is ${least} (paper section 5.6)`;
+  }
+  return undefined;
+}
+
+/** The terms in which votes that came too late are looked for. */
+const RECENT_TERMS = 3;
+
+/**
+ * That a quorum grants its votes, but perhaps after the deadline of the candidate's RPC. `rpcTimeout` is rounded. A
+ * library that blocks may start that deadline before its own write, and its voters may store term and vote separately.
+ */
+function lateVotesReason(world: World, servers: readonly Server[]): string | undefined {
+  const { rpcTimeout } = designOf(world.raft.about);
+  if (rpcTimeout === 0 || !blocksOnWrites(world) || world.currentLeader() !== undefined)
+    return undefined;
+  const { votes, leaders } = world.checker;
+  const ticks = 2 * world.network.latency.max + 3 * world.settings.diskLatency.max;
+  for (const { id, name, core, options } of servers) {
+    const deadline = Math.floor(((2 * rpcTimeout - 1) * options.electionTimeoutTicksMin) / 2);
+    if (core === null || ticks <= deadline || isSoleVoter(core.configuration, id)) continue;
+    for (let term = core.currentTerm; term > core.currentTerm - RECENT_TERMS; term--) {
+      const voted = (voter: number): boolean => voter === id || votes[voter]?.get(term) === id;
+      if (leaders.has(term) || !hasMajority(core.configuration, voted)) continue;
+      return `a quorum sent ${name} its votes of term ${term}, but a vote may take ${ticks} ticks, two messages and three writes, and with \`rpcTimeout\` ${rpcTimeout} it may wait only ${deadline}`;
+    }
   }
   return undefined;
 }

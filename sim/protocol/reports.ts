@@ -34,7 +34,7 @@ export function undeclaredIn(
   const { applied, restored, adapterError } = output;
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
     const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
-    if (protocol < 3)
+    if (protocol < 3 && field !== undefined)
       return `has a field \`${field}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 3\``;
     if (isReported(about, 'writes') && (has(applied) || restored !== undefined))
       return `has \`${has(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;

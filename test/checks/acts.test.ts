@@ -28,7 +28,7 @@ import { CASES } from './cases/index.ts';
 
 function summaryOf(result: TestResult): string[] {
   const { failure, warnings = [] } = result;
-  const end = failure === undefined ? 'passed' : `${outcomeOf(result)} (${failure.evidence})`;
+  const end = failure === undefined ? 'passed' : `${outcomeOf(result)} (${failure.evidence ?? ''})`;
   return [end, ...warnings.map(({ rule, evidence }) => `warns of ${rule} (${evidence})`)];
 }
 
@@ -187,6 +187,16 @@ it('an entry that is applied and truncated in one answer is not called uncommitt
   const found = runAdapter(`${WRITTEN}; no convergence`, 'outcome', cuts);
   expect(found[1]).toBe('warns of entry-removed (act)');
   expect(found.join()).not.toContain('uncommitted-entry-applied');
+});
+
+it('an entry that is applied before any write has it breaks a rule, and not the protocol', () => {
+  const hasty = (answer: AdapterOutput, { call }: Call): AdapterOutput => {
+    if (call !== 'propose') return answer;
+    const status = { role: 'leader', term: 1, vote: 0, leader: 0, commit: 2 } as const;
+    return { status, committed: answer.write?.entries ?? [] };
+  };
+  const found = runAdapter(`cluster of 1; ${ELECT}; client a; tick 2`, 'act', hasty);
+  expect(found[0]).toBe('own-write-counted-early (act)');
 });
 
 it.each([undefined, coreAdapter()])(

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import type { HelloAnswer } from '../../sim/protocol/messages.ts';
 import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
 import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
@@ -63,6 +64,28 @@ function polls(target: number, hops: number, when: Call['call']): Habit {
     if (left > 0) output.messages = [...(output.messages ?? []), poll];
   };
 }
+
+test('votes that may come after the deadline of an RPC excuse a stall, but only on a slow disk', () => {
+  const ends = [2, 0].map((ticks) => {
+    const create = () => {
+      const answer = createAdapter(['blocking', 'rpc'], '1');
+      return (call: Call) => {
+        const isVote = call.call === 'step' && JSON.stringify(call.body).includes('vote-response');
+        if (call.call !== 'hello') return isVote ? {} : answer(call);
+        const hello = answer(call) as HelloAnswer;
+        return { ...hello, contract: { ...hello.contract, rpcTimeout: 1 } };
+      };
+    };
+    const text = `cluster of 2 with preVote off\nset disk.latency to ${ticks}..${ticks}`;
+    const raft = new Adapter(() => connectionTo(create));
+    const { verdict, gaps = [] } = runTest(parseFile('a.raft', text).tests[0], { raft });
+    return [verdict, gaps.some(({ code }) => code === 'convergence/slow-messages')];
+  });
+  expect(ends).toEqual([
+    ['passed', true],
+    ['stalled', false],
+  ]);
+});
 
 describe('`time out`', () => {
   test('goes on past messages that ask for no vote', () => {

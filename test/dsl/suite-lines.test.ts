@@ -83,6 +83,15 @@ describe('a claim about the status', () => {
   });
 });
 
+test('a wait that ends while the cluster still commits only warns', () => {
+  const wait = 'client a b c d e f g h\neventually all has applied h within 12';
+  expect(run(LED + wait)).toMatchObject({
+    verdict: 'passed',
+    warnings: [{ rule: 'status-claim' }],
+  });
+  expect(run(`${LED}crash 1 2\n${wait}`).failure?.evidence).toBe('outcome');
+});
+
 test('a claim about logs fails with `act`, and warns with `outcome`', () => {
   expect(run(`${LED}check 0 has bar`).verdict).toBe('failed');
   expect(run(`${LED}check 0 has bar`, { failOn: 'outcome' })).toMatchObject({

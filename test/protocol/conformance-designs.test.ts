@@ -209,3 +209,12 @@ test('the planted fault is noticed if members count only once they are committed
   );
   expect(outcome).toBe('passed');
 });
+
+test('a step that many checks need fails only the first of them', () => {
+  const appliesNothing = answering((output) => delete output.committed);
+  const [first, ...others] = resultsOf('no-no-op', [appliesNothing], 'write').filter(
+    ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),
+  );
+  expect(first.outcome).toBe('failed');
+  expect(new Set(others.map(({ outcome }) => outcome))).toEqual(new Set(['skipped']));
+});

@@ -99,13 +99,16 @@ function remedyLines(cause: CommonCause, style: Style, width: number): string[] 
 
 /** Each is a sentence and a line to copy, which may be empty. */
 function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
-  const { rule, hello, command, declarations } = cause;
+  const { rule, evidence, hello, command, declarations } = cause;
   const offer = (advice: string, line?: string) =>
     line === undefined ? [] : [[advice, line] as const];
   if (declarations !== undefined)
     return offer('Add this to the adapter’s answer to `hello`:', hello);
   if (rule !== undefined && waivableRuleOf({ rule }) !== undefined) {
+    const defect =
+      'That is unsafe in every known design, so look for a defect first. `--fail-on outcome` searches for its damage.';
     return [
+      ...(evidence === 'act' ? offer(defect, '') : []),
       ...offer(
         'If the library is safe all the same, add this to the adapter’s answer to `hello`:',
         hello,

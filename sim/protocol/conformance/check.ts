@@ -5,7 +5,7 @@ import { implementationOf } from '../hello.ts';
 import type { Capability, HelloAnswer, Members } from '../messages.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
 import { electionTicks, findLeader, successorOf } from './leaders.ts';
-import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
+import { ensure, Mismatch, same, sameMembers, shown, StepNotReached } from './mismatch.ts';
 import type { ConformanceNode } from './node.ts';
 import type { Stage } from './repetition.ts';
 
@@ -75,6 +75,8 @@ export const withCommit: typeof withLeader = (run) =>
     return run(cluster, leader, others);
   });
 
+const ELECTION = 'an election';
+
 /** Waits for a leader other than `old`, and keeps it. */
 export function nextLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode {
   const most = electionTicks(host);
@@ -82,12 +84,14 @@ export function nextLeader(host: ConformanceHost, old?: ConformanceNode): Confor
   const leader = findLeader(host, old);
   const what = old === undefined ? 'leader' : 'new leader';
   if (leader === undefined && !host.reports('status')) {
-    throw new Mismatch(
+    throw new StepNotReached(
+      ELECTION,
       `no node took a command and applied it within ${most} ticks`,
       'see whether nodes send `messages` and get them in `step`, whether `tick` moves the library’s clock, and whether `applied` has the commands',
     );
   }
-  ensure(leader !== undefined, `no ${what} within ${most} ticks${statesOf(host)}`);
+  if (leader === undefined)
+    throw new StepNotReached(ELECTION, `no ${what} within ${most} ticks${statesOf(host)}`);
   host.keptTerm = leader.status.term;
   return leader;
 }
@@ -179,9 +183,13 @@ export function propose(
     else host.runUntil(() => missing().length === 0);
   }
   ensureTaken(refusal);
-  ensure(
-    missing().length === 0,
+  if (missing().length === 0) return;
+  throw new StepNotReached(
+    'a command that all nodes apply',
     `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks${statesOf(host)}`,
+    leader.commands.includes(data)
+      ? 'the leader has applied it, so see whether followers learn the commit index from a heartbeat'
+      : undefined,
   );
 }
 

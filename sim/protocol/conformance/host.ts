@@ -333,7 +333,7 @@ export class ConformanceHost {
     }
     if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
     const undeclared = undeclaredIn(output, this.hello, this.about);
-    ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared}`);
+    ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);
     if (wantsSnapshot) this.wantingSnapshot.add(node);

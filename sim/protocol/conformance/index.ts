@@ -13,7 +13,7 @@ import { ENTRIES } from './entries.ts';
 import { HARSH_HOST } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
 import { MEMBERS } from './members.ts';
-import { type Correction, Mismatch } from './mismatch.ts';
+import { type Correction, Mismatch, StepNotReached } from './mismatch.ts';
 import { NODE_STARTS, NODES } from './nodes.ts';
 import { followersPull } from './pulling.ts';
 import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
@@ -79,6 +79,7 @@ export function* checkConformance(
   };
   // Adapters of version 1 were never asked whether a follower catches up while its clock stands still.
   let pulls = hello.protocol === 1 ? false : undefined;
+  const failedSteps = new Set<string>();
   for (const check of CONFORMANCE_CHECKS) {
     const { name, required, section } = check;
     if (!name.includes(text) || check.concerns?.(hello) === false) continue;
@@ -108,13 +109,20 @@ export function* checkConformance(
       if (!(error instanceof Mismatch)) throw error;
       const { message: answered, advice, correction } = error;
       const outcome = hello.protocol < (check.isNoteBefore ?? 0) ? 'passed' : 'failed';
-      yield {
-        ...about,
-        outcome,
-        answered,
-        ...(advice !== undefined && { advice }),
-        ...(correction && { correction }),
-      };
+      const step = error instanceof StepNotReached && outcome === 'failed' ? error.step : undefined;
+      if (step !== undefined && failedSteps.has(step))
+        yield { ...about, outcome: 'skipped', waitsFor: step };
+      else {
+        yield {
+          ...about,
+          ...(step !== undefined && { required: `this check needs ${step}` }),
+          outcome,
+          answered,
+          ...(advice !== undefined && { advice }),
+          ...(correction && { correction }),
+        };
+      }
+      if (step !== undefined) failedSteps.add(step);
     }
     for (const { nodes } of hosts.splice(0)) {
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });

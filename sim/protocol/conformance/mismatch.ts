@@ -22,6 +22,17 @@ export class Mismatch extends Error {
   }
 }
 
+/** Ends a check at a step that many checks begin with. Only the first of them fails by it. */
+export class StepNotReached extends Mismatch {
+  /** Continues "they need …". */
+  readonly step: string;
+
+  constructor(step: string, answered: string, advice?: string) {
+    super(answered, advice);
+    this.step = step;
+  }
+}
+
 export function ensure(isSo: boolean, answered: string, advice?: string): asserts isSo {
   if (!isSo) throw new Mismatch(answered, advice);
 }

@@ -102,7 +102,7 @@ function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
     if (status === undefined) continue;
     ensure(
       half === undefined || status.role !== 'follower' || status.term !== last?.term,
-      `n${id} reported ${half} while it stored that term, and was a follower as soon as the write had ended`,
+      `n${id} reported ${half ?? ''} while it stored that term, and was a follower as soon as the write had ended`,
       'read the status once the library’s call has returned; a kit does that if you give it each write with `store`',
     );
     const keepsRole =

@@ -14,6 +14,8 @@ export interface Skip {
   readonly excluded?: string;
   /** The rule in `waivers`. */
   readonly waived?: string;
+  /** The step that it needs, and at which an earlier check has failed. */
+  readonly waitsFor?: string;
 }
 
 export function skipOf(check: ConformanceCheck, hello: HelloAnswer): Skip | undefined {

@@ -35,7 +35,10 @@ export class Extent {
       for (const { members } of write.entries ?? [])
         this.checkMembers(id, 'write.entries', members);
     }
-    for (const { members } of output.committed ?? []) this.checkMembers(id, 'committed', members);
+    const { committed = [] } = output;
+    // A library may apply new entries before it writes them. The rules judge that.
+    this.addIndex(Math.min(committed.at(-1)?.index ?? 0, this.lastIndex + committed.length));
+    for (const { members } of committed) this.checkMembers(id, 'committed', members);
     for (const { to } of messages ?? []) this.checkNode(id, 'messages.to', to);
     for (const { to } of messagesAfterWrite ?? []) this.checkNode(id, 'messagesAfterWrite.to', to);
     for (const peer of progress ?? []) this.checkNode(id, 'progress.id', peer.id);

@@ -225,7 +225,7 @@ export const HelloAnswerSchema = object(
               minimum: 1,
               maximum: 100,
               description:
-                'Only if a node waits for a response before it sends that peer the next request: the longest wait, including any back-off, in shortest election timeouts.',
+                'Only if a node waits for a response before it sends that peer the next request: the longest wait, including any back-off, in shortest election timeouts, rounded up.',
             }),
           ),
           heartbeatsPerTimeout: Type.Optional(

@@ -17,6 +17,8 @@ const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLea
 export interface Seen<Value> {
   readonly value: Value;
   readonly because: string;
+  /** When that value would cover for a defect. */
+  readonly unless?: string;
   readonly allows?: (declared: Value) => boolean;
 }
 
@@ -44,15 +46,20 @@ export function declaration<Field extends keyof Fields>(
     run(cluster, newCluster) {
       const { hello } = cluster;
       const declared = declaredIn(hello)[field];
-      const { value, because, allows } = watch(cluster, newCluster);
+      const { value, because, unless, allows } = watch(cluster, newCluster);
       if (value === declared || allows?.(declared) === true) return;
       const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
       const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${name}: ${shown(value)}\``;
-      throw new Mismatch(`it ${stated}, but ${because}`, `${advice} in the answer to \`hello\``, {
-        part,
-        field,
-        value: value === 0 ? undefined : value,
-      });
+      const caveat = unless === undefined ? '' : `, unless ${unless}`;
+      throw new Mismatch(
+        `it ${stated}, but ${because}`,
+        `${advice} in the answer to \`hello\`${caveat}`,
+        {
+          part,
+          field,
+          value: value === 0 ? undefined : value,
+        },
+      );
     },
   };
 }
