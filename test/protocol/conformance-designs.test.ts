@@ -212,7 +212,7 @@ test('the planted fault is noticed if members count only once they are committed
 
 test('a step that many checks need fails only the first of them', () => {
   const appliesNothing = answering((output) => delete output.committed);
-  const [first, ...others] = resultsOf('no-no-op', [appliesNothing], 'write').filter(
+  const [first, ...others] = resultsOf('no-no-op', [appliesNothing]).filter(
     ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),
   );
   expect(first.outcome).toBe('failed');

@@ -474,7 +474,7 @@ export interface Contract {
   terms?: 'plain' | 'mapped';
   /**
    * Only if a node waits for a response before it sends that peer the next request: the longest
-   * wait, including any back-off, in shortest election timeouts.
+   * wait, including any back-off, in shortest election timeouts, rounded up.
    */
   rpcTimeout?: number;
   /**

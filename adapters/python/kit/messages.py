@@ -446,7 +446,7 @@ class Contract(TypedDict, total=False):
     # here. Default `plain`.
     terms: Literal["plain", "mapped"]
     # Only if a node waits for a response before it sends that peer the next request: the longest
-    # wait, including any back-off, in shortest election timeouts.
+    # wait, including any back-off, in shortest election timeouts, rounded up.
     rpcTimeout: int
     # Only if the library ignores `heartbeatTicks`: the fewest heartbeats in a shortest election
     # timeout.

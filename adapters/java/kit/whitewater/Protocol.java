@@ -605,7 +605,7 @@ public final class Protocol {
 
     /**
      * Only if a node waits for a response before it sends that peer the next request: the longest
-     * wait, including any back-off, in shortest election timeouts.
+     * wait, including any back-off, in shortest election timeouts, rounded up.
      */
     public Integer rpcTimeout;
 
