@@ -37,7 +37,8 @@ if has javac 'https://adoptium.net, JDK 17 or newer' 'MicroRaft and KRaft' &&
     cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar" >"bin/$name"
     chmod +x "bin/$name"
   done
-  KRAFT_ARCHIVE=ArchiveClassesAtExit bin/kraft-4.4.0 <kraft/warm-up.jsonl >/dev/null ||
+  # The archive remembers the path of the jar, so it must not be relative.
+  KRAFT_ARCHIVE=ArchiveClassesAtExit "$PWD/bin/kraft-4.4.0" <kraft/warm-up.jsonl >/dev/null ||
     echo 'KRaft starts slowly, because this JDK cannot archive its classes' >&2
 fi
 if has node 'https://nodejs.org, 20.19 or newer' coaty; then
