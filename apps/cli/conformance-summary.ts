@@ -53,9 +53,11 @@ export function nextStep(
       `${why} To see all its calls:`,
       `${check} --grep ${quoted(failed.name)} --trace`,
     );
-    if (failed.failure !== undefined) return calls;
+    // Without determinism or with a wrong declaration, runs would mislead.
+    const isOfAdapter = failed.section === 'nodes' || failed.correction !== undefined;
+    if (failed.failure !== undefined || isOfAdapter) return calls;
     const defect =
-      'If the adapter reports what the library really does, the library has a defect. Leave it in, and go on with:';
+      'If the adapter reports what the library really does, the library may have a defect. Leave that in, and go on with:';
     return `${calls}\n${step(defect, `fuzz --adapter ${quoted(command)}`)}`;
   }
   if (!isComplete) return step('To make all checks:', check);

@@ -29,8 +29,8 @@ export type Notice =
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
   /** The library confirms a read for which the host no longer waits. */
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
-  /** The library gives up. It may after an error of its storage that the test caused, or at its removal. */
-  | { readonly kind: 'stopped'; readonly why: string; readonly hasStorageError: boolean }
+  /** The library gives up. `isUnprovoked`: the test caused no error of its storage, so it may only at its removal. */
+  | { readonly kind: 'stopped'; readonly why: string; readonly isUnprovoked?: boolean }
   /** The library stores a snapshot that it was offered. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
   /** A library that does not report its writes has loaded a snapshot with these commands. */

@@ -47,9 +47,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
 function stop(
   world: World,
   server: Server,
-  { why, hasStorageError }: { readonly why: string; readonly hasStorageError: boolean },
+  { why, isUnprovoked = false }: { readonly why: string; readonly isUnprovoked?: boolean },
 ): void {
-  if (hasStorageError) {
+  if (!isUnprovoked) {
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);
     server.restartAt = world.now + 1;
   } else if (mayBeRemoved(world, server)) crashNode(world, server, STOPPED_AT_REMOVAL);

@@ -176,6 +176,6 @@ test('shared state: a variable that each start sets, and all nodes read', async 
   expect(out.slice(0, out.indexOf('→'))).toMatchSnapshot();
   // No call follows the answer that differs.
   expect(/← \{"ticks":1,"outputs":[^←→…]*…([^←→]*)$/.exec(out)?.[1]).toMatchInlineSnapshot(
-    `" 0 passed, 1 failed Start with the first failure, because it often causes the others. To see all its calls: whitewater check-adapter "node <folder>/adapter.mjs" --grep "the same history twice" --trace If the adapter reports what the library really does, the library has a defect. Leave it in, and go on with: whitewater fuzz --adapter "node <folder>/adapter.mjs" "`,
+    `" 0 passed, 1 failed Start with the first failure, because it often causes the others. To see all its calls: whitewater check-adapter "node <folder>/adapter.mjs" --grep "the same history twice" --trace "`,
   );
 });

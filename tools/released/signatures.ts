@@ -138,7 +138,9 @@ class Comparison {
       if (casesOf(is).some((other) => this.fits(other, each))) continue;
       const kind = this.kindOf(each);
       const same = kind && casesOf(is).find((other) => this.kindOf(other) === kind);
+      const list = this.elementOf(each) && casesOf(is).find((other) => this.elementOf(other));
       if (same) this.readMembers(`${path}<${kind}>`, each, same, depth);
+      else if (list) this.read(path, each, list, depth + 1);
       else this.found.set(kind ? `${path}<${kind}>` : path, 'gives another type');
     }
   }

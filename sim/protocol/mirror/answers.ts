@@ -47,7 +47,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   if (stopped !== undefined) {
     // It ends before any of this answer is carried out.
     mirror.hasStopped = true;
-    return mirror.notify({ kind: 'stopped', why: stopped, hasStorageError: mirror.mayStop });
+    return mirror.notify({ kind: 'stopped', why: stopped, isUnprovoked: !mirror.mayStop });
   }
   checkComplete(node, output);
   mirror.extent.check(node.id, output);
