@@ -20,7 +20,7 @@ describe.skipIf(!existsSync(PROGRAM))('KRaft', () => {
     });
     expect(plain.failure?.evidence).toBe('outcome');
     expect(plain.failure?.finding?.rule).toBe('states-differ');
-    expect(plain.warnings.map(({ rule }) => rule)).toContain('too-few-votes');
+    expect(plain.warnings?.map(({ rule }) => rule)).toContain('too-few-votes');
     expect(traced.hash).toBe(plain.hash);
   });
 });
