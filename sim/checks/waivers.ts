@@ -11,7 +11,7 @@ export const WAIVERS = {
   hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',
   removed: 'the node was removed, and a library may stop it then',
   'leader-hint':
-    'the library does not claim `exact-leader`, so it may name an earlier leader as a hint',
+    'the library does not claim `exact-leader`, so it may name an earlier leader or a candidate as a hint',
   'unknown-configuration':
     'a node that joined with an empty disk may never learn the first configuration',
 } as const;

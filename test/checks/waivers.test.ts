@@ -65,6 +65,14 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
       declares: lacking('concurrent-writes'),
     },
   ],
+  [
+    'leader-never-elected',
+    'leader-hint',
+    {
+      given: `${PLAIN}; hold vote-response; campaign 2; settle`,
+      declares: lacking('exact-leader'),
+    },
+  ],
   ['full-disk', 'not-promised', { declares: lacking('stalled-disks') }],
   ['removed-leader-leads', 'left-to-host', { declares: { removedLeaderStepsDown: false } }],
   [

@@ -1,6 +1,7 @@
 import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
+import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
@@ -14,12 +15,13 @@ export const leaderNeverElected = rule({
   says: 'A follower names as its leader only a node that has been elected.',
   source: 'paper 5.2',
   reports: ['status'],
-  waivers: ['during-write'],
+  waivers: ['during-write', 'leader-hint'],
   on: {
     followerChanged(check, server, node) {
       const { ledger } = check;
       if (!namesOther(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm)) return;
       if (mayHaveWonUnseen(ledger, node)) return check.waive('during-write');
+      if (namesCandidate(ledger, node)) return check.waive('leader-hint');
       check.fail(server.id, wrongLeader(ledger, server, node));
     },
   },
@@ -69,6 +71,19 @@ function mayHaveWonUnseen(
         hasMajority(configuration, (voter) => voter === id || votes[voter]?.get(term) === id),
     ),
   );
+}
+
+/** Whether a hint for clients names the candidate that the node has voted for, which may lead soon. */
+function namesCandidate(
+  ledger: Ledger,
+  { id, leaderId, votedFor, currentTerm }: NodeView,
+): boolean {
+  const { world, votes } = ledger;
+  const { about } = world.raft;
+  if (about.can.has('exact-leader') || ledger.hasLed(leaderId, currentTerm, Infinity)) return false;
+  if (isReported(about, 'writes') && votedFor === leaderId) return true;
+  if (isReported(about, 'messages')) return [...votes[id].values()].includes(leaderId);
+  return (world.nodes.at(leaderId)?.campaigns.length ?? 0) > 0;
 }
 
 function wrongLeader(
