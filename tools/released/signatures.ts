@@ -116,7 +116,11 @@ class Comparison {
     );
     if (isNewlyAbsent || depth > DEPTH_MAX || !isObject(before) || !isObject(now)) {
       const wide = checker.getBaseTypeOfLiteralType(was);
-      if (!this.fits(is, wide)) this.found.set(path, 'gives another type');
+      if (this.fits(is, wide)) return;
+      const hasList =
+        !isNewlyAbsent && was.isUnion() && was.types.some((each) => this.elementOf(each));
+      if (hasList && depth <= DEPTH_MAX) this.readCases(path, was, is, depth);
+      else this.found.set(path, 'gives another type');
     } else if (element && elementNow) {
       this.read(`${path}[]`, element, elementNow, depth + 1);
     } else if (isSameCollection(before, now)) {
