@@ -63,7 +63,7 @@ class Network(Transport):
 
     def describe(self, message: Json, to: int, body: str) -> Message:
         # A response to an append has no term, so it is described by that of its sender.
-        term = message.get("term", self.disk.meta["currentTerm"])
+        term: Any = message.get("term", self.disk.meta["currentTerm"])
         about: Message = {"kind": "other", "to": to, "term": term, "body": body}
         kind = message["type"]
         if kind == "append_entries" and "serialized" in message:

@@ -119,7 +119,8 @@ class Journal(journal.FileJournal):
 
     def clear(self) -> None:
         covered = self.disk.covered[-1][1]
-        write: Write = {"compact": covered - 1}
+        # The dump's last entry comes back, and a leader can send it instead of the dump.
+        write: Write = {"compact": covered - 2} if covered > 2 else {}
         if self[-1][1] > covered:
             write["truncate"] = covered
         super().clear()
