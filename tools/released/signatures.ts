@@ -144,7 +144,7 @@ class Comparison {
       const same = kind && casesOf(is).find((other) => this.kindOf(other) === kind);
       const list = this.elementOf(each) && casesOf(is).find((other) => this.elementOf(other));
       if (same) this.readMembers(`${path}<${kind}>`, each, same, depth);
-      else if (list) this.read(path, each, list, depth + 1);
+      else if (list) this.read(path, each, list, depth);
       else this.found.set(kind ? `${path}<${kind}>` : path, 'gives another type');
     }
   }
