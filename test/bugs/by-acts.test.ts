@@ -32,6 +32,7 @@ const ONLY_WARN: Record<string, string> = {
   'prevote-without-checkquorum': 'leads-without-quorum',
   'promotion-needs-the-whole-log': 'no-promotion',
   'proposals-accepted-during-transfer': 'transfer-fails',
+  'reconfig-does-not-release-waiting-reads': 'unanswered-read',
   'removed-leader-never-steps-down': 'removed-leader-leads',
   'removed-leader-steps-down-early': 'steps-down-early',
   'self-vote-not-recorded': 'two-votes',
