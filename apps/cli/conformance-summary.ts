@@ -53,8 +53,9 @@ export function nextStep(
       `${why} To see all its calls:`,
       `${check} --grep ${quoted(failed.name)} --trace`,
     );
-    // Without determinism or with a wrong declaration, runs would mislead.
-    const isOfAdapter = failed.section === 'nodes' || failed.correction !== undefined;
+    // Without determinism, a true status or the right declarations, runs would mislead.
+    const isOfAdapter =
+      ['nodes', 'status'].includes(failed.section) || failed.correction !== undefined;
     if (failed.failure !== undefined || isOfAdapter) return calls;
     const defect =
       'If the adapter reports what the library really does, the library may have a defect. Leave that in, and go on with:';
