@@ -1,16 +1,19 @@
 // Ten thousand texts: half of them are random characters, and half are damaged files.
 
 import { expect, it } from 'vitest';
+import { shareOf } from '../setup/sweep.ts';
 import { exercise, mutation, noise } from './garbage.ts';
 
+const TEXTS = shareOf(5_000);
+
 it('noise crashes nothing', () => {
-  for (let seed = 0; seed < 5_000; seed += 1) exercise(noise(seed), `noise ${seed}`);
+  for (let seed = 0; seed < TEXTS; seed += 1) exercise(noise(seed), `noise ${seed}`);
 });
 
-it('damaged files crash nothing, and at least five thousand of them still run', () => {
+it('damaged files crash nothing, and as many of them still run', () => {
   let ran = 0;
-  for (let seed = 0; ran < 5_000; seed += 1) {
-    expect(seed, 'damage is too heavy to leave anything that runs').toBeLessThan(30_000);
+  for (let seed = 0; ran < TEXTS; seed += 1) {
+    expect(seed, 'damage is too heavy to leave anything that runs').toBeLessThan(6 * TEXTS);
     if (exercise(mutation(seed), `mutation ${seed}`) > 0) ran += 1;
   }
 });

@@ -1,3 +1,4 @@
+import { shareOf } from '../setup/sweep.ts';
 import { testSmallHistories } from './small-histories.ts';
 
-testSmallHistories(50_000);
+testSmallHistories(shareOf(50_000));

@@ -2,9 +2,10 @@
 
 import { expect, it } from 'vitest';
 import { Coverage } from '../../sim/index.ts';
+import { shareOf } from '../setup/sweep.ts';
 import { failureOf, scenarios } from './scenarios.ts';
 
-const SEEDS = 100;
+const SEEDS = shareOf(100);
 const coverage = new Coverage(0);
 
 it.each(scenarios)('$name', ({ tests }) => {

@@ -14,3 +14,8 @@ export function sampleOf<Case>(cases: readonly Case[], count: number): readonly 
   const step = sweep(1, Math.ceil(cases.length / count));
   return cases.filter((_, at) => at % step === 0);
 }
+
+/** The size of one of the largest sweeps. CI sets `WHITEWATER_PERCENT` to make only a share of it. */
+export function shareOf(whole: number): number {
+  return Math.ceil((whole * Number(process.env.WHITEWATER_PERCENT ?? 100)) / 100);
+}

@@ -2,9 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { scenarios } from '../scenarios/scenarios.ts';
+import { shareOf } from '../setup/sweep.ts';
 import { checkForks } from './forks.ts';
 
-it.each(scenarios)('$name keeps its past in every fork', ({ text }) => {
+const SHARE = scenarios.filter((_, at) => shareOf(at + 1) > shareOf(at));
+
+it.each(SHARE)('$name keeps its past in every fork', ({ text }) => {
   const limits = [
     // Not every final recovery can be written out.
     /change the final recovery/,
