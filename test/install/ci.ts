@@ -80,6 +80,8 @@ export async function checkAction(shell: Shell): Promise<void> {
     `whitewater run scenarios --adapter '${ADAPTER}' --known known.json --update-known`,
   );
   project.write('scenarios/new.raft', FAILING);
+  // The test of `init` would find the bug too.
+  project.write('scenarios/first.raft', 'cluster of 1\n');
   const raft = readFileSync(project.path('raft.mjs'), 'utf8');
   project.write('raft.mjs', raft.replace('isFree && isUpToDate', 'isFree'));
   const later = await new Job(shell, shell.in('job-later'), { node: '24' }).run(
