@@ -18,10 +18,6 @@ public final class Main {
               "A leader stores that it leads in place of its vote. A node that has stored a leader"
                   + " grants no vote in that epoch, also after a restart."),
           new Waiver(
-              "own-vote-not-durable",
-              "A candidate stores its vote before it asks for others. As leader, it replaces that"
-                  + " vote on its disk by the fact that it leads."),
-          new Waiver(
               "claims-better-log",
               "A leader that resigns before its first append names its epoch as that of its log."
                   + " It won that epoch, so it has every entry that was committed up to its end."),
