@@ -1,11 +1,13 @@
 package adapter;
 
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -28,6 +30,9 @@ final class Operator {
   private final int timeoutMs;
   private final Function<ApiMessage, CompletionStage<ApiMessage>> library;
 
+  /** Who has fetched since the last addition began. An earlier fetch may be of a wiped disk. */
+  private final Map<Integer, ReplicaKey> fetchers = new HashMap<>();
+
   /** While a new node catches up, the library knows nothing of the change. */
   private boolean isWaiting;
 
@@ -35,6 +40,15 @@ final class Operator {
     this.host = host;
     this.timeoutMs = timeoutMs;
     this.library = library;
+  }
+
+  /** Sees each request when it arrives, which may be long before the library reads it. */
+  void notice(ApiMessage request) {
+    if (request instanceof FetchRequestData fetch) {
+      int id = fetch.replicaState().replicaId();
+      var part = fetch.topics().get(0).partitions().get(0);
+      fetchers.put(id, ReplicaKey.of(id, part.replicaDirectoryId()));
+    }
   }
 
   CompletionStage<?> change(QuorumState quorum, Members members) {
@@ -69,12 +83,13 @@ final class Operator {
   /** Its fetches tell the leader the directory id that the node has now. */
   private ReplicaKey awaitObserver(QuorumState quorum, LeaderState<?> leader, int id) {
     long began = host.clock().millis();
+    fetchers.clear();
     while (quorum.maybeLeaderState().orElse(null) == leader) {
       long now = host.clock().millis();
       Optional<ReplicaState> observer =
           Internals.observersOf(leader, now).stream()
-              .filter(state -> state.replicaKey().id() == id)
-              .max(Comparator.comparingLong(ReplicaState::lastFetchTimestamp))
+              .filter(state -> state.replicaKey().equals(fetchers.get(id)))
+              .findAny()
               .filter(state -> state.lastFetchTimestamp() >= began)
               .filter(state -> leader.isReplicaCaughtUp(state.replicaKey(), now));
       if (observer.isPresent()) {

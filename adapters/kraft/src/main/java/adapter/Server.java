@@ -161,6 +161,7 @@ final class Server implements Node {
   }
 
   private CompletionStage<ApiMessage> handle(ApiMessage request) {
+    operator.notice(request);
     short version = request.highestSupportedVersion();
     return client
         .handle(
