@@ -26,7 +26,7 @@ export function pageText(programs: readonly Program[]): string {
     INTRODUCTION,
     defectsText(programs.flatMap(entriesOf)),
     '## What was tested',
-    'With its list of [known findings](known-findings.md), each library passes the suite and the default campaign. In a clone, after `npm run adapters`:',
+    'With its list of [known findings](known-findings.md), each library passes the suite and the [random runs below](#random-runs). In a clone, after `npm run adapters`:',
     commands([`suite ${options}`, `fuzz ${options}`]),
     `\`npm run implementations -- ${programs[0].id}\` runs them, and writes this page.`,
     '### The suite',
@@ -37,8 +37,22 @@ export function pageText(programs: readonly Program[]): string {
     '### Random runs',
     'A run counts for a defect if [its rule and facts match](known-findings.md#what-matches). We did not trace each run, so some may have another cause. The lower rows say in how many runs a check was [excused or left out](gaps.md).',
     sessionTable(programs),
-    'The lists also cover what `fuzz --runs 10000 --seed wide` found in the newest version of each library. Of each group of failures, we traced the smallest run. A longer campaign may well find a known defect in new circumstances, or a new one.',
+    coverageText(programs),
   ].join('\n\n');
+}
+
+function coverageText(programs: readonly Program[]): string {
+  const links = programs
+    .filter(({ lacksWideCampaign }) => lacksWideCampaign)
+    .map(({ library, folder }) => `[${library}](../${folder}/README.md)`);
+  const hasOthers = links.length > 0;
+  return [
+    ...(hasOthers
+      ? [`For ${links.join(' and ')}, the adapter's README says which runs were traced.`]
+      : []),
+    `The ${hasOthers ? 'other ' : ''}lists also cover what \`fuzz --runs 10000 --seed wide\` found in the newest version of each library.`,
+    'Of each group of failures, we traced the smallest run. A longer campaign may well find a known defect in new circumstances, or a new one.',
+  ].join(' ');
 }
 
 function overview(program: Program): string[] {
@@ -74,7 +88,7 @@ function sessionTable(programs: readonly Program[]): string {
     ['', ...all.map(({ id }) => id)],
     [
       ['`--seed`', ...all.map(({ seed }) => seed)],
-      ['`--runs`', ...all.map(({ runs }) => grouped(runs))],
+      ['runs, without skipped ones', ...all.map(({ runs }) => grouped(runs))],
       ['ended by a defect', ...all.map(({ ended }) => grouped(ended))],
       ...codes.map((code) => [`\`${code}\``, ...all.map(({ gaps }) => grouped(gaps[code] ?? 0))]),
     ],

@@ -10,6 +10,8 @@ export interface Program {
   readonly adapter: string;
   /** The adapter's source. */
   readonly folder: string;
+  /** Set if its list was not made from the wide campaign. Its README then says which runs were traced. */
+  readonly lacksWideCampaign?: true;
 }
 
 /** `adapters/bin/NAME-VERSION`, built from `adapters/NAME`. */
@@ -32,7 +34,7 @@ export const PROGRAMS: readonly Program[] = [
   built('openraft', 'openraft', '0.9.26'),
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
-  built('Kafka KRaft', 'kraft', '4.4.0'),
+  { ...built('Kafka KRaft', 'kraft', '4.4.0'), lacksWideCampaign: true },
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
-  built('PySyncObj', 'pysyncobj', '0.3.17'),
+  { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideCampaign: true },
 ];
