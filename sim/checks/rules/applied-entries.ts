@@ -45,13 +45,9 @@ function isCommitted({ committed }: Ledger, node: NodeView, index: LogIndex): bo
   return index < committed.length && index <= node.commitIndex;
 }
 
-/** A library's answer may apply a committed entry and then truncate it. Only the truncation is wrong. */
-function isCutAfterwards(
-  { ledger, world }: Check,
-  node: NodeView,
-  { index, term }: Entry,
-): boolean {
-  const isCut = index > node.log.lastIndex && index <= world.before.lastIndex;
+/** A library may hand out a committed entry, and truncate it before the host has applied it. Only the truncation is wrong. */
+function isCutAfterwards({ ledger }: Check, node: NodeView, { index, term }: Entry): boolean {
+  const isCut = index > node.log.lastIndex;
   return node.isMirror === true && isCut && ledger.commitOf(index)?.term === term;
 }
 
