@@ -75,6 +75,10 @@ export function queueTimeoutOption(help: string) {
   );
 }
 
+export function verboseOption() {
+  return new Option('-v, --verbose', 'also print stacks, library logs, waivers and skips');
+}
+
 export function causeOption() {
   return new Option('--no-cause', 'do not search for the lines that cause a failure');
 }

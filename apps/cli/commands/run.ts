@@ -19,6 +19,7 @@ import {
   stderrOption,
   traceFile,
   updateKnownOption,
+  verboseOption,
   waiveOption,
 } from '../shared-options.ts';
 
@@ -103,6 +104,7 @@ function withRunOptions(command: Command<[string[]]>) {
         'checkDeterminism',
       ]),
     )
+    .addOption(verboseOption())
     .option('--trace', 'print every event')
     .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
     .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)

@@ -5,6 +5,7 @@ import type { Address } from '../../system/queue/address.ts';
 import { Dispatcher } from '../../system/queue/dispatcher.ts';
 import { commandName, counted, printable } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
+import { searchOf } from '../fuzz/options.ts';
 import type { Tools } from '../fuzz/run-session.ts';
 import { identityOf, identityText, portable, type Subject } from '../fuzz/subject.ts';
 import { FleetRunner } from './fleet-runner.ts';
@@ -25,7 +26,7 @@ export async function attach(
   subject: Subject,
   { session, options, host, reporter }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter'>,
 ): Promise<Fleet> {
-  const { adapter, adapterTimeout, bug, bail = false } = options;
+  const { adapter, adapterTimeout, bug } = options;
   const identity = await identityOf(subject);
   const worker = { queue: address.again, adapter, adapterTimeout, bug };
   const start = `start one on each machine: ${typedLine(`${commandName()} worker`, worker)}`;
@@ -54,8 +55,7 @@ export async function attach(
   const head = {
     version: VERSION,
     identity,
-    campaign: portable(session),
-    bail,
+    ...searchOf(portable(session), options),
     patterns,
   } as const;
   const runner = new FleetRunner(dispatcher, head, instance);

@@ -36,12 +36,12 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const sessions = new Set<string>();
 
   const resultOf = async (job: Job): Promise<Result | null> => {
-    const { campaign: session, bail } = job;
+    const { campaign: session, bail, plots } = job;
     const patterns = job.patterns.map((pattern) => ({ ...pattern, path: '', test: '' }));
     const [workers, second] = pools.map((pool) => workersOn(pool, { ...subject.tested, patterns }));
     const auditors = session.audit ? second : null;
     const runner = new ThreadRunner(
-      { campaign: session, bail },
+      { campaign: session, bail, plots },
       { workers, auditors, jobs, signal },
     );
     if ('shrink' in job) {
@@ -60,7 +60,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
       return { refused };
     }
     const { profile, seed } = (data as Job).campaign;
-    const line = `works on a campaign: profile ${profile}, seed ${seed}`;
+    const line = `works on a fuzz session: profile ${profile}, seed ${seed}`;
     if (!sessions.has(line)) say(line, { type: 'campaign', profile, seed });
     sessions.add(line);
     const answer = await resultOf(data as Job).catch((error: unknown) => {
@@ -81,7 +81,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   } finally {
     for (const pool of pools) await pool.close();
   }
-  const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'plan')}`;
+  const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'failure')}`;
   say(made, { type: 'summary', ...done });
   return EXIT.interrupted;
 }

@@ -9,13 +9,17 @@ import { filesOf } from './session.ts';
 import type { Tools } from './run-session.ts';
 import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
-import { failingIn, type SavedOutcome } from './saved.ts';
+import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import { statementLines, statementsIn } from './tasks.ts';
 
 export class Findings {
   /** The scenario of each failure that is not known; null if it has none. */
   readonly failures: (SavedOutcome | null)[] = [];
   readonly smalls: Small[] = [];
+  /** The files of earlier fuzz sessions, and what became of them. */
+  readonly saved: { readonly file: string; readonly run: SavedRun }[] = [];
+  /** The bugs, as they were reported. */
+  readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
   savedFailing = 0;
   savedUnreadable = 0;
@@ -38,7 +42,9 @@ export class Findings {
       const outcomes: SavedOutcome[] = [];
       for (const each of run.kind === 'ran' ? run.outcomes : [])
         outcomes.push(await examiner.withPage(each));
-      reporter.saved(file, run.kind === 'ran' ? { ...run, outcomes } : run);
+      const shown = run.kind === 'ran' ? { ...run, outcomes } : run;
+      this.saved.push({ file, run: shown });
+      reporter.saved(file, shown);
       if (run.kind === 'unreadable') this.savedUnreadable += 1;
       const failing = failingIn(run);
       if (failing.length > 0) this.savedFailing += 1;
@@ -77,8 +83,12 @@ export class Findings {
     for (const report of kept) {
       const { outcome, known } = report;
       if (known === null) this.failures.push(outcome);
-      if (known !== null) reporter.bug({ ...report, plan: null, shrunk: null, outcome: null });
-      else reporter.bug({ ...report, outcome: outcome && (await examiner.withPage(outcome)) });
+      const shown =
+        known === null
+          ? { ...report, outcome: outcome && (await examiner.withPage(outcome)) }
+          : { ...report, plan: null, shrunk: null, outcome: null };
+      this.reports.push(shown);
+      reporter.bug(shown);
     }
     return kept.length;
   }
@@ -136,7 +146,8 @@ export class Findings {
     const [plan, shrunk] = [names.plan, names.shrunk].map((name) =>
       folder.has(name) ? folder.shownFile(name) : null,
     ) as [string | null, string | null];
-    const report = { signature, runs, smallest, plan, shrunk, known: null, outcome: null };
+    const found = { signature, runs, firstRun: bug.first.index, smallest };
+    const report = { ...found, plan, shrunk, known: null, outcome: null };
     const known = this.savedAs.get(signature);
     if (known !== undefined) return { ...report, plan: null, shrunk: null, known };
     const file = shrunk ?? plan;
@@ -156,9 +167,10 @@ export class Findings {
     });
     const kept = new Map<string, BugReport>();
     for (const { report } of sized.sort((a, b) => (a.size < b.size ? -1 : 1))) {
-      const { signature, runs } = report;
-      const same = kept.get(signature);
-      kept.set(signature, same === undefined ? report : { ...same, runs: same.runs + runs });
+      const { signature, runs, firstRun } = report;
+      const same = kept.get(signature) ?? { ...report, runs: 0 };
+      const first = Math.min(same.firstRun, firstRun);
+      kept.set(signature, { ...same, runs: same.runs + runs, firstRun: first });
     }
     return [...kept.values()].sort((a, b) => a.smallest.index - b.smallest.index);
   }

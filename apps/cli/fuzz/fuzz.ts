@@ -13,7 +13,7 @@ import type { FuzzSession, Progress } from './schemas.ts';
 import { FuzzSessionFolder } from './session.ts';
 import { runSession } from './run-session.ts';
 import { localExaminer } from './examiner.ts';
-import { type FuzzOptions, readFuzzOptions, type TypedFuzzOptions } from './options.ts';
+import { type FuzzOptions, readFuzzOptions, searchOf, type TypedFuzzOptions } from './options.ts';
 import { fuzzReporter } from './reporters.ts';
 import { loadSubject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
@@ -28,7 +28,7 @@ export async function fuzzCommand(
 ): Promise<ExitStatus> {
   // The edition is only that of the runs. Saved failures keep their own.
   const { edition, ...options } = readFuzzOptions(typed);
-  const { seed, profile, overrides, coverage = false, bail = false, jobs, shard, queue } = options;
+  const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
   const subject = await loadSubject(options, host, setup);
   const { modules, tested } = subject;
@@ -83,7 +83,7 @@ export async function fuzzCommand(
     const saveShard =
       shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
     const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
-    const runner = fleet?.runner ?? new ThreadRunner({ campaign: session, bail }, threads);
+    const runner = fleet?.runner ?? new ThreadRunner(searchOf(session, options), threads);
     reporter.begin({ session, ...options, resumed: before.totals.runs, warnings });
     fleet?.greet();
     return await runSession({ ...tools, runner, journal: folder, saveShard }, before);

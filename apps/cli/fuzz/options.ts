@@ -21,7 +21,7 @@ import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from '../shards/share.ts';
-import type { Range } from './schemas.ts';
+import type { FuzzSession, Range, Search } from './schemas.ts';
 
 /** Options as they come from the command line. */
 export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, EngineOptions {
@@ -87,6 +87,11 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),
   };
+}
+
+/** What the makers of the runs are asked for. A shard cannot know whether `merge` gets `--html`. */
+export function searchOf(session: FuzzSession, { bail = false, html, shard }: FuzzOptions): Search {
+  return { campaign: session, bail, ...((html ?? shard) !== undefined && { plots: true }) };
 }
 
 function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {

@@ -59,6 +59,8 @@ export interface BugReport {
   readonly signature: string;
   /** How many runs failed by it. */
   readonly runs: number;
+  /** The number of the first of them. */
+  readonly firstRun: number;
   readonly smallest: FailedRun;
   /** The file with everything that its smallest run did. */
   readonly plan: string | null;
@@ -87,6 +89,8 @@ export interface FuzzSessionSummary extends Account {
   readonly status: ExitStatus;
   /** The file of a shard that has ended. */
   readonly shardFile?: string | undefined;
+  /** The `index.html` of `--html`. */
+  readonly overview?: string | undefined;
 }
 
 /** Writes a fuzz session down. */
@@ -138,7 +142,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
       line({ type: 'difference', ticket, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),
     shrinking: () => undefined,
-    bug: ({ outcome, smallest, ...rest }) => {
+    bug: ({ outcome, smallest, firstRun: _firstRun, ...rest }) => {
       line({
         type: 'bug',
         level: smallest.level ?? outcome?.result.failure?.level,

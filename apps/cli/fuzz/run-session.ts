@@ -19,7 +19,7 @@ import { isMissing, missingIn, rulesIn } from './coverage.ts';
 import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
-import type { FuzzReporter } from './report.ts';
+import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
 
@@ -68,7 +68,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     failed: isUncovered || (totals.failed + savedFailing > 0 && !isListed),
     usage: savedUnreadable > 0 || isEmpty(totals),
   });
-  reporter.end({
+  const ending: FuzzSessionSummary = {
     session,
     command,
     totals,
@@ -88,7 +88,8 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     commonCause: findings.commonCause,
     knownFindings: examiner.knownSummary(totals),
     shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
-  });
+  };
+  reporter.end(ending);
   if (!interrupted) journal.forget();
   if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(totals, options);
   return status;

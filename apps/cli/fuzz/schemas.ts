@@ -96,6 +96,8 @@ export const SearchSchema = closed({
   /** The fuzz session, under the name that shards and jobs store. */
   campaign: FuzzSessionSchema,
   bail: Type.Boolean(),
+  /** Whether `firstReached` is wanted even if the fuzz session counts no coverage. */
+  plots: optional(Type.Literal(true)),
 });
 
 /** The runs of a fuzz session, and whether the first that fails ends it. */
@@ -211,6 +213,8 @@ const TotalsSchema = closed({
       } satisfies FieldsOf<CoverageData>),
     ),
   ),
+  /** By coverage point: the first run that reached it. Absent unless every run watched for them. */
+  firstReached: optional(Counts),
   /** In how many runs each fault and operation was carried out. */
   faults: Type.Unsafe<Partial<Record<RandomFault, number>>>(
     closed(Object.fromEntries(RANDOM_FAULTS.map((name) => [name, optional(Count)]))),

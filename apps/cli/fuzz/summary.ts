@@ -93,5 +93,6 @@ function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
     statements: 0,
     plan: null,
   });
-  return { ...NOTHING, runs: 1, failed: 1, waived: {}, digest: digestOf(index, hash), bugs: [bug] };
+  const counts = { runs: 1, failed: 1, waived: {}, firstReached: {} };
+  return { ...NOTHING, ...counts, digest: digestOf(index, hash), bugs: [bug] };
 }

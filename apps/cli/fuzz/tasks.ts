@@ -45,7 +45,7 @@ const SLICE_TICKS = 2_000;
 const SLICE_CANDIDATES = 20;
 
 function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
-  const { campaign: session, from, to, bail } = order;
+  const { campaign: session, from, to, bail, plots } = order;
   // A worker on a queue lives long, and its adapter may be built anew.
   const name = modules.raft && nameOf(modules.raft.about);
   if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
@@ -54,7 +54,7 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
     const run = new modules.RandomRun(specOf(session, index), {
-      coverage: session.coverage,
+      coverage: session.coverage || plots === true,
       raft: modules.raft,
     });
     if (!finish(run, heartbeat)) return null;
@@ -169,7 +169,10 @@ function totalsOf(
     warnings: countedWarnings(result, index),
     digest: digestOf(index, hash),
     bugs: failed === null ? [] : [bugOf(failed)],
-    coverage: coverage ?? null,
+    coverage: session.coverage ? (coverage ?? null) : null,
+    ...(coverage && {
+      firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
+    }),
     faults: Object.fromEntries([...run.faults].map((kind) => [kind, 1])),
   };
 }

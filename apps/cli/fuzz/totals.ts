@@ -69,8 +69,22 @@ export function sumOf(one: Totals, other: Totals): Totals {
     digest: [(a + c) >>> 0, (b + d) >>> 0],
     bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),
+    ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
+      firstReached: earliest(one.firstReached, other.firstReached),
+    }),
     faults: Object.fromEntries(faults.filter(([, runs]) => runs > 0)),
   };
+}
+
+/** The lower run for each coverage point. */
+function earliest(
+  one: Totals['firstReached'] = {},
+  other: Totals['firstReached'] = {},
+): Record<string, number> {
+  const first = { ...one };
+  for (const [point, run] of Object.entries(other))
+    first[point] = Math.min(first[point] ?? run, run);
+  return first;
 }
 
 /** Each signature once, in the order of the runs that showed it first. */

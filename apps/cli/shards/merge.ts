@@ -75,12 +75,12 @@ export async function mergeCommand(
 
 /**
  * The options that it would take to run the scenarios of the fuzz session; null if they were given. Errors: a `UsageError`
- * if others were given, or if another option needs them.
+ * if others were given.
  */
 async function lackingFor(
   whole: Whole,
   subject: Subject,
-  { adapter, bug, known, html }: TypedMergeOptions,
+  { adapter, bug, known }: TypedMergeOptions,
 ): Promise<string | null> {
   const own = await identityOf(subject);
   const [ours, theirs] = [own, whole.identity].map(identityText);
@@ -88,7 +88,7 @@ async function lackingFor(
   const isSame = identityText({ ...own, version: whole.identity.version }) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
   const needed = typedLine('', placeholdersOf(whole)).trim();
-  if ((adapter ?? bug ?? known ?? html) === undefined) return needed;
+  if ((adapter ?? bug ?? known) === undefined) return needed;
   const hint = `give it what the shards had: ${needed || 'no --adapter, --bug or --known'}`;
   if (!isSame)
     throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
