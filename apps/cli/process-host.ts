@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import type { WriteStream } from 'node:tty';
 import { EXIT, systemReason } from '../system/exit.ts';
-import { decoded, type FileText } from '../system/files/read.ts';
+import { decoded, type Decode, type FileText } from '../system/files/read.ts';
 import type { ColourLevel, Host, Output } from '../system/host.ts';
 import { inert } from '../system/inert.ts';
 
@@ -111,13 +111,14 @@ function forcedLevel(text: string): ColourLevel {
   return text === '3' ? 3 : 1;
 }
 
-async function readInput(bytesMax: number): Promise<FileText> {
+async function readInput(bytesMax: number, decode: Decode = decoded): Promise<FileText> {
   const pieces: Uint8Array[] = [];
   let size = 0;
   for await (const piece of process.stdin) {
     pieces.push(piece as Uint8Array);
     size += (piece as Uint8Array).length;
-    if (size > bytesMax) return { ok: false, problem: 'standard input has more than 10 MB' };
+    if (size > bytesMax)
+      return { ok: false, problem: 'standard input has more than 10 MB', isTooLarge: true };
   }
-  return decoded(Buffer.concat(pieces), 'standard input');
+  return decode(Buffer.concat(pieces), 'standard input');
 }

@@ -1,6 +1,6 @@
 // Everything of the surroundings that commands may touch, as one object, so that tests can bring their own.
 
-import type { FileText } from './files/read.ts';
+import type { Decode, FileText } from './files/read.ts';
 
 /** One output of the command. */
 export interface Output {
@@ -53,7 +53,7 @@ export interface Host {
   /** Milliseconds since some moment, for what is said about speed and progress. Never decides what a run does. */
   now(): number;
   /** Reads all of standard input, which may have at most so many bytes. */
-  readInput(bytesMax: number): Promise<FileText>;
+  readInput(bytesMax: number, decode?: Decode): Promise<FileText>;
 }
 
 /** Lets signals and other events be handled; long work calls it every few milliseconds. */

@@ -1,6 +1,6 @@
 // Turns the events of a file into operations, by pairing calls and returns of each process.
 
-import { fieldOf, type Form, wordOf } from './form.ts';
+import { type Form, pairOf, wordOf } from './form.ts';
 import {
   type HistoryCall,
   type HistoryOperation,
@@ -10,7 +10,9 @@ import {
   valueLeft,
   type Versions,
 } from './operation.ts';
-import { type Event, FUNCTIONS, readFields, readNumber, type Remarks } from './read-event.ts';
+import { type Event, FUNCTIONS } from './read-event.ts';
+import type { Remarks } from './remarks.ts';
+import { unpackValues } from './unpack-values.ts';
 
 /** How events become operations. */
 export interface AssemblyOptions {
@@ -28,8 +30,8 @@ export function assemble(
   { keyed, initial }: AssemblyOptions,
   remarks: Remarks,
 ): readonly HistoryOperation[] {
-  unpackValues(events, keyed, remarks);
   const hasLists = events.some(({ f }) => f === 'append' || f === 'txn');
+  unpackValues(events, keyed, hasLists, remarks);
   const assembly = new Assembly(hasLists, remarks);
   for (const event of events) {
     if (remarks.problem !== undefined) break;
@@ -40,49 +42,7 @@ export function assemble(
   return assembly.end().toSorted((a, b) => a.invokedAt - b.invokedAt);
 }
 
-/**
- * Takes keys and versions out of the values. `jepsen.independent` writes `[key value]`. Jepsen's
- * test of etcd writes `[version value]` inside that, with nil for the version in a call.
- */
-function unpackValues(all: readonly Event[], keyed: boolean, remarks: Remarks): void {
-  // The value in the return of an operation without a known effect does not matter.
-  const events = all.filter(
-    ({ f, type }) => f !== 'txn' && f !== 'scan' && (type === 'invoke' || type === 'ok'),
-  );
-  const arePairs = (): boolean =>
-    events.every(({ f, value, versions }) => {
-      const pair = pairOf(value);
-      return (
-        pair !== undefined && (f !== 'cas' || pair[1].kind === 'list' || versions !== undefined)
-      );
-    });
-  const areVersioned = (): boolean =>
-    arePairs() &&
-    events.every(({ type, value }) => type === 'ok' || pairOf(value)?.[0].kind === 'nil');
-  if (keyed || (arePairs() && !areVersioned() && events.every(({ key }) => key === undefined))) {
-    for (const event of events) {
-      const pair = pairOf(event.value);
-      if (pair === undefined)
-        return remarks.refuse(event.value?.at ?? event.at, 'expected a pair of a key and a value');
-      [event.key, event.value] = pair;
-    }
-  }
-  const isVersioned = areVersioned();
-  for (const event of events) {
-    const { value } = event;
-    if (value?.kind === 'list' && isVersioned) {
-      readNumber('version', value.items[0], event, remarks);
-      event.value = value.items[1];
-    } else if (value?.kind === 'map' && fieldOf(value, 'value') !== undefined) {
-      readFields(value.items, event, remarks);
-      event.value = fieldOf(value, 'value');
-    }
-  }
-}
-
-function pairOf(form: Form | undefined): readonly Form[] | undefined {
-  return form?.kind === 'list' && form.items.length === 2 ? form.items : undefined;
-}
+const MIXED = 'a key with appends must hold only lists, or only texts';
 
 type Draft = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Field] };
 
@@ -90,6 +50,8 @@ type Draft = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Fie
 interface Open {
   /** One for each step of a transaction, otherwise at most one. */
   readonly operations: readonly Draft[];
+  /** The position of the first of them among all operations. */
+  readonly first: number;
   readonly line: number;
   readonly f: Event['f'];
 }
@@ -98,7 +60,7 @@ class Assembly {
   private readonly hasLists: boolean;
   private readonly remarks: Remarks;
   private readonly operations: Draft[] = [];
-  /** The offset of each operation's call. */
+  /** The offset of each operation's value: in the return of a read, otherwise in the call. */
   private readonly places: number[] = [];
   private readonly open = new Map<number | string, Open>();
 
@@ -119,6 +81,7 @@ class Assembly {
       );
     }
     const operations: Draft[] = [];
+    const first = this.operations.length;
     for (const step of this.stepsOf(event)) {
       const call = this.callOf(step, step.versions);
       if (call === undefined) return;
@@ -134,13 +97,14 @@ class Assembly {
         versions: step.versions,
       };
       if (origin !== undefined) operation.origin = origin;
+      if (event.marks !== undefined) Object.assign(operation, event.marks);
       operations.push(operation);
       this.operations.push(operation);
       this.places.push(step.at);
     }
     if (operations.length > 1)
       this.remarks.skip(at, 'the atomicity of transactions with several steps');
-    this.open.set(process, { operations, line, f });
+    this.open.set(process, { operations, first, line, f });
   }
 
   complete(event: Event): void {
@@ -150,8 +114,9 @@ class Assembly {
       return this.remarks.refuse(at, `${nameOf(process)} returns from a ${f} that it did not call`);
     }
     this.open.delete(process);
+    if (open.f === 'scan' && type === 'ok') this.remarks.scans += 1;
     if (open.f === 'scan' && f === 'read') return;
-    const { operations, line } = open;
+    const { operations, first, line } = open;
     if (open.f !== f) {
       return this.remarks.refuse(
         at,
@@ -170,14 +135,18 @@ class Assembly {
     if (f === 'txn' && (steps.length !== operations.length || steps.some(differs))) {
       return this.remarks.refuse(at, `the steps are not those of the call in line ${line}`);
     }
-    steps.forEach((step, offset) => this.answer(operations[offset], step, line));
+    steps.forEach((step, offset) => {
+      if (step.f === 'read') this.places[first + offset] = step.at;
+      this.answer(operations[offset], step, line);
+    });
   }
 
   /** Adds a write of a value for each key that the operations so far have. */
   beginWith(initial: Form): void {
     const call = { kind: 'write', value: this.valueOf(initial, 'the initial value') } as const;
     if (call.value === null) return;
-    for (const key of new Set(this.operations.map((operation) => operation.key))) {
+    const onKeys = this.operations.filter(({ request }) => request === undefined);
+    for (const key of new Set(onKeys.map((operation) => operation.key))) {
       this.places.push(0);
       this.operations.push({
         ...{ process: START, key, call, invokedAt: 0, returnedAt: 0, outcome: 'ok' },
@@ -193,20 +162,14 @@ class Assembly {
       operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
     );
     if (appended.size === 0 || this.remarks.problem !== undefined) return operations;
-    const textKeys = new Set<HistoryValue>();
-    for (const operation of operations) {
-      const value = valueFound(operation) ?? valueLeft(operation);
-      if (appended.has(operation.key) && value?.startsWith('[') === false)
-        textKeys.add(operation.key);
-    }
+    const textKeys = this.textKeysAmong(appended);
     operations.forEach((operation, offset) => {
       const convert = (value: HistoryValue): HistoryValue => {
         // Stores with appends return the empty text for any missing key.
         if (value === null || value === '""') return null;
         if (!textKeys.has(operation.key) || value.startsWith('"')) return value;
         if (isBare(value)) return `"${value}"`;
-        const message = 'a key with appends must hold only lists, or only texts';
-        return this.remarks.refuse(this.places[offset], message) ?? null;
+        return this.remarks.refuse(this.places[offset], MIXED) ?? null;
       };
       const { call } = operation;
       operation.result = convert(operation.result);
@@ -218,6 +181,25 @@ class Assembly {
       }
     });
     return operations;
+  }
+
+  /** Keys that hold texts at least as often as lists. Other values that are no lists are mistakes. */
+  private textKeysAmong(keys: ReadonlySet<HistoryValue>): ReadonlySet<HistoryValue> {
+    const values = this.operations.map((each) =>
+      keys.has(each.key) ? (valueFound(each) ?? valueLeft(each) ?? null) : null,
+    );
+    const isText = (value: string): boolean => value.startsWith('"') || isBare(value);
+    const leads = new Map<HistoryValue, number>();
+    this.operations.forEach(({ key }, offset) => {
+      const value = values[offset];
+      if (value !== null) leads.set(key, (leads.get(key) ?? 0) + (isText(value) ? 1 : -1));
+    });
+    const textKeys = new Set([...leads].filter(([, lead]) => lead >= 0).map(([key]) => key));
+    this.operations.forEach(({ key }, offset) => {
+      if (!textKeys.has(key) && values[offset]?.startsWith('[') === false)
+        this.remarks.refuse(this.places[offset], MIXED);
+    });
+    return textKeys;
   }
 
   /**

@@ -117,6 +117,7 @@ function nextReturns(all: readonly HistoryOperation[], position: number): Histor
 function byKey(operations: readonly HistoryOperation[]): HistoryOperation[][] {
   const groups = new Map<string | null, HistoryOperation[]>();
   for (const operation of operations) {
+    if (operation.request !== undefined) continue;
     const group = groups.get(operation.key);
     if (group === undefined) groups.set(operation.key, [operation]);
     else group.push(operation);

@@ -147,7 +147,7 @@ export function findRevisionContradiction(
   const answered = all.filter(
     (each) =>
       revisionSeen(each) > 0 &&
-      !each.stale &&
+      (!each.stale || each.request !== undefined) &&
       (each.outcome === 'ok' || each.outcome === 'mismatch'),
   );
   const byReturn = answered.toSorted((a, b) => a.returnedAt - b.returnedAt);
@@ -157,7 +157,9 @@ export function findRevisionContradiction(
   for (const culprit of answered.sort((a, b) => a.invokedAt - b.invokedAt)) {
     while (precedes(byReturn[returned], culprit)) {
       const next = byReturn[returned++];
-      if (highest === undefined || revisionSeen(next) >= revisionSeen(highest)) highest = next;
+      const lead = highest === undefined ? 1 : revisionSeen(next) - revisionSeen(highest);
+      // The update that created a revision explains more than a read that saw it.
+      if (lead > 0 || (lead === 0 && revisionCreated(next) !== undefined)) highest = next;
     }
     const created = revisionCreated(culprit);
     if (created !== undefined) {

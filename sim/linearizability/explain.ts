@@ -20,7 +20,8 @@ function valueText(value: HistoryValue): string {
 
 /** A call in words: `read`, `write 5`, `cas 4 to 5`, `delete if version 2`. */
 function callText(operation: HistoryOperation): string {
-  const { call } = operation;
+  const { call, request } = operation;
+  if (request !== undefined) return request;
   const value = 'value' in call ? ` ${valueText(call.value)}` : '';
   const values = call.kind === 'cas' ? ` ${valueText(call.from)} to ${valueText(call.to)}` : value;
   return `${call.kind}${values}${conditionText(operation)}`;
@@ -50,7 +51,9 @@ function outcomeText(operation: HistoryOperation): string {
   const { call, outcome, result } = operation;
   if (outcome === 'mismatch')
     return conditionText(operation) === '' ? 'found another value' : 'did not match';
-  return outcome === 'ok' && call.kind === 'read' ? valueText(result) : outcome;
+  return outcome === 'ok' && call.kind === 'read' && valueFound(operation) !== undefined
+    ? valueText(result)
+    : outcome;
 }
 
 /** The items of a list that are shown on each side of the place that matters. */
@@ -96,6 +99,9 @@ function wordsOf(unit: string | OperationWords): OperationWords {
 
 /** What an operation shows about its register: `c2 read x = 4`. */
 function claim(operation: HistoryOperation): string {
+  const { request, versions } = operation;
+  if (request !== undefined)
+    return `${processName(operation)} got revision ${versions?.revision ?? 0} for its ${request}`;
   const condition = conditionText(operation);
   const did =
     operation.outcome === 'mismatch' && condition !== ''
@@ -108,6 +114,7 @@ function valueClaim(operation: HistoryOperation): string {
   const name = registerName(operation);
   const client = processName(operation);
   const { call, outcome, result } = operation;
+  if (operation.keysOnly) return `${client} found the key ${name}`;
   if (call.kind === 'read') return `${client} read ${name} = ${valueText(result)}`;
   if (call.kind === 'write') return `${client} wrote ${name} = ${valueText(call.value)}`;
   if (call.kind === 'delete') return `${client} deleted ${name}`;
@@ -211,10 +218,12 @@ export function windowLines(
 ): string[] {
   const { name, time } = wordsOf(unit);
   const { operations, culprit, start, free, minimal } = abridged(window);
-  const isOneKey = operations.every(({ key }) => key === culprit.key);
+  const isOneKey = operations.every(
+    ({ key, request }) => key === culprit.key && request === undefined,
+  );
   const rows = operations.map((operation) => [
     `${operation === culprit ? '>' : ' '} ${name(operation)}`,
-    `${isOneKey ? '' : `${registerName(operation)}: `}${callText(operation)}`,
+    `${isOneKey || operation.request !== undefined ? '' : `${registerName(operation)}: `}${callText(operation)}`,
     `${outcomeText(operation)}${responseText(operation)}`,
     time(operation),
   ]);

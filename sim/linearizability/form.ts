@@ -23,6 +23,8 @@ export interface Cursor {
   readonly text: string;
   /** Whether the text is JSON. Otherwise, it is EDN. */
   readonly isJson: boolean;
+  /** Whether the text is only one line of a file that goes on. */
+  readonly isLine?: true;
   at: number;
   problem: FormProblem | undefined;
 }
@@ -35,7 +37,10 @@ export function refuse(cursor: Cursor, at: number, message: string): undefined {
 
 /** Notes that something that starts at an offset has no end. */
 export function refuseCutOff(cursor: Cursor, at: number, what: string): undefined {
-  return refuse(cursor, at, `this ${what} never ends; the file seems to be cut off`);
+  const end = cursor.isLine
+    ? 'does not end on its line'
+    : 'never ends; the file seems to be cut off';
+  return refuse(cursor, at, `this ${what} ${end}`);
 }
 
 /** The text of a keyword or string, which names fields and types. */
@@ -68,6 +73,32 @@ export function fieldOf(form: Form | undefined, name: string): Form | undefined 
     if (word.length >= name.length && plainName(word) === name) return items[offset + 1];
   }
   return undefined;
+}
+
+/** A field of a map. */
+interface Field {
+  /** Its name as written, its plain name, and the key that has the name. */
+  readonly name: string;
+  readonly field: string;
+  readonly label: Form;
+  readonly form: Form;
+}
+
+/** None for other values than maps. */
+export function fieldsOf(map: Form | undefined): readonly Field[] {
+  const fields: Field[] = [];
+  if (map?.kind !== 'map') return fields;
+  for (let offset = 0; offset < map.items.length; offset += 2) {
+    const label = map.items[offset];
+    const name = 'text' in label ? label.text : '';
+    fields.push({ name, field: plainName(name), label, form: map.items[offset + 1] });
+  }
+  return fields;
+}
+
+/** The items of a list of two. */
+export function pairOf(form: Form | undefined): readonly Form[] | undefined {
+  return form?.kind === 'list' && form.items.length === 2 ? form.items : undefined;
 }
 
 /** Whether a field has another value than nil, false, 0 or the empty text. */

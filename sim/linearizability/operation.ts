@@ -78,6 +78,15 @@ export interface HistoryOperation {
   readonly versions?: Versions | undefined;
   /** Where the operation stands, if its times do not say that: `line 3, time 10-20`. */
   readonly origin?: string;
+  /**
+   * Set if only the revision of the response is checked: the request, such as `range from a to b`. Such an operation
+   * is a stale read without a key.
+   */
+  readonly request?: string;
+  /** Whether a read found its key, but did not ask for the value. */
+  readonly keysOnly?: true;
+  /** Whether it is no read or update that a client sent, but follows from a request, as the expiry of a lease does. */
+  readonly implied?: true;
 }
 
 /**
@@ -103,8 +112,10 @@ export function valueLeft({ call, outcome }: HistoryOperation): HistoryValue | u
 }
 
 /** The value that an operation must have found. Undefined if any value is possible. */
-export function valueFound({ call, outcome, result }: HistoryOperation): HistoryValue | undefined {
-  if (call.kind === 'read') return result;
+export function valueFound(operation: HistoryOperation): HistoryValue | undefined {
+  const { call, outcome, result } = operation;
+  if (call.kind === 'read')
+    return operation.keysOnly || operation.request !== undefined ? undefined : result;
   return call.kind === 'cas' && outcome !== 'mismatch' ? call.from : undefined;
 }
 

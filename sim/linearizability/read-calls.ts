@@ -1,13 +1,23 @@
 // Reads operations that have their call and their return in one record, with the times of both. That is
 // `porcupine.Operation` as JSON. Source: github.com/anishathalye/porcupine, model.go.
 
-import { fieldOf, type Form, isSet, keyword, nil, wordOf } from './form.ts';
+import { fieldOf, fieldsOf, type Form, isSet, keyword, nil, plainName, wordOf } from './form.ts';
 import { etcdEvents, isEtcdRequest } from './read-etcd.ts';
-import { type Event, readEvent, type Remarks, type Stamp } from './read-event.ts';
+import { type Event, FUNCTIONS, readEvent, type Stamp } from './read-event.ts';
+import { hasSuccess, isUnanswered, readOutput } from './read-output.ts';
+import { type Remarks, theField } from './remarks.ts';
 
-/** Whether a value is such a record. */
-export function isCallRecord(form: Form | undefined): boolean {
-  if (form === undefined || fieldOf(form, 'type') !== undefined) return false;
+/** The fields of a record. Porcupine only draws `Metadata`. */
+const FIELDS = ['clientid', 'input', 'call', 'output', 'return', 'metadata'];
+
+/** Whether values are such records. The first few decide, so that a damaged one gets the right message. */
+export function areCallRecords(forms: readonly Form[]): boolean {
+  const first = forms.slice(0, 3);
+  return first.length > 0 && 2 * first.filter(isCallRecord).length >= first.length;
+}
+
+function isCallRecord(form: Form): boolean {
+  if (fieldOf(form, 'type') !== undefined) return false;
   return ['input', 'call'].every((name) => fieldOf(form, name) !== undefined);
 }
 
@@ -35,14 +45,22 @@ export function readCalls(
   const spans = records.map((record) => spanOf(record, remarks));
   const times = [...new Set(spans.flatMap((span) => span ?? []))].sort((a, b) => (a < b ? -1 : 1));
   const ranks = new Map(times.map((time, offset) => [time, offset + 1]));
-  return records.flatMap((record, offset) => {
+  const succeeding = records.filter((record) => hasSuccess(fieldOf(record, 'output')));
+  const flagged = new Set(succeeding.map((record) => functionOf(fieldOf(record, 'input'))));
+  const events = records.flatMap((record, offset) => {
     const span = spans[offset];
     if (span === undefined) return [];
     const { line, shown } = places[offset];
     const origin = `${shown}, time ${span.join('-')}`;
     const [call, end] = span.map((time) => ({ time: ranks.get(time) ?? 0, line, origin }));
-    return eventsOf(record, call, end, remarks);
+    for (const { name, field, form } of fieldsOf(record))
+      if (!FIELDS.includes(field) && form.kind !== 'nil') remarks.ignore(form.at, theField(name));
+    return eventsOf(record, call, end, flagged, remarks);
   });
+  // Then the error is more likely a word for success that we do not know.
+  if (events.length > 0 && !events.some(({ type }) => type === 'ok'))
+    remarks.skip(events[0].at, 'any result, because every `Output` has an error or is unknown');
+  return events;
 }
 
 function spanOf(record: Form, remarks: Remarks): readonly bigint[] | undefined {
@@ -59,10 +77,23 @@ function spanOf(record: Form, remarks: Remarks): readonly bigint[] | undefined {
   return remarks.refuse(record.at, 'this operation returns before its call');
 }
 
-/** Fields of an `Output` that say that the client does not know the result. */
-const UNANSWERED = ['error', 'unknown', 'clienterror', 'persisted', 'partialresponse'];
+/** The field of an `Input` that names its function. */
+function nameOf(input: Form | undefined): Form | undefined {
+  return ['f', 'op', 'type', 'kind'].map((name) => fieldOf(input, name)).find(Boolean);
+}
 
-function eventsOf(record: Form, call: Stamp, end: Stamp, remarks: Remarks): readonly Event[] {
+function functionOf(input: Form | undefined): Event['f'] | undefined {
+  return FUNCTIONS.get(plainName(wordOf(nameOf(input)) ?? ''));
+}
+
+/** `flagged` are the functions that have `Ok: true` somewhere. */
+function eventsOf(
+  record: Form,
+  call: Stamp,
+  end: Stamp,
+  flagged: ReadonlySet<string | undefined>,
+  remarks: Remarks,
+): readonly Event[] {
   const { at } = record;
   const input = fieldOf(record, 'input');
   const output = fieldOf(record, 'output') ?? nil(at);
@@ -76,31 +107,35 @@ function eventsOf(record: Form, call: Stamp, end: Stamp, remarks: Remarks): read
     const read = readEvent({ kind: 'map', items: [...fields, ...items], at }, stamp, remarks);
     return read === undefined ? [] : [read];
   };
-  const isUnknown = UNANSWERED.some((name) => isSet(fieldOf(output, name)));
   if (isEtcdRequest(input)) {
     const blank = event('info', keyword('read', at), [], call).at(0);
     if (blank === undefined) return [];
-    return etcdEvents({ input, output, isUnknown, blank, end }, remarks);
+    return etcdEvents({ input, output, isUnknown: isUnanswered(output), blank, end }, remarks);
   }
-  const f = ['f', 'op', 'type', 'kind'].map((name) => fieldOf(input, name)).find(Boolean);
+  const f = nameOf(input);
   if (f === undefined || wordOf(f) === undefined) {
     const message =
       'the `Input` needs an `Op` that is a word, such as "get", "put" or "append"; what a number means differs from model to model';
     return remarks.refuse(f?.at ?? input.at, message) ?? [];
   }
-  const calls = event('invoke', f, input.items, call);
-  const kind = calls.at(0)?.f;
+  const rest = fieldsOf(input).flatMap(({ label, form }) => (form === f ? [] : [label, form]));
+  const invoked = event('invoke', f, rest, call).at(0);
+  if (invoked === undefined) return [];
   // Go writes every field of a struct, also those that mean nothing for this operation.
-  if (kind === 'delete') calls[0].value = undefined;
-  const fields = output.kind === 'map' ? output.items : [keyword('value', at), output];
-  const returns = event(isUnknown ? 'info' : 'ok', f, fields, end);
-  for (const each of returns) {
-    if (kind !== 'read') each.value = undefined;
-    const flag =
-      output.kind === 'map' ? fieldOf(output, kind === 'read' ? 'exists' : 'ok') : output;
-    if (flag?.kind !== 'plain' || flag.text !== 'false') continue;
-    if (kind === 'read' && flag !== output) each.value = nil(at);
-    if (kind !== 'read' && kind !== 'delete') each.succeeded = false;
+  if (invoked.f === 'delete') {
+    if (isSet(invoked.value)) remarks.ignore(input.at, 'the `Value` of a delete');
+    invoked.value = undefined;
   }
-  return [...calls, ...returns];
+  const { type, fields, value, succeeded } = readOutput(
+    output,
+    invoked,
+    flagged.has(invoked.f),
+    remarks,
+  );
+  const returns = event(type, f, fields, end);
+  for (const each of returns) {
+    each.value = value;
+    each.succeeded &&= succeeded;
+  }
+  return [invoked, ...returns];
 }

@@ -2,9 +2,11 @@
 // named, and replaced by operations that allow more, so it raises no false alarm.
 // Source: github.com/etcd-io/etcd, tests/robustness/model.
 
+import { otherFields, RANGE, REQUEST, RESPONSE } from './etcd-fields.ts';
 import { fieldOf, type Form, isSet, nil, wordOf } from './form.ts';
-import { type Event, readNumber, type Remarks, type Stamp } from './read-event.ts';
+import { type Event, readNumber, type Stamp } from './read-event.ts';
 import { NO_VERSIONS } from './operation.ts';
+import { type Remarks, theField } from './remarks.ts';
 
 /** A request with its response. */
 export interface Exchange {
@@ -30,6 +32,9 @@ export function isEtcdRequest(input: Form): boolean {
 export function etcdEvents(exchange: Exchange, remarks: Remarks): readonly Event[] {
   const { input, output } = exchange;
   const type = wordOf(fieldOf(input, 'type')) ?? '';
+  for (const { name, form } of otherFields(input, REQUEST)) remarks.skip(form.at, theField(name));
+  for (const { name, form } of otherFields(output, RESPONSE))
+    remarks.ignore(form.at, theField(name));
   if (type === 'txn') return transaction(exchange, remarks);
   if (type === 'range') {
     const step = { request: fieldOf(input, type), result: fieldOf(output, type), isAlone: true };
@@ -37,7 +42,7 @@ export function etcdEvents(exchange: Exchange, remarks: Remarks): readonly Event
   }
   if (HARMLESS.includes(type)) remarks.skip(input.at, `\`${type}\` operations`);
   else remarks.refuse(input.at, `cannot check \`${type.slice(0, 40)}\`, which may change keys`);
-  return [];
+  return type === 'leaseRevoke' ? header(exchange, 'revocation of a lease', remarks) : [];
 }
 
 /** An operation on one key. */
@@ -81,7 +86,10 @@ function transaction(exchange: Exchange, remarks: Remarks): readonly Event[] {
   if (!isGuarded) {
     if (conditions.length > 0)
       remarks.skip(input.at, 'conditions, except on the one key that is updated');
-    return stepsOf(isUnknown ? [...onSuccess, ...onFailure] : taken);
+    if (isUnknown) return stepsOf([...onSuccess, ...onFailure]);
+    // No single step has the revision of the response. A transaction of serializable reads may have an old one.
+    const needsHeader = taken.length !== 1 && !taken.map(bodyOf).some(isSerializable);
+    return [...stepsOf(taken), ...(needsHeader ? header(exchange, 'transaction', remarks) : [])];
   }
   const [call, end, ...expiry] = stepsOf(onSuccess);
   if (remarks.problem !== undefined) return [];
@@ -110,19 +118,80 @@ function guard(call: Event, condition: Form, remarks: Remarks): void {
   else readNumber('ifModRevision', revision, call, remarks);
 }
 
+function isSerializable(request: Form | undefined): boolean {
+  return isSet(fieldOf(request, 'serializable'));
+}
+
+/**
+ * Unless a range is serializable, its response has the store's current revision, whichever keys and revision it asks
+ * for. So that revision is checked even where the keys and values are not.
+ */
 function range(exchange: Exchange, step: Step, remarks: Remarks): readonly Event[] {
-  const { request, result } = step;
-  const { at } = exchange.input;
-  const isPast = isSet(fieldOf(request, 'revision'));
-  if (isPast || isSet(fieldOf(request, 'end'))) {
-    remarks.skip(at, isPast ? 'reads of a past version or revision' : 'reads of several keys');
-    return [];
+  const { request } = step;
+  const [start, until, past] = ['start', 'end', 'revision'].map((name) => fieldOf(request, name));
+  const isStale = isSerializable(request);
+  const isUnderstood = otherFields(request, RANGE).length === 0;
+  if (!isStale && isUnderstood && !isSet(past) && !isSet(until))
+    return get(exchange, step, remarks);
+  if (!exchange.isUnknown && !isStale && isUnderstood) {
+    const what = isSet(past) ? 'reads of a past revision' : 'reads of several keys';
+    remarks.skip(exchange.input.at, `the keys and values in ${what}`);
   }
-  const [call, end] = pair(exchange, 'read', fieldOf(request, 'start'), step, remarks);
+  const keys = isSet(until)
+    ? `range from ${shown(start)} to ${shown(until)}`
+    : `read of ${shown(start)}`;
+  const name = isSet(past) ? `${keys} at revision ${textOf(past)}` : keys;
+  // Other stores with etcd's API answer a read of a past revision with that revision.
+  const isEchoed = isSet(past) && textOf(past) === textOf(fieldOf(exchange.output, 'revision'));
+  const isCurrent = step.isAlone && !isStale && isUnderstood && !isEchoed;
+  return revisionOnly(exchange, { request: name }, isCurrent, remarks);
+}
+
+/** The revision of a response that belongs to no single read or update. */
+function header(exchange: Exchange, request: string, remarks: Remarks): readonly Event[] {
+  return exchange.isUnknown
+    ? []
+    : revisionOnly(exchange, { request, implied: true }, true, remarks);
+}
+
+function revisionOnly(
+  exchange: Exchange,
+  marks: NonNullable<Event['marks']>,
+  isCurrent: boolean,
+  remarks: Remarks,
+): readonly Event[] {
+  const none = nil(exchange.input.at);
+  const [call, end] = pair(exchange, 'read', none, isCurrent, remarks);
+  return [
+    { ...call, stale: true, marks },
+    { ...end, value: none },
+  ];
+}
+
+/** A linearizable read of one key. */
+function get(
+  exchange: Exchange,
+  { request, result, isAlone }: Step,
+  remarks: Remarks,
+): readonly Event[] {
+  const { at } = exchange.input;
+  const key = fieldOf(request, 'start');
+  const [call, end] = pair(exchange, 'read', key, isAlone, remarks);
   if (exchange.isUnknown) return [call, end];
   if (result?.kind !== 'map') return remarks.refuse(at, 'the result of this read is missing') ?? [];
-  const found = itemsIn(result, 'kvs').at(0);
+  const pairs = itemsIn(result, 'kvs');
+  const found = pairs.at(0);
+  const count = fieldOf(result, 'count');
+  if (pairs.length > 1 || textOf(fieldOf(found, 'key') ?? key) !== textOf(key))
+    remarks.skip(result.at, 'other keys in the response to a read of one key');
+  else if (count !== undefined && textOf(count) !== String(pairs.length))
+    remarks.skip(count.at, 'a `Count` that is not the number of keys in its response');
   end.value = found === undefined ? nil(at) : valueOf(fieldOf(found, 'value'), at);
+  if (found !== undefined && isSet(fieldOf(request, 'keysonly'))) {
+    call.marks = { keysOnly: true };
+    // With versions, the operation gets the model that can leave a value open.
+    end.versions ??= NO_VERSIONS;
+  }
   const revision = found === undefined ? zero(at) : fieldOf(found, 'modrevision');
   if (revision !== undefined) readNumber('modRevision', revision, end, remarks);
   // Older reports have no versions.
@@ -137,9 +206,9 @@ function update(
   step: Step,
   remarks: Remarks,
 ): readonly Event[] {
-  const { request, result } = step;
+  const { request, result, isAlone } = step;
   const f = kind === 'put' ? 'write' : kind;
-  const [call, end] = pair(exchange, f, fieldOf(request, 'key'), step, remarks);
+  const [call, end] = pair(exchange, f, fieldOf(request, 'key'), isAlone, remarks);
   if (kind === 'delete') {
     const deleted = isSet(fieldOf(result, 'deleted'));
     end.versions = { ...(end.versions ?? NO_VERSIONS), deleted };
@@ -154,7 +223,7 @@ function update(
 /** A key with a lease can be deleted at any later time. */
 function expiryOf(put: Event): readonly Event[] {
   const stamp = { ...put.stamp, origin: `the lease of ${put.stamp.origin ?? ''}` };
-  const call: Event = { ...put, stamp, f: 'delete', value: undefined };
+  const call: Event = { ...put, stamp, f: 'delete', value: undefined, marks: { implied: true } };
   return [call, { ...call, type: 'info' }];
 }
 
@@ -162,14 +231,21 @@ function pair(
   { blank, end: stamp, isUnknown, output }: Exchange,
   f: Event['f'],
   key: Form | undefined,
-  { isAlone }: Step,
+  isAlone: boolean,
   remarks: Remarks,
 ): readonly [Event, Event] {
   if (key === undefined) remarks.refuse(blank.at, 'the key of this request is missing');
   const call: Event = { ...blank, type: 'invoke', f, key };
   const end: Event = { ...call, stamp, type: isUnknown ? 'info' : 'ok' };
   const revision = fieldOf(output, 'revision');
-  if (isAlone && !isUnknown && revision !== undefined && isSet(revision))
+  // A report has -1 for a revision that says nothing about the order.
+  if (
+    isAlone &&
+    !isUnknown &&
+    revision !== undefined &&
+    isSet(revision) &&
+    textOf(revision) !== '-1'
+  )
     readNumber('revision', revision, end, remarks);
   return [call, end];
 }
@@ -186,6 +262,14 @@ function valueOf(form: Form | undefined, at: number): Form {
   // FNV-1a, with 32 bits.
   const sum = bytes.reduce((all, byte) => Math.imul(all ^ byte, 0x01000193), 0x811c9dc5);
   return { kind: 'plain', text: `#${sum >>> 0}`, at };
+}
+
+function textOf(form: Form | undefined): string {
+  return form !== undefined && 'text' in form ? form.text : '';
+}
+
+function shown(key: Form | undefined): string {
+  return JSON.stringify(textOf(key));
 }
 
 function itemsIn(form: Form | undefined, name: string): readonly Form[] {

@@ -1,7 +1,13 @@
-// Reads the fields of one event, and notes those that would change its meaning but are not checked.
+// Reads the fields of one event, and names those that it does not understand.
 
-import { fieldOf, type Form, type FormProblem, isSet, plainName, wordOf } from './form.ts';
-import { type HistoryCall, NO_VERSIONS, type Versions } from './operation.ts';
+import { fieldOf, fieldsOf, type Form, isSet, plainName, wordOf } from './form.ts';
+import {
+  type HistoryCall,
+  type HistoryOperation,
+  NO_VERSIONS,
+  type Versions,
+} from './operation.ts';
+import { type Remarks, theField } from './remarks.ts';
 
 /** When an event happened, and where it stands. */
 export interface Stamp {
@@ -25,24 +31,8 @@ export interface Event {
   /** False if a condition did not hold. */
   succeeded: boolean;
   versions: Versions | undefined;
-}
-
-/** What is wrong with a history, and what it contains that cannot be checked. */
-export class Remarks {
-  /** The first mistake. */
-  problem: FormProblem | undefined;
-  /** The number of occurrences and the offset of the first, by description. */
-  readonly unchecked = new Map<string, { count: number; at: number }>();
-
-  refuse(at: number, message: string): undefined {
-    if (this.problem === undefined || at < this.problem.at) this.problem = { at, message };
-    return undefined;
-  }
-
-  skip(at: number, what: string): void {
-    const { count, at: first } = this.unchecked.get(what) ?? { count: 0, at };
-    this.unchecked.set(what, { count: count + 1, at: first });
-  }
+  /** What the operation of a call has besides. */
+  marks?: Pick<HistoryOperation, 'request' | 'keysOnly' | 'implied'>;
 }
 
 const SPELLINGS: readonly (readonly [Event['f'], ...string[]])[] = [
@@ -62,10 +52,19 @@ export const FUNCTIONS: ReadonlyMap<string | undefined, Event['f']> = new Map(
 
 /** What an event can be. */
 export const TYPES = ['invoke', 'ok', 'fail', 'info'];
-const COMMON_FIELDS = new Set(['process', 'type', 'f', 'key', 'value', 'index', 'time']);
+const COMMON_FIELDS = ['process', 'type', 'f', 'key', 'value'];
 
-/** Other names of the field `key`. */
-const KEY_NAMES = ['k', 'keyname', 'keyid', 'register'];
+/** Fields that repeat the order of the events. They are only named if they contradict it. */
+export const ORDER_FIELDS = ['time', 'index', 'timestamp'];
+
+/** Fields that say where or how fast an operation ran, which no verdict depends on. */
+const HARMLESS = /^(?:node|latency|duration)$/;
+
+/** Fields that say why an operation failed or has no result, which the type of its event has settled. */
+const REASONS = /^(?:err|error|exception|reason|message)$/;
+
+/** The names of the field `key`. */
+const KEY_NAMES = ['key', 'k', 'keyname', 'keyid', 'register'];
 
 /** The process of every event that does not come from a client. */
 const NEMESIS = 'nemesis';
@@ -76,14 +75,20 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
   const refuse = (field: string, message: string): undefined =>
     remarks.refuse(fieldOf(form, field)?.at ?? at, message);
   if (form.kind !== 'map') return remarks.refuse(at, 'an event must be an object or a map');
-  const process = processOf(fieldOf(form, 'process'));
+  const name = wordOf(fieldOf(form, 'f')) ?? (areSteps(fieldOf(form, 'value')) ? 'txn' : undefined);
+  const f = FUNCTIONS.get(plainName(name ?? ''));
+  const type = plainName(wordOf(fieldOf(form, 'type')) ?? '');
+  const who = fieldOf(form, 'process');
+  const process = processOf(who);
   if (process === NEMESIS) return undefined;
+  // Keywords also name other helpers of a test, which have functions of their own.
+  if (who?.kind === 'keyword' && f === undefined) {
+    if (type !== 'info') remarks.ignore(at, `the events of \`:${who.text.slice(0, 40)}\``);
+    return undefined;
+  }
   if (process === undefined)
     return refuse('process', 'an event needs a process, a whole number or a name');
-  const type = plainName(wordOf(fieldOf(form, 'type')) ?? '');
   if (!TYPES.includes(type)) return refuse('type', 'the type must be invoke, ok, fail or info');
-  const name = wordOf(fieldOf(form, 'f'));
-  const f = FUNCTIONS.get(plainName(name ?? ''));
   if (f === undefined) {
     const cause = name === undefined ? '' : `cannot check \`${name.slice(0, 40)}\`: `;
     return refuse('f', `${cause}f must be read, write, cas, delete, append or txn`);
@@ -103,16 +108,36 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
     versions: undefined,
   };
   if (f === 'scan' && type === 'invoke') remarks.skip(at, `\`${name ?? f}\` operations`);
-  if (f !== 'scan' && (type === 'invoke' || type === 'ok')) readFields(form.items, event, remarks);
+  if (f !== 'scan') readFields(form, COMMON_FIELDS, event, remarks);
   return event;
 }
 
-/** Adds the optional fields among the items of a map to a call or a successful return. */
-export function readFields(items: readonly Form[], event: Event, remarks: Remarks): void {
-  for (let offset = 0; offset < items.length; offset += 2) {
-    const name = wordOf(items[offset]) ?? '';
-    const form = items[offset + 1];
-    if (!COMMON_FIELDS.has(name) && form.kind !== 'nil') readField(name, form, event, remarks);
+/** Elle needs no `f`, because all its operations are transactions. */
+function areSteps(value: Form | undefined): boolean {
+  return value?.kind === 'list' && value.items.every(({ kind }) => kind === 'list');
+}
+
+/** Adds the optional fields of a map to an event. The caller has read one field of each name in `taken`. */
+export function readFields(
+  map: Form,
+  taken: readonly string[],
+  event: Event,
+  remarks: Remarks,
+): void {
+  const isAnswered = event.type === 'invoke' || event.type === 'ok';
+  // Porcupine's operations have their own times.
+  const isOrdered = taken === COMMON_FIELDS && event.stamp.origin === undefined;
+  let seen = 0;
+  for (const { name, field, form } of fieldsOf(map)) {
+    const offset = taken.indexOf(field);
+    if (offset >= 0) {
+      if (seen & (1 << offset)) remarks.ignore(form.at, `one of two fields \`${field}\``);
+      seen |= 1 << offset;
+    } else if (form.kind === 'nil' || HARMLESS.test(field)) continue;
+    else if (isOrdered && ORDER_FIELDS.includes(field)) continue;
+    else if (isAnswered) readField(name, form, event, remarks);
+    else if (!REASONS.test(field) && !KEY_NAMES.includes(field) && isSet(form))
+      remarks.ignore(form.at, theField(name));
   }
 }
 
@@ -138,9 +163,9 @@ function readField(name: string, form: Form, event: Event, remarks: Remarks): vo
     event.stale ||= isGiven;
   } else if (field === 'stale' || field === 'serializable') {
     event.stale ||= isGiven;
-  } else if (KEY_NAMES.includes(field)) {
+  } else if (KEY_NAMES.includes(field) && event.key === undefined) {
     // Left out, it would merge all keys into one.
-    event.key ??= form;
+    event.key = form;
   } else if (field === 'succeeded') {
     event.succeeded = isGiven;
   } else if (field === 'deleted' && event.f === 'delete') {
@@ -158,7 +183,9 @@ function readField(name: string, form: Form, event: Event, remarks: Remarks): vo
         `cannot check a key with a ${field}, because it can expire at any time`,
       );
   } else if (/version|revision|^(mod)?rev$|^ver$|^prev|^expect|^if|^compare|^header$/.test(field)) {
-    remarks.skip(form.at, `the field \`${name.slice(0, 40)}\``);
+    remarks.skip(form.at, theField(name));
+  } else if (wordOf(form) !== '') {
+    remarks.ignore(form.at, theField(name));
   }
 }
 
@@ -189,6 +216,6 @@ function processOf(form: Form | undefined): number | string | undefined {
   if (form?.kind === 'plain' && /^-?\d{1,15}$/.test(form.text)) return Number(form.text);
   if (form?.kind === 'text' && form.text !== '')
     return /^:?nemesis$/i.test(form.text) ? NEMESIS : form.text;
-  // Keywords other than the nemesis also name helpers of a test.
-  return form?.kind === 'keyword' ? NEMESIS : undefined;
+  if (form?.kind !== 'keyword') return undefined;
+  return /nemesis/i.test(form.text) ? NEMESIS : form.text;
 }

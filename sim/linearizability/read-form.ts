@@ -75,6 +75,7 @@ function readSequence(
   const items: Form[] = [];
   cursor.at += 1;
   for (;;) {
+    const last = cursor.at;
     skipSpace(cursor);
     const isValue = kind === 'map' && items.length % 2 === 1;
     const next = text.charAt(cursor.at);
@@ -82,7 +83,11 @@ function readSequence(
     if (next === close && !(isJson && isValue)) break;
     if (isJson && items.length > 0) {
       const wanted = isValue ? 'a colon' : `a comma or ${close}`;
-      if (next !== (isValue ? ':' : ',')) return refuse(cursor, cursor.at, `expected ${wanted}`);
+      if (next !== (isValue ? ':' : ',')) {
+        // What is missing at the end of a line is a mistake of that line.
+        const place = text.slice(last, cursor.at).includes('\n') ? last : cursor.at;
+        return refuse(cursor, place, `expected ${wanted}`);
+      }
       cursor.at += 1;
       skipSpace(cursor);
     }
@@ -133,9 +138,10 @@ function unescaped(text: string): string {
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
-/** `#{…}` is a set, `#tag x` is x. */
+/** `#{…}` is a set, `#tag x` is x. `##Inf`, `##NaN` and Clojure's `#'name` stand alone. */
 function readTagged(cursor: Cursor, depth: number): Form | undefined {
   const { text, at } = cursor;
+  if (/[#']/.test(text.charAt(at + 1))) return readEdnToken(cursor);
   cursor.at += 1;
   if (text.charAt(cursor.at) === '{') return readSequence(cursor, 'list', at, depth);
   skipToken(cursor, EDN_STOPS);
@@ -169,7 +175,8 @@ function readEdnToken(cursor: Cursor): Form {
   return { kind: 'plain', text: plainNumber(token), at };
 }
 
-const JSON_PLAIN = /^(true|false|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
+/** With the numbers that Python adds to JSON. */
+const JSON_PLAIN = /^(true|false|NaN|-?Infinity|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
 
 function readJsonToken(cursor: Cursor): Form | undefined {
   const { text, at } = cursor;

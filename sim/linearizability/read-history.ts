@@ -2,11 +2,12 @@
 // per event or per operation or one list of them, or the lines of Jepsen's log.
 
 import { assemble } from './assemble.ts';
-import type { Cursor, Form, FormProblem } from './form.ts';
+import { type Cursor, fieldOf, type Form, type FormProblem } from './form.ts';
 import type { HistoryOperation } from './operation.ts';
-import { clientOf, isCallRecord, readCalls } from './read-calls.ts';
-import { type Event, readEvent, Remarks } from './read-event.ts';
+import { areCallRecords, clientOf, readCalls } from './read-calls.ts';
+import { type Event, ORDER_FIELDS, readEvent } from './read-event.ts';
 import { readForm } from './read-form.ts';
+import { type Occurrences, Remarks, theField } from './remarks.ts';
 import { type HistoryFile, Source } from './source.ts';
 
 /** Something in a file that its operations do not express, so that their check says nothing about it. */
@@ -28,6 +29,10 @@ export type HistoryRead =
       /** What the times of the operations refer to. */
       readonly unit: 'lines' | 'events';
       readonly unchecked: readonly Unchecked[];
+      /** Fields that the reader does not understand. The operations are those of the history without them. */
+      readonly ignored?: readonly Unchecked[];
+      /** The answered reads whose values are not checked. Not all of them are among the operations. */
+      readonly readsLeftOut?: number;
     }
   | {
       readonly ok: false;
@@ -74,17 +79,29 @@ export function readHistoryFiles(
   const start = initial === undefined ? undefined : initialForm(initial);
   const all = assemble(events, { keyed, initial: start }, remarks);
   if (remarks.problem !== undefined) return refusal(source, remarks.problem);
-  const unchecked = [...remarks.unchecked]
-    .sort(([, a], [, b]) => a.at - b.at)
-    .map(([what, { count, at }]) => ({ what, count, ...source.placeOf(at) }));
-  return { ok: true, operations: ignoreNilReads ? all.map(staleIfNil) : all, unit, unchecked };
+  const listed = (occurrences: Occurrences): Unchecked[] =>
+    [...occurrences]
+      .sort(([, a], [, b]) => a.at - b.at)
+      .map(([what, { count, at }]) => ({ what, count, ...source.placeOf(at) }));
+  const operations = ignoreNilReads ? all.map(staleIfNil) : all;
+  const leftOut = operations.filter(
+    ({ stale, outcome, implied }) => stale && outcome === 'ok' && !implied,
+  );
+  return {
+    ok: true,
+    operations,
+    unit,
+    unchecked: listed(remarks.unchecked),
+    ignored: listed(remarks.ignored),
+    readsLeftOut: leftOut.length + remarks.scans,
+  };
 }
 
 /** The clients in a text whose operations have their own times. Undefined for the other forms, and for other texts. */
 export function clientsIn(text: string): ReadonlySet<string> | undefined {
   if (!/["':]call\b/i.test(text)) return undefined;
   const { forms } = new Source([{ name: '', text }]).read();
-  if (!isCallRecord(forms.at(0))) return undefined;
+  if (!areCallRecords(forms)) return undefined;
   return new Set(forms.map(clientOf).map((client) => ('text' in client ? client.text : '')));
 }
 
@@ -94,7 +111,7 @@ function eventsOf(
   remarks: Remarks,
 ): { events: readonly Event[]; unit: 'lines' | 'events' } {
   const places = forms.map(({ at }) => source.placeOf(at));
-  if (isCallRecord(forms.at(0))) {
+  if (areCallRecords(forms)) {
     const shown = places.map(({ file, line }) => ({
       line,
       shown: file === undefined ? `line ${line}` : `${file}:${line}`,
@@ -107,7 +124,22 @@ function eventsOf(
     return readEvent(form, { time: isLinewise ? line : offset + 1, line }, remarks);
   });
   const unit = isLinewise ? 'lines' : 'events';
+  const ofClients = forms.filter((_, offset) => events[offset] !== undefined);
+  for (const name of ORDER_FIELDS) noteDisorder(ofClients, name, remarks);
   return { events: events.filter((event) => event !== undefined), unit };
+}
+
+/** The order of the events in the file counts. Names a field such as `time` where it gives another order. */
+function noteDisorder(forms: readonly Form[], name: string, remarks: Remarks): void {
+  let last: string | undefined;
+  for (const event of forms) {
+    const form = fieldOf(event, name);
+    if (form === undefined || !('text' in form)) continue;
+    const step = Number(form.text) - Number(last);
+    if (last !== undefined && (Number.isNaN(step) ? form.text < last : step < 0))
+      remarks.ignore(form.at, `${theField(name)}, which goes back; the order in the file counts`);
+    last = form.text;
+  }
 }
 
 /** What is not one value is a text, because a shell takes the quotes away. */

@@ -5,8 +5,12 @@ import { type Cursor, type Form, keyword, refuse } from './form.ts';
 import { TYPES } from './read-event.ts';
 import { readForm } from './read-form.ts';
 
-/** The text before an operation in a log, which distinguishes it from other lines. */
-const MARK = /\bjepsen\.util(?:\s-|:)\s+/;
+/** The text before an operation in a log: the name of the logger, which depends on Jepsen's version. */
+const MARK =
+  /\bjepsen\.(?:util|print)(?:\s-|:)?\s+(?=\d+(?:\s|$)|:\S|\S+\s+:(?:invoke|ok|fail|info)\b)/;
+
+/** The same for any other logger. Here, only the type shows that a line is an event. */
+const OTHER_MARK = /\S[ \t]+(?=\d+[ \t]+:(?:invoke|ok|fail|info)\b)/;
 
 /** The process, the type and the function. The value follows. */
 const EVENT = /^(\S+)\s+:([^\s:]+)\s+:(\S+)(?:\s+|$)/;
@@ -16,13 +20,19 @@ const BEGINNING = /^\d+(?:\s+:|\t)/;
 
 /** Whether a text is a log, although it may begin with a bracket, as in `[2024-01-02 10:00:00] INFO`. */
 export function isLog(text: string): boolean {
-  return /^\s*(?:[^\s[({#;]|\[\w|#\s)/.test(text) && MARK.test(text);
+  return /^\s*(?:[^\s[({#;]|\[\w|#\s)/.test(text) && markOf(text) !== undefined;
+}
+
+/** Undefined for `history.txt`, whose lines begin with their events. */
+function markOf(text: string): RegExp | undefined {
+  if (MARK.test(text)) return MARK;
+  return !/^\s*\S+\s+:/.test(text) && OTHER_MARK.test(text) ? OTHER_MARK : undefined;
 }
 
 /** Reads lines as maps with the same fields as in the other formats. */
 export function readLog(cursor: Cursor): readonly Form[] {
   const { text } = cursor;
-  const isMarked = MARK.test(text);
+  const mark = markOf(text);
   const events: Form[] = [];
   /** The line of the last event. */
   let last = '';
@@ -32,7 +42,7 @@ export function readLog(cursor: Cursor): readonly Form[] {
     end = newline < 0 ? text.length : newline;
     const line = text.slice(start, end).trimEnd();
     if (line === '') continue;
-    const skip = isMarked ? endOfMark(line) : startOfEvent(line, last);
+    const skip = mark === undefined ? startOfEvent(line, last) : endOfMark(line, mark);
     if (skip !== undefined) {
       events.push(...readLine(cursor, line, start, skip));
       last = line;
@@ -45,9 +55,9 @@ export function readLog(cursor: Cursor): readonly Form[] {
   return events;
 }
 
-function endOfMark(line: string): number | undefined {
-  const mark = MARK.exec(line);
-  return mark === null ? undefined : mark.index + mark[0].length;
+function endOfMark(line: string, mark: RegExp): number | undefined {
+  const found = mark.exec(line);
+  return found === null ? undefined : found.index + found[0].length;
 }
 
 /** Every line of `history.txt` is an event, except that the error of the `last` one can go on for several lines. */
@@ -85,8 +95,7 @@ function readLine(cursor: Cursor, line: string, start: number, skip: number): re
     keyword(f, at),
   ];
   if (type === 'invoke' || type === 'ok') {
-    const value = readValue(cursor, line, start, at + head.length);
-    if (value !== undefined) items.push(VALUE, value);
+    items.push(...readValue(cursor, line, start, at + head.length));
   }
   return [{ kind: 'map', items, at }];
 }
@@ -95,20 +104,31 @@ const PROCESS = keyword('process', 0);
 const TYPE = keyword('type', 0);
 const F = keyword('f', 0);
 const VALUE = keyword('value', 0);
+const ERROR = keyword('error', 0);
 
 function plain(text: string, at: number): Form {
   return { kind: 'plain', text, at };
 }
 
-/** The value, which must end on the same line. Later text on the line does not matter. */
-function readValue(cursor: Cursor, line: string, start: number, at: number): Form | undefined {
+/** The field `value`, which must end on the same line. Jepsen writes the field `error` after it. */
+function readValue(cursor: Cursor, line: string, start: number, at: number): readonly Form[] {
   const end = start + line.length;
-  if (at >= end) return refuse(cursor, end, 'the value is missing; is the file cut off?');
+  if (at >= end) return refuse(cursor, end, 'the value is missing; is the file cut off?') ?? [];
   const text = cursor.text.slice(at, end);
-  const inLine: Cursor = { text, isJson: false, at: 0, problem: undefined };
+  const isLast = cursor.text.slice(end, end + 80).trim() === '';
+  const inLine: Cursor = {
+    text,
+    isJson: false,
+    at: 0,
+    problem: undefined,
+    ...(!isLast && { isLine: true }),
+  };
   const value = readForm(inLine);
-  if (inLine.problem !== undefined) return refuse(cursor, at, inLine.problem.message);
-  return value === undefined ? refuse(cursor, at, 'the value is missing') : moved(value, at);
+  if (inLine.problem !== undefined) return refuse(cursor, at, inLine.problem.message) ?? [];
+  if (value === undefined) return refuse(cursor, at, 'the value is missing') ?? [];
+  const rest = text.slice(inLine.at).trim();
+  const error = rest === '' ? [] : [ERROR, plain(rest, at + inLine.at)];
+  return [VALUE, moved(value, at), ...error];
 }
 
 /** A value with offsets that count from the start of the file. */

@@ -68,11 +68,36 @@ export class Source {
 
 function readForms(cursor: Cursor): readonly Form[] {
   const forms: Form[] = [];
-  for (let form = readForm(cursor); form !== undefined; form = readForm(cursor)) forms.push(form);
+  let end = cursor.at;
+  for (let form = readForm(cursor); form !== undefined; form = readForm(cursor)) {
+    forms.push(form);
+    end = cursor.at;
+  }
+  if (cursor.problem !== undefined) cursor.problem = problemInLine(cursor, end) ?? cursor.problem;
   const [first, second] = forms;
   if (first?.kind !== 'list') return forms;
   if (second !== undefined) refuse(cursor, second.at, 'unexpected text after the list of events');
   return first.items;
+}
+
+/**
+ * A missing quote or bracket swallows the lines that follow. So if the failed value after `from` and the next line
+ * both begin like events, the first line is read alone.
+ */
+function problemInLine({ text, isJson }: Cursor, from: number): FormProblem | undefined {
+  const at = text.indexOf('{', from);
+  const end = text.indexOf('\n', at);
+  if (at < 0 || end < 0 || text.slice(from, at).includes('[')) return undefined;
+  if (!/^(?:#[\w.]+ ?)?\{/.test(text.slice(end + 1, end + 80))) return undefined;
+  const line: Cursor = {
+    text: text.slice(0, end),
+    isJson,
+    isLine: true,
+    at: from,
+    problem: undefined,
+  };
+  readForm(line);
+  return line.problem;
 }
 
 /** The position of the last of some ascending numbers that is at most `limit`. */

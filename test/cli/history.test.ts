@@ -37,7 +37,7 @@ describe('verdicts', () => {
     expect(status).toBe(0);
     expect(out).toMatchInlineSnapshot(`
       "✓ given/keyed.edn: linearizable  (4 operations, 2 keys, 3 steps)
-      ✓ given/register.edn: linearizable  (4 operations, 1 key, 5 steps)
+      ✓ given/register.edn: linearizable  (4 operations, 1 unknown result, 1 key, 5 steps)
       2 linearizable  (2 files)
       "
     `);
@@ -47,7 +47,7 @@ describe('verdicts', () => {
     const { status, out } = await history('given/register.edn --budget 1');
     expect(status).toBe(1);
     expect(out).toMatchInlineSnapshot(`
-      "? given/register.edn: unknown: the budget of 1 step ended  (4 operations, 1 key, 1 step)
+      "? given/register.edn: unknown: the budget of 1 step ended  (4 operations, 1 unknown result, 1 key, 1 step)
       0 linearizable, 1 unknown  (1 file)
       "
     `);
@@ -116,7 +116,7 @@ test('--json prints an object for each file, and a summary', async () => {
   ]);
   expect(objects[1]).toEqual({
     ...{ type: 'history', file: 'given/keyed.edn', verdict: 'linearizable' },
-    ...{ operations: 4, keys: 2, steps: 3 },
+    ...{ operations: 4, keys: 2, steps: 3, unknownResults: 0, readsLeftOut: 0 },
   });
   expect(objects[3]).toMatchObject({
     window: {

@@ -214,9 +214,10 @@ describe('operations with their times', () => {
     const grant = etcd(1, 0, { Type: 'leaseGrant', LeaseGrant: { LeaseID: 7 } }, { Revision: 1 });
     const { out } = await report([grant, etcdPut(10, 'a', 2, 7)], [etcdGet(20, 3)]);
     expect(out).toMatchInlineSnapshot(`
-      "? r: unknown: no violation in the parts that can be checked  (2 files, 3 operations, 1 key, 5 steps)
+      "? r: unknown: no violation in the parts that can be checked  (2 files, 2 operations, 1 key, 5 steps)
           not checked: \`leaseGrant\` operations (r/client-1/operations.json:1)
           not checked: when a lease deletes its keys (r/client-1/operations.json:2)
+          ignored: files with watches (r/client-3/watch.json:1)
       0 linearizable, 1 unknown  (2 files)
       "
     `);

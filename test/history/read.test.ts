@@ -169,7 +169,7 @@ describe('pairs of keys and values', () => {
     );
     expect(read(edn('0 invoke write 2'), true)).toMatchInlineSnapshot(`
       [
-        "1:47: expected a pair of a key and a value",
+        "1:47: expected a value of the form [key value]",
       ]
     `);
   });

@@ -3,11 +3,12 @@
 import { type Setting, wholeNumber } from '../commander.ts';
 
 const HISTORY_HELP = `
-PATH is a file, a glob in quotes, or a folder to search for .edn, .json, .jsonl,
-.log and .txt files. The folder of a Jepsen run or of an etcd robustness report
-is one history. A history is a Jepsen log, or events or Porcupine's operations
-in JSON or EDN, one per line or in one list. It can read, write, delete, append
-to and compare-and-set single keys, with versions and revisions as in etcd.
+PATH is a file, a glob in quotes, - for standard input, or a folder to search
+for .edn, .json, .jsonl, .log and .txt files, which may be gzipped. The folder
+of a Jepsen run or of an etcd robustness report is one history. A history is a
+Jepsen log, or events or Porcupine's operations in JSON or EDN, one per line or
+in one list. It can read, write, delete, append to and compare-and-set single
+keys, with versions and revisions as in etcd.
 
 Examples:
   whitewater history history.edn
@@ -18,7 +19,7 @@ export function addHistory({ program, host, onStatus }: Setting): void {
   program
     .command('history')
     .description('check that histories of clients are linearizable')
-    .argument('<path...>', 'files, folders or globs')
+    .argument('<path...>', 'files, folders, globs, or - for standard input')
     .option('--budget <steps>', 'steps to spend on each history', wholeNumber(1, 1e12))
     .option('--keyed', 'each value is a pair of a key and a value')
     .option('--initial <value>', 'the value of every key at the start (default: nil)')

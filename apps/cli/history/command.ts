@@ -2,6 +2,7 @@
 
 import {
   HISTORY_STEPS_MAX,
+  type Unchecked,
   type ViolationWindow,
   windowLines,
   windowSentence,
@@ -37,7 +38,7 @@ export async function historyCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const { budget = HISTORY_STEPS_MAX, keyed = false, initial, ignoreNilReads } = typed;
-  const histories = await findHistories(paths, host.folder);
+  const histories = await findHistories(paths, host);
   const files = histories.flatMap((history) => history.files);
   const tally: Tally = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };
   const style = paintFor(host.out);
@@ -72,9 +73,12 @@ function writeText(
     host.out.write(`${style.bad('error:')} ${printable(outcome.message)}\n`);
     return;
   }
-  const { check, unit, unchecked, hint } = outcome;
+  const { check, unit, unchecked, ignored, unknownResults, readsLeftOut, hint } = outcome;
   const { verdict, operations, keys, steps, window } = check;
-  const facts = [counted(operations, 'operation'), counted(keys, 'key'), counted(steps, 'step')];
+  const facts = [counted(operations, 'operation')];
+  if (unknownResults > 0) facts.push(counted(unknownResults, 'unknown result'));
+  if (readsLeftOut > 0) facts.push(`${counted(readsLeftOut, 'read')} left out`);
+  facts.push(counted(keys, 'key'), counted(steps, 'step'));
   if (history.files.length > 1) facts.unshift(counted(history.files.length, 'file'));
   if (initial !== undefined) facts.push(`--initial ${printable(quoted(initial))}`);
   if (ignoreNilReads) facts.push('--ignore-nil-reads');
@@ -95,16 +99,25 @@ function writeText(
   host.out.write(
     `${mark} ${printable(history.shown)}: ${said}  ${style.faint(`(${facts.join(', ')})`)}\n`,
   );
-  for (const { what, count, line, file } of unchecked) {
-    const first = file === undefined ? `line ${line}` : `${printable(file)}:${line}`;
-    const where = count === 1 ? first : `${first} and ${grouped(count - 1)} more`;
-    host.out.write(`    not checked: ${printable(what)} (${where})\n`);
-  }
+  for (const line of [...remarkLines('not checked', unchecked), ...remarkLines('ignored', ignored)])
+    host.out.write(`    ${printable(line)}\n`);
   if (window === undefined) return;
   const lines = [`${windowSentence(window, unit)}.`, '', ...windowLines(window, unit)];
   if (hint !== undefined) lines.push('', `hint: ${hint}`);
   const shown = lines.map((line) => (line === '' ? '' : `    ${printable(line)}`));
   host.out.write(`\n${shown.join('\n')}\n\n`);
+}
+
+/** The lines for remarks of one kind. A history whose events all have other fields must not fill the screen. */
+const REMARKS_MAX = 12;
+
+function remarkLines(label: string, remarks: readonly Unchecked[]): readonly string[] {
+  const lines = remarks.slice(0, REMARKS_MAX).map(({ what, count, line, file }) => {
+    const first = file === undefined ? `line ${line}` : `${file}:${line}`;
+    return `${label}: ${what} (${count === 1 ? first : `${first} and ${grouped(count - 1)} more`})`;
+  });
+  const more = remarks.length - lines.length;
+  return more === 0 ? lines : [...lines, `${label}: ${grouped(more)} more, which --json lists`];
 }
 
 function summaryLine(tally: Tally, files: number, style: Style): string {
@@ -129,15 +142,16 @@ function writeObjects(
   }
   const { window, ...rest } = outcome.check;
   const shown = window === undefined ? {} : { window: windowObject(window, outcome.unit) };
-  const { verdict, unchecked, hint } = outcome;
+  const { verdict, unchecked, ignored, unknownResults, readsLeftOut, hint } = outcome;
   const skipped = unchecked.length === 0 ? {} : { unchecked };
   writeJson(host.out, {
     type: 'history',
     file: history.shown,
     ...(history.files.length > 1 && { files: history.files.map((file) => file.shown) }),
     ...rest,
-    ...{ verdict, initial, ignoreNilReads, hint },
+    ...{ verdict, unknownResults, readsLeftOut, initial, ignoreNilReads, hint },
     ...skipped,
+    ...(ignored.length > 0 && { ignored }),
     ...shown,
   });
 }

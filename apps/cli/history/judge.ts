@@ -12,7 +12,11 @@ import {
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import { type FoundHistory, isOfClient, textOf } from './find.ts';
+import { type FoundHistory, isOfClient } from './find.ts';
+import { GZIP, SHORTEN, textOfFile } from './text.ts';
+
+/** The characters to which the compressed files of one history may expand together. */
+const EXPANDED_MAX = 100_000_000;
 
 /** The result for a history. */
 export interface Checked {
@@ -20,6 +24,10 @@ export interface Checked {
   readonly check: HistoryCheck;
   readonly unit: string;
   readonly unchecked: readonly Unchecked[];
+  readonly ignored: readonly Unchecked[];
+  /** The operations that may or may not have taken effect, and the answered reads whose values are not checked. */
+  readonly unknownResults: number;
+  readonly readsLeftOut: number;
   /** As in `check`, except that a history with unchecked parts is never linearizable. */
   readonly verdict: HistoryCheck['verdict'];
   readonly hint?: string | undefined;
@@ -31,19 +39,32 @@ export type Outcome =
 
 export function judge(history: FoundHistory, options: HistoryReadOptions, budget: number): Outcome {
   const files: HistoryFile[] = [];
+  let expanded = 0;
   for (const file of history.files) {
-    const read = textOf(file);
+    const read = history.input ?? textOfFile(file.path, file.shown);
     if (!read.ok) return { kind: 'unreadable', message: read.problem, place: {} };
+    if (GZIP.test(file.path)) expanded += read.text.length;
+    if (expanded > EXPANDED_MAX) {
+      const message = `the files in ${history.shown} expand to more than ${EXPANDED_MAX / 1_000_000} MB; ${SHORTEN}`;
+      return { kind: 'unreadable', message, place: {} };
+    }
     files.push({ name: file.shown, text: read.text });
   }
   const attempt = (tried: HistoryReadOptions): Outcome => checkFiles(files, tried, budget);
-  const outcome = attempt(options);
-  if (outcome.kind === 'unreadable' || outcome.check.window === undefined) return outcome;
+  const first = attempt(options);
+  if (first.kind === 'unreadable') return first;
+  const outcome = { ...first, ignored: [...first.ignored, ...watchesOf(history)] };
+  if (outcome.check.window === undefined) return outcome;
   const isPart = files.length === 1 && outcome.unit === 'events' && isOfClient(history.files[0]);
   const hint = isPart
     ? 'if other clients have files of their own, name the folder that has all of them'
     : hintFor(outcome.check.window, options, attempt);
   return { ...outcome, hint };
+}
+
+function watchesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
+  if (watches.length === 0) return [];
+  return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
 }
 
 function checkFiles(
@@ -57,12 +78,22 @@ function checkFiles(
     const message = `${file}:${line}:${column}: ${read.message}`;
     return { kind: 'unreadable', message, place: { file, line, column } };
   }
-  const { operations, unit, unchecked } = read;
-  const recorded = operations.filter(({ process }) => process !== START).length;
-  const check = { ...checkHistory(operations, budget), operations: recorded };
+  const { operations, unit, unchecked, ignored = [], readsLeftOut = 0 } = read;
+  const recorded = operations.filter(({ process, implied }) => process !== START && !implied);
+  const unknownResults = recorded.filter(({ outcome }) => outcome === 'unknown').length;
+  const check = { ...checkHistory(operations, budget), operations: recorded.length };
   const verdict =
     check.verdict === 'linearizable' && unchecked.length > 0 ? 'unknown' : check.verdict;
-  return { kind: 'checked', check, unit, unchecked, verdict };
+  return {
+    kind: 'checked',
+    check,
+    unit,
+    unchecked,
+    ignored,
+    unknownResults,
+    readsLeftOut,
+    verdict,
+  };
 }
 
 /** Names options only if the history is linearizable with them. */

@@ -9,13 +9,17 @@ export const FILE_BYTES_MAX = 10_000_000;
 
 /** A file's text, or why it cannot be had. */
 export type FileText =
-  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: string };
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly problem: string; readonly isTooLarge?: true };
+
+/** Turns the bytes of a file into its text. `shown` names the file in a problem. */
+export type Decode = (bytes: Buffer, shown: string) => FileText;
 
 /** What becomes of bytes that are not UTF-8. A file that we may write again must not be guessed at. */
 type ForeignBytes = 'refused' | 'latin1';
 
-/** Reads a file as `decoded` does. Never throws. `shown` is the path as messages write it. */
-export function readText(path: string, shown: string, foreign?: ForeignBytes): FileText {
+/** Reads a file. Never throws. `shown` is the path as messages write it. */
+export function readText(path: string, shown: string, decode: Decode = decoded): FileText {
   // Such a name could pretend to be another line of a report.
   if (/[\p{Cc}\u2028-\u202e\u2066-\u2069]/u.test(shown)) {
     return refused(`cannot read ${JSON.stringify(shown)}: its name holds a control character`);
@@ -27,8 +31,9 @@ export function readText(path: string, shown: string, foreign?: ForeignBytes): F
     const status = fstatSync(descriptor);
     if (status.isDirectory()) return refused(`${shown} is a folder, not a file`);
     if (!status.isFile()) return refused(`${shown} is not a regular file`);
-    if (status.size > FILE_BYTES_MAX) return refused(tooLarge(shown, status.size));
-    return decoded(readFileSync(descriptor), shown, foreign);
+    if (status.size > FILE_BYTES_MAX)
+      return { ok: false, problem: tooLarge(shown, status.size), isTooLarge: true };
+    return decode(readFileSync(descriptor), shown);
   } catch (error) {
     return refused(`cannot read ${shown}: ${systemReason(error)}`);
   } finally {

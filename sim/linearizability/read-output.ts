@@ -1,0 +1,117 @@
+// Decides from the `Output` of a Porcupine operation how the operation ended. Each model has its own struct there,
+// and Go writes every field of a struct, also those that mean nothing for an operation.
+// Source: github.com/anishathalye/porcupine, porcupine_test.go.
+
+import { fieldOf, type Form, fieldsOf, isSet, nil, plainName, wordOf } from './form.ts';
+import type { Event } from './read-event.ts';
+import { type Remarks, theField } from './remarks.ts';
+
+/** Fields with an error, or with a word for its absence. */
+const ERRORS = /^(?:client)?err(?:or)?(?:s|msg|message|code)?$|^exception$/;
+const NO_ERROR = /^(?:ok|success|none|nil|<nil>|null|noerror)$/;
+const NO_KEY = /^(?:err)?(?:nokey|nosuchkey|(?:key)?notfound)$/;
+/** Flags that say that the client does not know the result. */
+const UNANSWERED = /^(?:unknown|timeout|timedout|persisted|partialresponse)$/;
+/** Flags that say whether the condition of an update held, and in some models whether any operation succeeded. */
+const SUCCESS = /^(?:ok|success|swapped)$/;
+const PRESENCE = /^(?:exists|found)$/;
+
+/** What an `Output` says. */
+export interface Output {
+  readonly type: 'ok' | 'info';
+  readonly succeeded: boolean;
+  /** What a read returned. */
+  readonly value: Form | undefined;
+  /** The names and values of the fields that are left to read. */
+  readonly fields: readonly Form[];
+}
+
+/** Whether an `Output` has an error, or says in another way that the result is not known. */
+export function isUnanswered(output: Form | undefined): boolean {
+  return fieldsOf(output).some(({ field, form }) => isFailure(field, form));
+}
+
+/** Whether the flag for success is true. Where it never is, it may only be the zero value of a struct. */
+export function hasSuccess(output: Form | undefined): boolean {
+  return fieldsOf(output).some(({ field, form }) => SUCCESS.test(field) && isFlag(form, true));
+}
+
+/** `usesSuccess`: whether any operation with the function of this call `hasSuccess`. */
+export function readOutput(
+  output: Form,
+  call: Event,
+  usesSuccess: boolean,
+  remarks: Remarks,
+): Output {
+  if (output.kind !== 'map') return plainOutput(output, call, remarks);
+  const isRead = call.f === 'read';
+  const fields: Form[] = [];
+  let [isUnknown, isMissing, succeeded] = [false, false, true];
+  let unsuccessful: { readonly name: string; readonly form: Form } | undefined;
+  for (const { name, field, label, form } of fieldsOf(output)) {
+    if (isRead && ERRORS.test(field) && NO_KEY.test(plainWord(form))) isMissing = true;
+    else if (isFailure(field, form)) isUnknown = true;
+    else if (ERRORS.test(field) || (UNANSWERED.test(field) && !isSet(form))) continue;
+    else if (SUCCESS.test(field) && isFlag(form, false)) unsuccessful = { name, form };
+    else if (SUCCESS.test(field) && isFlag(form, true)) continue;
+    else if (PRESENCE.test(field) && isFlag(form, false) && call.f !== 'delete') isMissing = isRead;
+    else if (PRESENCE.test(field) && isFlag(form, true) && isRead) continue;
+    else if (field === 'value' && !isRead) noteReturned(form, call, remarks);
+    else fields.push(label, form);
+  }
+  if (unsuccessful !== undefined && !isUnknown && !isMissing) {
+    const { name, form } = unsuccessful;
+    const isUpdate = call.f === 'write' || call.f === 'append';
+    if (isConditional(call)) succeeded = false;
+    else if (!usesSuccess && fieldOf(output, 'unknown') !== undefined) {
+      // As in Porcupine's model of etcd: `Unknown` reports failures, and the flag is only for a cas.
+    } else if (!usesSuccess && !isUpdate) remarks.ignore(form.at, theField(name));
+    else {
+      isUnknown = true;
+      // For a read, it can mean a missing key. If it is never true, it can mean nothing at all.
+      if (isRead || !usesSuccess)
+        remarks.skip(form.at, `the result of a ${call.f} whose \`${name}\` is false`);
+    }
+  }
+  const value = isMissing ? nil(output.at) : isRead ? fieldOf(output, 'value') : undefined;
+  return { type: isUnknown ? 'info' : 'ok', succeeded, value, fields };
+}
+
+/** An `Output` that is no struct is the value of a read, or says whether an update succeeded. */
+function plainOutput(output: Form, call: Event, remarks: Remarks): Output {
+  const answered = { type: 'ok', succeeded: true, value: undefined, fields: [] } as const;
+  if (call.f === 'read') return { ...answered, value: output };
+  if (isFlag(output, false) && isConditional(call)) return { ...answered, succeeded: false };
+  if (isFlag(output, false)) {
+    remarks.skip(output.at, `the result of a ${call.f} whose \`Output\` is false`);
+    return { ...answered, type: 'info' };
+  }
+  if (!isFlag(output, true) && !NO_ERROR.test(plainWord(output)))
+    noteReturned(output, call, remarks);
+  return answered;
+}
+
+/** An update may return the previous value, which the model does not have. */
+function noteReturned(form: Form, { value }: Event, remarks: Remarks): void {
+  const isEcho =
+    value !== undefined && 'text' in value && 'text' in form && value.text === form.text;
+  if (isSet(form) && !isEcho) remarks.ignore(form.at, 'the value that an update returns');
+}
+
+function isFailure(field: string, form: Form): boolean {
+  if (!ERRORS.test(field)) return UNANSWERED.test(field) && isSet(form);
+  if (form.kind === 'list') return form.items.length > 0;
+  return isSet(form) && !NO_ERROR.test(plainWord(form));
+}
+
+function isConditional({ f, versions }: Event): boolean {
+  return f === 'cas' || versions !== undefined;
+}
+
+function isFlag(form: Form, value: boolean): boolean {
+  return form.kind === 'plain' && form.text === String(value);
+}
+
+function plainWord(form: Form): string {
+  return plainName(wordOf(form) ?? '');
+}

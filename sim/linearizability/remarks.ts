@@ -1,0 +1,41 @@
+// What the readers of a history tell the user besides its operations.
+
+import type { FormProblem } from './form.ts';
+
+/** The number of occurrences and the offset of the first, by description. */
+export type Occurrences = Map<string, { count: number; at: number }>;
+
+/** What is wrong with a history, and what it contains that is not checked. */
+export class Remarks {
+  /** The first mistake. */
+  problem: FormProblem | undefined;
+  /** Parts that say something about the store. With one, a history is never called linearizable. */
+  readonly unchecked: Occurrences = new Map();
+  /** Fields whose meaning is not known. The verdict is that of the history without them. */
+  readonly ignored: Occurrences = new Map();
+  /** The answered reads that became no operation. */
+  scans = 0;
+
+  refuse(at: number, message: string): undefined {
+    if (this.problem === undefined || at < this.problem.at) this.problem = { at, message };
+    return undefined;
+  }
+
+  skip(at: number, what: string): void {
+    add(this.unchecked, at, what);
+  }
+
+  ignore(at: number, what: string): void {
+    add(this.ignored, at, what);
+  }
+}
+
+/** How a remark names a field. */
+export function theField(name: string): string {
+  return `the field \`${name.slice(0, 40)}\``;
+}
+
+function add(all: Occurrences, at: number, what: string): void {
+  const { count, at: first } = all.get(what) ?? { count: 0, at };
+  all.set(what, { count: count + 1, at: Math.min(first, at) });
+}

@@ -1,0 +1,85 @@
+// Takes keys and versions out of the values of events. `jepsen.independent` writes `[key value]`. Jepsen's test of
+// etcd writes `[version value]` inside that, with nil for the version in a call.
+
+import { fieldOf, type Form, pairOf } from './form.ts';
+import { type Event, readFields, readNumber } from './read-event.ts';
+import type { Remarks } from './remarks.ts';
+
+/** Changes the events in place. `keyed`: whether the user said that values are pairs of a key and a value. */
+export function unpackValues(
+  all: readonly Event[],
+  keyed: boolean,
+  hasLists: boolean,
+  remarks: Remarks,
+): void {
+  // The value in the return of an operation without a known effect does not matter.
+  const events = all.filter(
+    ({ f, type }) => f !== 'txn' && f !== 'scan' && (type === 'invoke' || type === 'ok'),
+  );
+  const isKeyed = (event: Event): boolean => isPair(event) && event.key === undefined;
+  /** Whether the events all fit. If most do, and some cannot be read otherwise, the first other one is a mistake. */
+  const follow = (fits: (event: Event) => boolean, first: string): boolean => {
+    const odd = events.filter((event) => !fits(event));
+    // A cas that is no pair at all is a mistake in any form.
+    const others = odd.filter(({ f, value }) => f !== 'cas' || pairOf(value) !== undefined);
+    if (
+      odd.length > 0 &&
+      events.length - odd.length > others.length &&
+      events.some((event) => fits(event) && mustBePair(event, hasLists))
+    )
+      refusePair(odd[0], first, `, as in line ${events.find(fits)?.stamp.line ?? 0}`, remarks);
+    return odd.length === 0;
+  };
+  const looksVersioned = 2 * events.filter(isVersionedCall).length > events.filter(isCall).length;
+  if (keyed || (!looksVersioned && follow(isKeyed, 'key'))) {
+    for (const event of events) {
+      const pair = pairOf(event.value);
+      if (pair === undefined) return refusePair(event, 'key', '', remarks);
+      if (event.key !== undefined) remarks.ignore(event.key.at, 'the field `key`, with --keyed');
+      [event.key, event.value] = pair;
+    }
+  }
+  if (remarks.problem !== undefined) return;
+  const hasVersions = events.some(isVersionedCall) && follow(isVersioned, 'version');
+  for (const event of events) {
+    const { value } = event;
+    if (value?.kind === 'list' && hasVersions) {
+      readNumber('version', value.items[0], event, remarks);
+      event.value = value.items[1];
+    } else if (value?.kind === 'map' && fieldOf(value, 'value') !== undefined) {
+      readFields(value, ['value'], event, remarks);
+      event.value = fieldOf(value, 'value');
+    }
+  }
+}
+
+function isPair({ f, value, versions }: Event): boolean {
+  const pair = pairOf(value);
+  return pair !== undefined && (f !== 'cas' || pair[1].kind === 'list' || versions !== undefined);
+}
+
+/** Whether a value that is a pair cannot be a list of two items, or the from and to of a cas. */
+function mustBePair({ f, value }: Event, hasLists: boolean): boolean {
+  if (hasLists) return f === 'append';
+  return f !== 'cas' || pairOf(value)?.[1].kind === 'list';
+}
+
+function isCall({ type }: Event): boolean {
+  return type === 'invoke';
+}
+
+function isVersioned(event: Event): boolean {
+  return isPair(event) && (!isCall(event) || pairOf(event.value)?.[0].kind === 'nil');
+}
+
+function isVersionedCall(event: Event): boolean {
+  return isCall(event) && isVersioned(event);
+}
+
+function refusePair(event: Event, first: string, reason: string, remarks: Remarks): void {
+  const { f, key, value, at } = event;
+  const place: Form | undefined = first === 'key' && isPair(event) ? key : value;
+  const form = `[${first === 'version' && isCall(event) ? 'nil' : first} ${f === 'cas' ? '[from to]' : 'value'}]`;
+  const without = place !== undefined && place === key ? ' and no field `key`' : '';
+  remarks.refuse(place?.at ?? at, `expected a value of the form ${form}${without}${reason}`);
+}
