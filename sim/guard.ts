@@ -15,7 +15,7 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
     world.out.clear();
     world.checks.rules.crashed({
       said: error.sentence,
-      message: `an assertion of the core fails: ${error.message}`,
+      message: `an assertion of the built-in Raft fails: ${error.message}`,
       expected: error.sentence,
       observed: String(error.observed),
     });

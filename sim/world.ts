@@ -119,6 +119,8 @@ export class World implements WorldView {
   private guests: readonly Listener[];
   /** What broke, in order. The first violation halts the world. */
   violations: Violation[] = [];
+  /** The copy in which the final check found the violation. Reports show its nodes and events. */
+  failedCopy: World | null = null;
   /** What broke without halting it, because it is known. Replaced, never changed. */
   tolerated: readonly Tolerated[] = [];
   /** What broke with weaker evidence than `failOn`. Replaced, never changed. */

@@ -9,8 +9,10 @@ import { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { Editor, type ProvenCure } from './edits.ts';
+import { referenceOf } from './reference.ts';
 import { type Findings, wordsOf } from './sentence.ts';
-import { type Role, ROLES, type Suspect } from './suspects.ts';
+import { blamed, type Role, ROLES, type Suspect } from './suspects.ts';
 import { Budget, type Cure, reduced, Trials, type Work } from './trials.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
@@ -73,6 +75,7 @@ class Search {
   private readonly options: CauseOptions;
   private readonly failure: Failure;
   private readonly trials: Trials;
+  private readonly editor: Editor;
   private readonly budget: Budget;
   /** The statements that the failed run carried out. */
   private readonly recorded: readonly Statement[];
@@ -92,6 +95,8 @@ class Search {
     this.failure = failure;
     this.budget = budget;
     this.trials = new Trials(test, options, failure, budget);
+    // With a budget of its own, so that a long search can still prove what it has found.
+    this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS));
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
     const { suspects, goal } = this.trials;
@@ -108,8 +113,8 @@ class Search {
     const faults = this.withRoles('fault');
     if (calm === null && faults.length > 0) yield* this.trials.cure(faults);
     const later = yield* this.patience();
-    const cures = calm === null ? yield* this.cures() : [calm];
-    const plan = calm === null ? [] : yield* this.plan(random);
+    const cures = yield* this.proven(calm === null ? yield* this.cures() : [calm]);
+    const plan = calm === null || cures.length === 0 ? [] : yield* this.plan(random);
     const isStrong = cures.some(isInterference);
     const seeds = isStrong || failure.property !== undefined ? null : yield* this.chance();
     // A check that comes too early also passes without the write that it waits for, which explains nothing.
@@ -119,11 +124,14 @@ class Search {
       cures.every((cure) => rankOf(cure) > ROLES.indexOf('request'));
     const best = isStrong || (later === null && !isRoutine) ? bestOf(cures, failure) : [];
     const lines = best.flatMap(({ without }) => without);
-    const others = cures
-      .flatMap(({ without }) => without)
-      .filter((each) => !lines.includes(each) && each.role !== 'routine')
+    const others = cures.filter((cure) => {
+      const [{ role }, ...more] = cure.without;
       // The report of a wrong answer lists the requests anyway.
-      .filter(({ role }) => role !== 'request' || failure.request === undefined);
+      const isPlain = role === 'routine' || (role === 'request' && failure.request !== undefined);
+      return !best.includes(cure) && !isPlain && more.length + cure.edit.dependent.length === 0;
+    });
+    const isBlameless = best.length === 0 && later === null && faults.length > 0;
+    const isNeedless = isBlameless && (yield* this.editor.failsWithout(faults));
     const passing = yield* this.eventsWith(best.at(0));
     const divergence = passing === undefined ? null : divergenceOf(failure.events, passing);
     const reference = yield* this.reference();
@@ -134,8 +142,11 @@ class Search {
     return {
       lines: lines.map(blamed),
       remove: best.length > 1 ? 'any' : 'all',
-      others: others.map(blamed),
-      broken: [...new Set(best.flatMap(({ casualties }) => casualties))].map(blamed),
+      others: others.flatMap(({ without }) => without.map(blamed)),
+      otherEdits: others.map(({ edit }) => edit),
+      edits: best.map(({ edit }) => edit),
+      broken: uniquePlaces(best.flatMap(({ edit }) => edit.dependent)),
+      needless: isNeedless ? uniquePlaces(faults.map(blamed)) : [],
       plan,
       later,
       seeds,
@@ -250,7 +261,8 @@ class Search {
     const wait = `${action.kind === 'tickUntil' ? 'tick until' : 'eventually'} ${this.failure.expected}`;
     // A wait cannot be longer than the whole run.
     const within = waited.ticks > 1_000 && action.kind !== 'check' ? ` within ${waited.ticks}` : '';
-    return { ticks, line: `${wait}${within}` };
+    const line = `${wait}${within}`;
+    return (yield* this.editor.passesAs(goal, line)) ? { ticks, line } : null;
   }
 
   /** The other seeds with which the test passes. */
@@ -267,26 +279,37 @@ class Search {
     return { tried: tried.length, passing };
   }
 
-  /** The events of the run that shows a cure. It has a budget of its own, so that a long search still ends with it. */
-  private *eventsWith(cure: Cure | undefined): Work<readonly TraceEvent[] | undefined> {
-    if (cure === undefined || this.failure.events.length === 0) return undefined;
-    const trials = new Trials(this.test, this.options, this.failure, new Budget(TRACED_TICKS_MAX));
-    return (yield* trials.traced(cure))?.trace;
+  /** Those of the cures that work in the text. */
+  private *proven(cures: readonly Cure[]): Work<readonly ProvenCure[]> {
+    const proven: ProvenCure[] = [];
+    for (const cure of cures) {
+      const each = yield* this.editor.proven(cure);
+      if (each !== null) proven.push(each);
+    }
+    return proven;
   }
 
-  /** What the built-in Raft makes of the test, if another one is tested. */
+  /** The events of the run that shows a cure. It has a budget of its own, so that a long search still ends with it. */
+  private *eventsWith(cure: ProvenCure | undefined): Work<readonly TraceEvent[] | undefined> {
+    if (cure === undefined || this.failure.events.length === 0) return undefined;
+    const run = new TestRun(cure.edited, { ...this.options, trace: true });
+    return (yield* new Budget(TRACED_TICKS_MAX).finish(run))?.trace;
+  }
+
+  /** What the same command makes of the test without the adapter or the bug, and without their known findings. */
   private *reference(): Work<Cause['reference']> {
     const { twin, raft } = this.options;
     if (twin === undefined && raft === undefined) return null;
-    const failOn = this.options.failOn ?? this.test.failOn ?? raft?.about.failOn;
-    const options = { ...this.options, failOn, raft: undefined, trace: twin !== undefined };
+    const isTwin = twin !== undefined;
+    const options = { ...this.options, known: undefined, raft: undefined, trace: isTwin };
     const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
     const result = yield* new Budget(TRACED_TICKS_MAX).finish(run);
-    if (result === null) return null;
-    // Unrelated implementations differ from the first message on.
-    const divergence = result.trace && divergenceOf(this.failure.events, result.trace);
-    return { passes: result.verdict === 'passed', divergence: divergence ?? null };
+    return result && referenceOf(this.failure, result, isTwin);
   }
+}
+
+function uniquePlaces(lines: readonly BlamedLine[]): BlamedLine[] {
+  return [...new Map(lines.map((each) => [`${each.line} ${each.file}`, each])).values()];
 }
 
 function rankOf({ without }: Cure): number {
@@ -299,7 +322,7 @@ function isInterference(cure: Cure): boolean {
 }
 
 /** The cures that people would call the cause: one of several lines, or several of one line each. `all` are in order of rank. */
-function bestOf(all: readonly Cure[], { property }: Failure): readonly Cure[] {
+function bestOf(all: readonly ProvenCure[], { property }: Failure): readonly ProvenCure[] {
   // A line that only prepares another one is not the cause.
   const prepares = (cure: Cure, other: Cure): boolean =>
     rankOf(other) <= rankOf(cure) && other.without.every((line) => cure.casualties.includes(line));
@@ -311,8 +334,4 @@ function bestOf(all: readonly Cure[], { property }: Failure): readonly Cure[] {
   return cures.filter(
     (cure) => rankOf(cure) === rankOf(first) || (property === undefined && isInterference(cure)),
   );
-}
-
-function blamed({ file, line, text }: Suspect): BlamedLine {
-  return { file, line, text };
 }

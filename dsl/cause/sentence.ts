@@ -1,48 +1,29 @@
 // The findings of a search for the cause, in words.
 
-import { type Divergence, endpointNames, faultVerb, grouped } from '../../sim/index.ts';
-import type { BlamedLine, Cause, Failure } from '../run/result.ts';
+import { type Divergence, grouped } from '../../sim/index.ts';
+import type { BlamedLine, Cause, Edit, Failure } from '../run/result.ts';
 
 /** A cause without its words. */
-export type Findings = Omit<Cause, Words>;
-type Words = 'sentence' | 'symptom' | 'covered' | 'facts';
+export type Findings = Required<Omit<Cause, Words>>;
+type Words = 'sentence' | 'symptom' | 'blame' | 'covered' | 'facts';
 
-/** The most items of a list. The others are counted. */
-const LISTED = 6;
+/** The most edits of a sentence, and the most lines of an edit that are quoted. */
+const EDITS_MAX = 4;
+const QUOTED_MAX = 3;
 
-/** The first line of the report, and what else the search has found. `obstacle` is what blocks the whole cluster. */
+/** What went wrong, and what the search has found. `obstacle` is what blocks the whole cluster. */
 export function wordsOf(
   findings: Findings,
   failure: Failure,
   obstacle: string | undefined,
 ): Pick<Cause, Words> {
-  const clauses = failure.reasons?.flat() ?? [];
-  const isBlocked = clauses.some(({ text }) => text === obstacle);
-  const symptom = `${symptomOf(failure)}${isBlocked ? ` (${obstacle ?? ''})` : ''}`;
-  const blame =
-    findings.lines.length > 0
-      ? blameOf(findings, failure)
-      : acquittalOf(findings, failure, obstacle);
-  const sentence = `${symptom}${symptom.includes(': ') ? ';' : ':'} ${blame}`;
-  const [only, ...others] = findings.lines;
-  const isDeed =
-    only !== undefined &&
-    others.length === 0 &&
-    findings.plan.length === 0 &&
-    findings.reference?.passes !== true &&
-    deedOf(only, failure) !== undefined;
-  const crashes = isDeed
-    ? failure.events.filter((event) => event.line === only.line && faultVerb(event) === 'crash')
-    : [];
-  const covered = clauses
-    .filter(
-      ({ code, event, text }) =>
-        text === obstacle ||
-        (code === 'down' &&
-          crashes.some(({ node, tick }) => node === event?.node && tick === event.tick)),
-    )
-    .map(({ text }) => text);
-  return { sentence, symptom, covered, facts: factsOf(findings, failure) };
+  const isBlocked = failure.reasons?.flat().some(({ text }) => text === obstacle) === true;
+  const covered = isBlocked && obstacle !== undefined ? [obstacle] : [];
+  const symptom = `${symptomOf(failure)}${isBlocked ? ` (${covered.join()})` : ''}`;
+  const blame = blameOf(findings, failure);
+  const words = { symptom, covered, facts: factsOf(findings, failure) };
+  if (blame === undefined) return { sentence: symptom, ...words };
+  return { sentence: `${symptom}${symptom.includes(': ') ? ';' : ':'} ${blame}`, blame, ...words };
 }
 
 /** What went wrong. The message about a condition only points at its line. */
@@ -51,98 +32,67 @@ function symptomOf({ message, symptom, observed, statement }: Failure): string {
   return observed.length <= 80 && !/[;\n]/.test(observed) ? observed : `\`${statement}\` fails`;
 }
 
-function blameOf({ lines, remove, broken, plan, reference }: Findings, failure: Failure): string {
-  const goal =
-    failure.property === undefined ? `line ${failure.span.line} passes` : 'the violation goes away';
-  const passes = broken.length === 0 ? 'the test passes' : goal;
-  const role = reference?.passes === true ? 'trigger' : 'cause';
-  const named = listed(lines.map((line) => `\`${line.text}\` at ${placeOf(line, failure)}`));
-  if (plan.length > 0) {
-    const faults = listed(plan.map((text) => `\`${text}\``));
-    return `the ${role} is ${named}, of which ${faults} ${plan.length === 1 ? 'is' : 'are'} enough`;
-  }
-  const [only, ...others] = lines;
-  if (only !== undefined && others.length === 0) {
-    if (/^(tick|settle|eventually)\b/i.test(only.text)) {
-      return `line ${failure.span.line} no longer holds after ${named}, and ${passes} without that line`;
-    }
-    const deed = role === 'cause' ? deedOf(only, failure) : undefined;
-    if (deed !== undefined) return `${deed}, and ${passes} without that line`;
-    return `the ${role} is ${named}, and ${passes} without it`;
-  }
-  const which = {
-    any: lines.length === 2 ? 'either' : 'any one of them',
-    all: lines.length === 2 ? 'both' : 'all of them',
-  };
-  return `the ${role}s are ${named}, and ${passes} if you remove ${which[remove]}`;
+/** Undefined if no changed test has shown anything. */
+function blameOf(findings: Findings, failure: Failure): string | undefined {
+  const { edits, later, seeds, needless } = findings;
+  if (edits.length > 0) return `the test passes ${withoutText(edits, failure)}`;
+  if (later !== null) return `line ${failure.span.line} comes true ${ticks(later.ticks)} later`;
+  if (seeds !== null && seeds.passing.length > 0) return chanceText(seeds);
+  if (needless.length === 0) return undefined;
+  return `the test fails in the same way without its faults (${placesOf(needless, failure)})`;
 }
 
-const PARTICIPLES = new Map([
-  ['crash', 'crashed'],
-  ['wipe', 'wiped'],
-  ['pause', 'paused'],
-]);
-
-/** `n0 and n1 were crashed at line 7`, which names the nodes even if the line says `leader`. */
-function deedOf(blamed: BlamedLine, failure: Failure): string | undefined {
-  const [, verb = ''] = /^(\w+) (?:\w+|[n\d ]+)$/.exec(blamed.text) ?? [];
-  const participle = PARTICIPLES.get(verb);
-  const faults = failure.events.filter(
-    ({ line, change }) => line === blamed.line && change?.kind === 'fault',
-  );
-  const nodes = [...new Set(faults.map(({ node }) => node))];
-  if (participle === undefined || nodes.length === 0 || blamed.file !== failure.file)
-    return undefined;
-  const loss =
-    verb === 'wipe' && failure.property !== undefined ? ' and forgot all votes and entries' : '';
-  return `${endpointNames(nodes)} ${nodes.length === 1 ? 'was' : 'were'} ${participle} at line ${blamed.line}${loss}`;
+/** ``without `crash 0` (line 4), or without the option `preVote off` `` */
+function withoutText(edits: readonly Edit[], failure: Failure): string {
+  const texts = edits.slice(0, EDITS_MAX).map(({ lines, options, dependent }) => {
+    const quoted = lines.map((each) => `\`${each.text}\` (${placeOf(each, failure)})`);
+    const named = listed([
+      ...options.map(({ text }) => `the option \`${text}\``),
+      ...(lines.length > QUOTED_MAX ? [placesOf(lines, failure)] : quoted),
+    ]);
+    if (dependent.length === 0) return `without ${named}`;
+    const depend = dependent.length === 1 ? 'depends' : 'depend';
+    const them = lines.length + options.length === 1 ? 'it' : 'them';
+    return `without ${named} and ${placesOf(dependent, failure)}, which ${depend} on ${them}`;
+  });
+  return texts.join(', or ');
 }
 
-/** What is left when no line is responsible. */
-function acquittalOf(findings: Findings, failure: Failure, obstacle: string | undefined): string {
-  const { later, seeds, untried, reference } = findings;
-  const line = `line ${failure.span.line}`;
-  if (failure.refusal !== undefined) return `${line} does not expect that`;
-  if (later !== null) return `${line} asks ${ticks(later.ticks)} too early`;
-  if (seeds !== null && seeds.passing.length > 0) {
-    return `${line} relies on chance, and the test passes with ${seeds.passing.length} of ${seeds.tried} other seeds`;
-  }
-  if (untried.length > 0) return 'the search for the cause ran out of budget';
-  if (failure.property !== undefined || reference?.passes === true)
-    return 'this happens even without faults';
-  if (obstacle !== undefined) return `${line} would fail even without faults`;
-  return `the cause is ${line} itself, which fails whichever other line you remove`;
+function chanceText({ tried, passing }: NonNullable<Cause['seeds']>): string {
+  return `the test passes with ${passing.length} of ${tried} other seeds, such as ${passing[0]}`;
 }
 
 function factsOf(findings: Findings, failure: Failure): Cause['facts'] {
-  const { lines, others, later, divergence, reference, untried, budget, remove, seeds } = findings;
+  const { edits, otherEdits, plan, later, divergence, reference, untried, budget, seeds } =
+    findings;
   const facts: [string, string][] = [];
-  if (lines.length > 0 && others.length > 0) {
-    const names = others.map((line) => `\`${line.text}\` (${placeOf(line, failure)})`);
-    facts.push(['also', `the failure needs ${listed(names)}`]);
+  const first = edits.at(0);
+  if (first !== undefined && otherEdits.length > 0)
+    facts.push(['also', `the test passes ${withoutText(otherEdits, failure)}`]);
+  if (plan.length > 0) {
+    const faults = plan.length > 2 * QUOTED_MAX ? [] : plan.map((text) => `\`${text}\``);
+    const needed = listed(faults) || `${grouped(plan.length)} statements`;
+    facts.push(['random', `with the same timing, it is enough if that line draws ${needed}`]);
   }
   if (reference?.passes === true && reference.divergence !== null) {
     facts.push(['diverges', divergenceText(reference.divergence, 'without the bug')]);
-  } else {
-    const [first] = lines;
-    const isLine = failure.events.some(({ line }) => line === first?.line);
-    const one = first && isLine ? placeOf(first, failure) : `\`${first?.text}\``;
-    const other = `without ${lines.length === 1 || remove === 'any' ? one : 'these lines'}`;
-    if (divergence !== null && findings.plan.length === 0)
-      facts.push(['diverges', divergenceText(divergence, other)]);
-    if (reference !== null) {
-      const verdict = reference.passes ? 'passes this test' : 'fails this test, too';
-      facts.push(['compare', `the implementation that ships ${verdict}`]);
-    }
+  } else if (first !== undefined && divergence !== null && plan.length === 0) {
+    const { options, lines, dependent } = first;
+    const gone = [
+      ...options.map(({ text }) => `\`${text}\``),
+      ...(lines.length + dependent.length > 0 ? [placesOf([...lines, ...dependent], failure)] : []),
+    ];
+    facts.push(['diverges', divergenceText(divergence, `without ${listed(gone)}`)]);
   }
-  if (lines.length > 0 && seeds !== null && seeds.passing.length > 0) {
-    facts.push([
-      'chance',
-      `the test passes with ${seeds.passing.length} of ${seeds.tried} other seeds`,
-    ]);
+  if (reference?.text !== undefined) {
+    const how = reference.outcome === 'other' ? reference.failure?.message : undefined;
+    facts.push(['compare', how === undefined ? reference.text : `${reference.text}: ${how}`]);
   }
+  const isChanceTold = first === undefined && later === null;
+  if (!isChanceTold && seeds !== null && seeds.passing.length > 0)
+    facts.push(['chance', chanceText(seeds)]);
   if (later !== null) {
-    const when = lines.length === 0 ? '' : `it comes true ${ticks(later.ticks)} later; `;
+    const when = first === undefined ? '' : `it comes true ${ticks(later.ticks)} later; `;
     facts.push(['hint', `${when}to wait for it, write \`${later.line}\``]);
   }
   if (untried.length > 0) {
@@ -161,17 +111,23 @@ function divergenceText({ tick, after, failing, passing }: Divergence, other: st
   return `${when}: ${failing}; ${other}, ${passing}`;
 }
 
-function placeOf({ file, line }: BlamedLine, failure: Failure): string {
+export function placeOf({ file, line }: Omit<BlamedLine, 'text'>, failure: Failure): string {
   return file === failure.file ? `line ${line}` : `${file}:${line}`;
+}
+
+/** `lines 4, 7 and 9` */
+function placesOf(lines: readonly BlamedLine[], failure: Failure): string {
+  const isPlain = lines.length > 1 && lines.every(({ file }) => file === failure.file);
+  if (!isPlain) return listed(lines.map((line) => placeOf(line, failure)));
+  const numbers = new Set(lines.map(({ line }) => line).sort((one, other) => one - other));
+  return `lines ${listed([...numbers].map(String))}`;
 }
 
 function ticks(count: number): string {
   return count === 1 ? '1 tick' : `${grouped(count)} ticks`;
 }
 
-function listed(all: readonly string[]): string {
-  const items =
-    all.length > LISTED ? [...all.slice(0, LISTED - 1), `${all.length - LISTED + 1} more`] : all;
+function listed(items: readonly string[]): string {
   return items.length < 2
     ? items.join()
     : `${items.slice(0, -1).join(', ')} and ${items.slice(-1).join()}`;

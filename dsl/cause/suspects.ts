@@ -63,6 +63,7 @@ const ROUTINE: readonly Action['kind'][] = [
   'deliver',
   'calm',
   'campaign',
+  'elect',
   'reseed',
 ];
 
@@ -88,4 +89,8 @@ function roleOf(action: Action): Role {
     default:
       return 'operation';
   }
+}
+
+export function blamed({ file, line, text }: Suspect): BlamedLine {
+  return { file, line, text };
 }

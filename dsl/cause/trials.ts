@@ -48,8 +48,6 @@ export interface Cure {
   readonly without: readonly Suspect[];
   /** Lines that fail after that change, such as a wait for the effect of a fault. They are left out as well. */
   readonly casualties: readonly Suspect[];
-  /** Whether the whole test passes, and not only the line that failed. */
-  readonly isWhole: boolean;
 }
 
 /** Runs one failed test without some of its lines. */
@@ -87,10 +85,7 @@ export class Trials {
 
   /** Whether a run fails as the test did. */
   failsAlike(result: TestResult | null): boolean {
-    const failure = result?.failure;
-    if (failure === undefined || failure.property?.name !== this.failure.property?.name)
-      return false;
-    return failure.property !== undefined || failure.span.line === this.failure.span.line;
+    return result?.failure !== undefined && isSameFailure(this.failure, result.failure);
   }
 
   /** Whether the failure goes away without some lines; null if not, or if the budget ends. */
@@ -100,17 +95,11 @@ export class Trials {
     return this.known.get(key) ?? null;
   }
 
-  /** The run that shows a cure, with its events. */
-  *traced({ without, casualties }: Cure): Work<TestResult | null> {
-    return yield* this.run([...without, ...this.withChecks(casualties)], { trace: true });
-  }
-
   private *attempt(without: readonly Suspect[]): Work<Cure | null> {
     const casualties: Suspect[] = [];
     while (casualties.length <= CASUALTIES_MAX + without.length) {
       const result = yield* this.run([...without, ...this.withChecks(casualties)]);
-      if (result?.verdict === 'passed')
-        return { without, casualties, isWhole: casualties.length === 0 };
+      if (result?.verdict === 'passed') return { without, casualties };
       const failed = result?.verdict === 'failed' ? this.statementOf(result.failure) : undefined;
       if (failed === undefined || failed === this.goal || casualties.includes(failed)) break;
       casualties.push(failed);
@@ -135,6 +124,17 @@ export class Trials {
       ? statements.find(({ line }) => line === failure.span.line)
       : statements.findLast(({ line, role }) => role === 'check' && line < failure.span.line);
   }
+}
+
+/** Whether the same rule broke, or the same line failed in the same way. Crashes differ by what they say. */
+export function isSameFailure(one: Failure, other: Failure): boolean {
+  const keyOf = ({ property, finding, file, span, refusal, level }: Failure): string =>
+    JSON.stringify(
+      property === undefined
+        ? [file, span.line, refusal, level]
+        : [property.name, finding?.rule, finding?.rule === 'crash' && finding.facts],
+    );
+  return keyOf(one) === keyOf(other);
 }
 
 /**

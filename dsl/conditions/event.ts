@@ -1,6 +1,13 @@
 // `event stepped-down on 2`
 
-import { endpointNames, type Server, type World } from '../../sim/index.ts';
+import {
+  clause,
+  endpointNames,
+  isReported,
+  type Reason,
+  type Server,
+  type World,
+} from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
@@ -33,8 +40,22 @@ export const event = predicate({
         : `at ${operandText(resolved(predicate.on, scope.variables))}`;
     return [`no ${name} ${where}`];
   },
-  explain: () => ({ facts: [], cause: 'elections' }),
+  explain: ({ name, on }, scope, value) => ({
+    facts:
+      !value && name.text.toLowerCase() === 'snapshot-installed' ? whyNoSnapshot(on, scope) : [],
+    cause: 'elections',
+  }),
 });
+
+/** Empty if the leader has compacted its log, or does not show it. */
+function whyNoSnapshot(on: Operand | null, scope: Scope): readonly Reason[] {
+  const { world } = scope;
+  const leader = world.leader();
+  if (leader?.core.log.baseIndex !== 0 || !isReported(world.raft.about, 'writes')) return [];
+  const ids = on === null ? world.nodes.map(({ id }) => id) : nodesOf(on, scope);
+  const peers = ids.filter((id) => id !== leader.id).slice(-1);
+  return peers.map((peer) => [clause('keeps-log', [leader.id, peer])]);
+}
 
 /** The nodes at which an event has happened since its marks were set, or ever. */
 function happenedAt(

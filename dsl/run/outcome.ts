@@ -37,7 +37,7 @@ import { Operations } from './operations.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
-import { consequenceOf, unreachedText, warnOfClaim } from './suite-lines.ts';
+import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const SILENT =
@@ -55,6 +55,8 @@ interface Requested {
 export class Outcome {
   /** Whether nothing more is carried out. */
   hasEnded = false;
+  /** Whether the final recovery has begun. */
+  isRecovering = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
   warnings: Warnings;
@@ -180,6 +182,7 @@ export class Outcome {
   exceed(place: Place | null, unit: 'statements' | 'ticks'): void {
     const most = grouped(this.state.test.limits[unit]);
     this.fail('broken', place, {
+      headline: 'Limit reached',
       message: `the test needs more than ${most} ${unit}`,
       expected: `at most ${most} ${unit}`,
       observed: `${most} ${unit} by tick ${this.state.world.now}, and no end`,
@@ -205,6 +208,7 @@ export class Outcome {
     }
     this.failure = null;
     this.fail('broken', this.state.frames.current(), {
+      headline: isCustom ? 'Error in the state machine' : 'Error in Whitewater',
       message: isCustom ? observed : `the simulator failed: ${observed}`,
       expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
       observed,
@@ -217,7 +221,8 @@ export class Outcome {
     if (isOfAdapter) {
       this.failure = null;
       const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
-      return this.fail('broken', this.state.frames.current(), problem);
+      const headline = 'Error in the adapter';
+      return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
     const crash = {
       said: ownWords,
@@ -226,7 +231,8 @@ export class Outcome {
       observed: lastOutput,
     };
     const problem = this.state.world.checks.rules.firstFailure('crashed', crash);
-    if (isSilent) this.fail('stalled', this.state.frames.current(), { ...problem, why: [SILENT] });
+    const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
+    if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', problem);
   }
 
@@ -249,9 +255,7 @@ export class Outcome {
       message,
       ...facts,
       ...(this.state.options.raft !== undefined && {
-        why: [
-          'if these lines are only for the implementation that ships, end the `show` with `for core`',
-        ],
+        why: ['if these lines are only for the built-in Raft, end the `show` with `for core`'],
       }),
       difference: goldenDifference(golden, lines),
       span: this.spanOfLine(place.file, line),
@@ -289,7 +293,10 @@ export class Outcome {
     if (violation === undefined) return;
     const verdict = violation.property === 'assertion' ? 'broken' : 'violated';
     const place = this.placeOfRequest(violation) ?? frames.current();
-    this.violate(verdict, violation.property, violation, { place });
+    this.violate(verdict, violation.property, violation, {
+      place,
+      world: world.failedCopy ?? world,
+    });
   }
 
   /** Ends the test because a property was violated. `world` is where, if not in the world of the run. */
@@ -315,7 +322,8 @@ export class Outcome {
 
   /** Ends the test because a custom invariant does not hold. */
   violateInvariant(name: string, message: string): void {
-    const problem = { message, expected: name, observed: message, isOfCluster: true };
+    const headline = `Invariant violated: ${name}`;
+    const problem = { headline, message, expected: name, observed: message, isOfCluster: true };
     const property = { name, statement: 'a custom invariant', source: 'the test' };
     this.keep('violated', this.state.frames.current(), problem, { property });
     this.hasEnded = true;
@@ -395,9 +403,10 @@ export class Outcome {
       { statement, file, variables },
       {
         evidence: 'outcome',
+        headline: 'Expected violation did not occur',
         message: `${name} was not violated`,
         expected: `a violation of ${name}`,
-        observed: 'all properties held',
+        observed: 'no property was violated',
       },
     );
   }
@@ -426,18 +435,22 @@ export class Outcome {
   ): void {
     if (this.failure !== null) return;
     const { test, options } = this.state;
-    const { message, expected, observed, difference, refusal, request } = problem;
+    const { headline, story, message, expected, observed, difference, refusal, request } = problem;
     const hints =
       refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
     const file = place?.file ?? test.file;
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
+    const hasPassed = !this.unreached && !this.state.world.warnings.some(isOfClaim);
     this.failure = {
       ...classify({ verdict, id, problem, file, span, statement }, test, world.tolerated),
       file,
       span,
       statement,
+      ...(this.isRecovering && hasPassed && place === null && { inFinalCheck: true }),
+      ...(headline === undefined ? {} : { headline }),
+      ...(story === undefined ? {} : { story }),
       message,
       expected,
       observed,

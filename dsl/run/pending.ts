@@ -97,7 +97,7 @@ export function refusalOf(ended: Ended, error: string): Problem {
       ? refusedText(refusal)
       : `the value is ${outcome.value === '' ? 'unset' : outcome.value}`;
   return {
-    message: `${endpointName(answeredBy)} refused \`${askText(operation.ask)}\` with ${error}: ${reason}`,
+    message: `${endpointName(answeredBy)} rejected \`${askText(operation.ask)}\` with ${error}: ${reason}`,
     expected: `${askText(operation.ask)} succeeds`,
     observed: `${error} at tick ${endedAt}`,
     refusal: error,

@@ -40,6 +40,9 @@ export interface Problem {
   readonly facts?: readonly string[];
   /** Also of a failed claim. A line without it could not be done. */
   readonly evidence?: EvidenceKind;
+  /** See `Violation`. */
+  readonly headline?: string;
+  readonly story?: string;
   /** One sentence. */
   readonly message: string;
   readonly expected: string;
@@ -78,6 +81,12 @@ export interface Failure {
   readonly span: Span;
   /** Its text. */
   readonly statement: string;
+  /** Present if it failed in the final check, and no line had failed. The statement is then `cluster of`. */
+  readonly inFinalCheck?: true;
+  /** What happened, in a few words. Absent if that follows from the rule or the line. */
+  readonly headline?: string;
+  /** The same in a sentence or two, if a user of the cluster would not put it as `message` does. */
+  readonly story?: string;
   /** One sentence: what went wrong. */
   readonly message: string;
   readonly expected: string;
@@ -119,12 +128,24 @@ export interface BlamedLine {
   readonly text: string;
 }
 
+/** What to delete from a test so that it passes. The test was run with exactly that text. */
+export interface Edit {
+  /** Whole lines. */
+  readonly lines: readonly BlamedLine[];
+  /** Options of `cluster of`. */
+  readonly options: readonly BlamedLine[];
+  /** Whole lines that fail once those are gone, so that they must go as well. */
+  readonly dependent: readonly BlamedLine[];
+}
+
 /** Why a test failed, as runs of changed tests show. */
 export interface Cause {
-  /** What went wrong, and which line did it. */
+  /** What went wrong, and what changed tests have shown about it, if anything. */
   readonly sentence: string;
   /** The start of that sentence, which says what went wrong. */
   readonly symptom?: string;
+  /** The rest of that sentence; absent if there is none. */
+  readonly blame?: string;
   /** The clauses of the failure's reasons that the sentence makes needless. */
   readonly covered?: readonly string[];
   /** The other findings in words, each with its label. */
@@ -133,10 +154,16 @@ export interface Cause {
   readonly lines: readonly BlamedLine[];
   /** Whether removing any one of them prevents the failure, or all must go. */
   readonly remove: 'any' | 'all';
+  /** Each edit of the text with which the whole test passes, the likeliest first. Absent in results of earlier releases. */
+  readonly edits?: readonly Edit[];
   /** Less likely causes: removing any one of them also prevents the failure. */
   readonly others: readonly BlamedLine[];
+  /** The same as edits. */
+  readonly otherEdits?: readonly Edit[];
   /** Lines that fail once `lines` are removed, so that they must go as well. */
   readonly broken: readonly BlamedLine[];
+  /** If no line is responsible: all faults, if the test fails in the same way without their lines. */
+  readonly needless?: readonly BlamedLine[];
   /** If `run random` is responsible, those of its statements that are enough for the failure. */
   readonly plan: readonly string[];
   /** After how many more ticks the failed condition holds, and the line that waits for it; null if it does not. */
@@ -146,7 +173,7 @@ export interface Cause {
   /** Where the run first differs from the one without `lines`. */
   readonly divergence: Divergence | null;
   /** How the built-in Raft does, if another one or a planted bug is tested. */
-  readonly reference: { readonly passes: boolean; readonly divergence: Divergence | null } | null;
+  readonly reference: Reference | null;
   /** The way to the failure, in at most five steps. */
   readonly steps: readonly Step[];
   /** The changes that the budget did not allow, such as `without each pair of lines`. */
@@ -154,6 +181,18 @@ export interface Cause {
   /** How many changed tests were run, and how many simulated ticks they were allowed. */
   readonly runs: number;
   readonly budget: number;
+}
+
+/** What the built-in Raft makes of a test that fails on something else. */
+export interface Reference {
+  readonly passes: boolean;
+  /** `same`: it breaks the same rule, or fails at the same line. Absent in results of earlier releases. */
+  readonly outcome?: 'passes' | 'skips' | 'same' | 'other';
+  /** That in a few words, such as `the built-in Raft rejects line 4 (no-voters)`. */
+  readonly text?: string;
+  /** How it fails; absent if it does not. */
+  readonly failure?: BlamedLine & { readonly message: string; readonly refusal?: string };
+  readonly divergence: Divergence | null;
 }
 
 /** A line of a suite test that could not be done on this implementation. */

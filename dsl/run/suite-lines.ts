@@ -63,6 +63,6 @@ export function isOnlyOfSuite(result: TestResult): boolean {
   return warnings.some(isOfClaim) || (unreached !== undefined && verdict !== 'failed');
 }
 
-function isOfClaim({ property }: RuleWarning): boolean {
+export function isOfClaim({ property }: RuleWarning): boolean {
   return property === 'statement';
 }

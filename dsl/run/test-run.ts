@@ -445,6 +445,7 @@ export class TestRun {
     if (!test.convergence) world.noteGap(checkGap('convergence', 'turned-off'));
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();
     if (world.trace !== null) world.trace.line = 0;
+    this.outcome.isRecovering = true;
     this.convergence = new Convergence(world);
   }
 

@@ -42,6 +42,8 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
   readonly property: PropertyId;
   /** Known findings match it, so it never changes. */
   readonly code: Code;
+  /** What happened, in a few words that a user of the cluster knows. A breach may have a more exact one. */
+  readonly headline: string;
   /** A breach may name a weaker one, such as `convention` if only a status shows it. */
   readonly evidence: EvidenceKind;
   /** For a convention: whether Raft's safety argument rests on it, or that of leases. Every `act` does. */

@@ -21,6 +21,8 @@ export function contentText(entry: Entry): string {
     case 'command':
       return commandText(entry.command);
     case 'configuration':
-      return `configuration ${entry.configuration === null ? '' : configurationText(entry.configuration)}`;
+      // A library may say only as it applies a change what the result is.
+      if (entry.configuration === null) return 'configuration change';
+      return `configuration ${configurationText(entry.configuration)}`;
   }
 }

@@ -181,7 +181,7 @@ const TEXTS = {
   responsiveness: {
     level: 'expectation',
     statement:
-      'A running node answers or refuses every request within an election timeout, once it needs nothing more from other nodes.',
+      'A running node answers or rejects every request within an election timeout, once it needs nothing more from other nodes.',
     source: 'thesis sections 6.2 and 6.4; checked at each node, so retries elsewhere do not count',
     guards: ['convergence'],
   },

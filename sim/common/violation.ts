@@ -23,6 +23,10 @@ export interface Violation {
   readonly evidence?: EvidenceKind;
   readonly tick: number;
   readonly node: NodeId;
+  /** What happened, in a few words. Absent if it is the headline of the rule. */
+  readonly headline?: string;
+  /** The same in a sentence or two, if a user of the cluster would not put it as `message` does. */
+  readonly story?: string;
   /** What clashes, naming both sides. */
   readonly message: string;
   readonly expected: string;

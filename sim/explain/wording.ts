@@ -202,6 +202,8 @@ const REPLICATION = {
   'in-flight': (_: Names, { count }: Numbers<'count'>) => `${countIs(count, 'request')} unanswered`,
   'log-end': ([node]: Names, entry: Entry) =>
     `${node}’s log ends with ${entryText(entry)}${entry.request.sequence > 0 ? `, of ${requestName(entry.request)}` : ''}`,
+  'keeps-log': ([leader, peer]: Names) =>
+    `${peer} can catch up without a snapshot, because the leader ${leader} still has its log from entry 1 (\`snapshot\` keeps the log, \`compact ${leader.slice(1)}\` drops it)`,
   'log-empty': ([node]: Names, { index }: Numbers<'index'>) =>
     `${node}’s log is empty${index > 0 ? ` after a snapshot up to entry ${index}` : ''}`,
   'no-commit': ([node]: Names) => `${node} does not know of any committed entry`,

@@ -52,8 +52,9 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
   takeWarnings(world, copy);
   if (copy.violation !== undefined) {
-    const message = `when new reads are tried in a copy of the world, ${copy.violation.message}`;
+    const message = `when the final check tries new reads, ${copy.violation.message}`;
     world.reportViolation({ ...copy.violation, message });
+    if (world.halted) world.failedCopy = copy;
     return undefined;
   }
   // After an election, even of the same node, missing answers say nothing about reads.

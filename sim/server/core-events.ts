@@ -3,6 +3,7 @@
 
 import type { CoreEvent, Node } from '../../core/index.ts';
 import { withLatest } from '../common/latest.ts';
+import { insideOf } from '../common/node-view.ts';
 import type { Server, VoteRefused } from './server.ts';
 
 /** Campaigns of a node that are remembered; each round of pre-votes counts as one. */
@@ -48,6 +49,7 @@ function voteRefusedBy(
     ours: { index: core.log.lastIndex, term: core.log.lastTerm },
     refuser: core.id,
     ownTerm: core.currentTerm,
+    asksAhead: pre && insideOf(core) !== undefined,
     votedFor: core.votedFor,
     leader: core.role.kind === 'leader' ? core.id : core.leaderId,
     leads: core.role.kind === 'leader',

@@ -71,6 +71,8 @@ export interface VoteRefused {
   readonly refuser: NodeId;
   /** Its term, its vote in that term, and the leader it knew; -1 for none. */
   readonly ownTerm: Term;
+  /** Whether a pre-vote is known to carry the term after its sender's. A library's may carry either. */
+  readonly asksAhead: boolean;
   readonly votedFor: NodeId;
   readonly leader: NodeId;
   /** Whether the refuser was the leader. */

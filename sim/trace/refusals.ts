@@ -15,7 +15,7 @@ function reasonText(refused: VoteRefused): string | undefined {
   const { reason, term, ours, theirs, refuser, ownTerm, votedFor } = refused;
   switch (reason) {
     case 'stale-term':
-      return `its own term, ${ownTerm}, is higher than ${refused.pre ? term - 1 : term}`;
+      return `its own term, ${ownTerm}, is higher than ${refused.asksAhead ? term - 1 : term}`;
     case 'hears-leader':
       return hearingText(refused);
     case 'unknown':

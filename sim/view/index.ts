@@ -32,6 +32,8 @@ export {
   updateLine,
 } from './text/replay-line.ts';
 export { brokenAt, printable } from './text/printable.ts';
+export { openingOf } from './text/opening.ts';
+export { type ShortForm, shortFormOf, titleOf } from './text/short-form.ts';
 export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
 export { renderRuleCoverage } from './text/rule-coverage.ts';
 export { renderState } from './text/state-table.ts';

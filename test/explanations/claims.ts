@@ -465,6 +465,10 @@ const ENTRIES: readonly Claim[] = [
     'n#’s log is empty(?: after a snapshot up to entry #)?',
     (w, [id, index]) => w.node(id).last === (index || 0),
   ],
+  [
+    'n# can catch up without a snapshot, because the leader n# still has its log from entry 1 .*',
+    (w, [, id]) => w.node(id).role === 'leader' && w.changes('install', id).length === 0,
+  ],
   ['n# does not know of any committed entry', (w, [id]) => w.node(id).commit === 0],
   [
     'n# knows that #@# is committed, since n# committed it in tick #(?:, the end of its log|; its log ends at index #)',

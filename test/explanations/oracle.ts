@@ -40,8 +40,9 @@ export function judgeViolation(
   witness: Witness,
   { message, observed }: { readonly message: string; readonly observed: string },
 ): Judgement[] {
-  // A copy of the world has no trace.
-  if (message.includes(' in a copy of the world')) return [{ text: message, verdict: 'unseen' }];
+  // Its events are those of a copy of the world, which goes on after the run has ended.
+  if (message.startsWith('when the final check tries'))
+    return [{ text: message, verdict: 'unseen' }];
   const head = (message.match(/\d+/g) ?? []).map(Number);
   return [message, ...observed.split('\n')].map((text) => {
     const [pattern, check] = VIOLATION_PATTERNS.find(([each]) => each.test(text)) ?? [];

@@ -98,11 +98,11 @@ export const VIOLATIONS: readonly Claim[] = [
     (w, [id, term]) => (durable(w, id)?.term ?? 0) < term,
   ],
   [
-    'n# appends the members .* at #@# before it has committed an entry of term #',
+    'n# appends the configuration .* at #@# before it has committed an entry of term #',
     (w, [id, , , term]) => w.node(id).terms[w.node(id).commit] !== term,
   ],
   [
-    'n# appends the members .*, which is at index # and not committed',
+    'n# appends the configuration .*, which is at index # and not committed',
     (w, [id, index]) => w.node(id).commit < index,
   ],
   [
@@ -198,7 +198,7 @@ export const VIOLATIONS: readonly Claim[] = [
       (Number.isNaN(since) || w.faults(/^disk-full/, id).some(({ tick }) => tick === since)),
   ],
   [
-    'n# neither answers nor refuses the \\w+ c#\\.#, which it received(?: from n\\d+)? in tick #',
+    'n# neither answers nor rejects the \\w+ c#\\.#, which it received(?: from n\\d+)? in tick #',
     (w, [id, client, sequence, tick]) => {
       const isIt = ({ request }: { request: { client: number; sequence: number } }): boolean =>
         request.client === client && request.sequence === sequence;

@@ -3,6 +3,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';
 import { isSpecific } from '../../system/known/match.ts';
+import { inFormerWords } from './former-words.ts';
 import type { FuzzSession } from './schemas.ts';
 
 /** Id of the property that broke; the verdict when none did. */
@@ -21,7 +22,7 @@ export function signatureIn({ known }: FuzzSession, result: TestResult): string 
 
 /** The same text for failures that only differ in nodes, clients, values and numbers. */
 export function signatureOf(property: string, message: string): string {
-  const words = message
+  const words = inFormerWords(message)
     // The check of an isolated quorum finds the same bugs as the random run before it.
     .replace(/^when [^,]*(?:, [^,]*)* recovers? alone, /, '')
     .replace(/\{[\d ]*\}(?: to \{[\d ]*\})?(?: with learners? \d+(?:(?:, | and | )\d+)*)?/g, '{N}')

@@ -1,4 +1,4 @@
-// What a pass does not say: what was skipped, excused or unchecked, and which known findings came
+// What a pass does not say: what was skipped, waived or not checked, and which known findings came
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
@@ -7,6 +7,11 @@ import type { KnownSummary } from '../../system/known/list.ts';
 import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
+
+const KINDS = { skipped: 'skipped', excused: 'did not apply', unchecked: 'not checked' } as const;
+
+/** The most subjects of a brief line. */
+const NAMED_MAX = 2;
 
 /** A gap, and how many runs had it. */
 export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
@@ -84,9 +89,35 @@ export function accountSentences(account: Account): string[] {
 export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Account): string[] {
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
-    ...gaps.map(({ kind, runs, text }) => `${kind} in ${counted(runs, 'run')}: ${text}`),
+    ...gaps.map(({ kind, runs, text }) => `${KINDS[kind]} in ${counted(runs, 'run')}: ${text}`),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
+  ];
+}
+
+/** The same with one line for the waivers, one for what was not checked, and one for what was skipped. */
+export function briefAccountLines(account: Account): string[] {
+  const { gaps, waivers = [] } = account;
+  const [skipped, unchecked] = [true, false].map((is) =>
+    gaps.filter(({ kind }) => (kind === 'skipped') === is),
+  );
+  const line = (label: string, part: Account, names: readonly string[]): string[] => {
+    if (names.length < 2) return accountLines(part);
+    const distinct = [...new Set(names)];
+    const more = distinct.length > NAMED_MAX ? ` and ${distinct.length - NAMED_MAX} more` : '';
+    return [`${label}: ${distinct.slice(0, NAMED_MAX).join(', ')}${more} (--verbose says why)`];
+  };
+  const subjects = (all: readonly CountedGap[]): string[] =>
+    all.map(({ text }) => text.split(':', 1)[0]);
+  return [
+    ...line(
+      'waived',
+      { gaps: [], waivers },
+      waivers.map(({ rule }) => rule),
+    ),
+    ...line('not checked in some runs', { gaps: unchecked }, subjects(unchecked)),
+    ...line('skipped in some runs', { gaps: skipped }, subjects(skipped)),
+    ...accountLines({ ...account, gaps: [], waivers: [] }),
   ];
 }
 

@@ -15,7 +15,7 @@ import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';
 import type { Reporter } from './reporter.ts';
 import { TapReporter } from './tap.ts';
-import { TextReporter } from './text.ts';
+import { TextReporter, type TextReporterOptions } from './text.ts';
 
 /** A reporter, and how to let go of what it writes to. */
 export interface OpenReporter {
@@ -44,11 +44,15 @@ export function reporterOn(
   out: Output,
   name: Exclude<ReporterName, 'markdown'>,
   engine: Engine,
-  { traceForm, coverage }: Pick<RunOptions, 'traceForm' | 'coverage'> = {},
+  {
+    traceForm,
+    coverage,
+    verbose,
+  }: Pick<TextReporterOptions, 'traceForm' | 'coverage' | 'verbose'> = {},
 ): Reporter {
   switch (name) {
     case 'text':
-      return new TextReporter({ out, style: paintFor(out), engine, traceForm, coverage });
+      return new TextReporter({ out, style: paintFor(out), engine, traceForm, coverage, verbose });
     case 'json':
       return createJsonReporter(out);
     case 'junit':

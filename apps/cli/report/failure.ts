@@ -1,4 +1,4 @@
-// Why a test did not pass, for people: the cause, what explains it, and the commands to type next.
+// Why a test did not pass, for people: what happened, what explains it, and the commands to type next.
 
 import { isInconclusive } from '../../../dsl/index.ts';
 import { type Output, sentenceWidth } from '../../system/host.ts';
@@ -7,14 +7,15 @@ import {
   type FailureLook,
   failureSections,
   hanging,
-  headlineOf,
   indented,
   nextCommands,
+  openingOf,
   printable,
   renderFacts,
   type Replay,
   type Style,
   grouped,
+  wrapped,
 } from '../../../sim/view/index.ts';
 import { waivableRuleOf } from './common-cause.ts';
 import type { TestOutcome } from './reporter.ts';
@@ -71,7 +72,8 @@ export function renderFailure(
   const { result, difference, replay } = outcome;
   const { failure, test, verdict, seed, ticks, hash } = result;
   const { style, columns, width = Infinity } = look;
-  const headline = difference?.message ?? (failure && headlineOf(failure));
+  const opening = failure && openingOf(failure, look);
+  const headline = difference?.message ?? opening?.title;
   if (headline === undefined) return [];
   const mark = difference !== undefined || verdict === 'broken' ? '!' : '✗';
   const run = `${test} (seed ${seed}, ${counted(ticks, 'tick')}, hash ${hash})`;
@@ -80,9 +82,10 @@ export function renderFailure(
     `first run   ${difference.first}`,
     `second run  ${difference.second}`,
   ];
+  const sentence = opening?.sentence === undefined ? [] : wrapped(opening.sentence, columns - 2);
   const sections = [
     runs?.flatMap((line) => hanging(line, width)) ?? [],
-    ...(failure === undefined ? [] : failureSections(failure, look)),
+    ...(failure === undefined ? [] : failureSections(failure, look, opening?.facts)),
     details,
     isInconclusive(result) ? hanging(INCONCLUSIVE, columns - 2) : [],
     replay === null
@@ -104,6 +107,7 @@ export function renderFailure(
   ];
   return [
     ...hanging(`${mark} ${headline}`, width + 2).map((line) => style.bad(line)),
+    ...indented(sentence.flatMap((line) => hanging(line, width))),
     ...sections
       .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
       .slice(1),

@@ -13,13 +13,17 @@ import { tooManyInconclusive } from './inconclusive.ts';
 import type { SuiteSummary, TopicScore } from './reporter.ts';
 
 const FAILURES_MAX = 10;
-const LACKS_MAX = 3;
 const STATEMENTS_MAX = 3;
 const COUNTS = ['passed', 'failed', 'known', 'inconclusive', 'skipped'] as const;
 /** Columns that appear only if a topic has a test for them. */
 const RARE: readonly string[] = ['known', 'inconclusive'];
 
-export function suiteLines(suite: SuiteSummary, style: Style, width: number): string[] {
+export function suiteLines(
+  suite: SuiteSummary,
+  style: Style,
+  width: number,
+  verbose = false,
+): string[] {
   const counts = COUNTS.filter(
     (name) => !RARE.includes(name) || suite.topics.some((score) => score[name] > 0),
   );
@@ -47,7 +51,9 @@ export function suiteLines(suite: SuiteSummary, style: Style, width: number): st
     '',
     ...section('did not pass:', failureLines(suite)),
     ...section('inconclusive, because a line could not be done:', inconclusiveLines(suite)),
-    ...section('would unlock the most skipped tests:', lackLines(suite)),
+    ...(verbose
+      ? section('would unlock the most skipped tests:', suite.lacks.map(lackText))
+      : skipLine(suite).flatMap((line) => [...hanging(printable(line), width), ''])),
     ...(tooMany === undefined ? [] : [...hanging(tooMany, width).map(style.bad), '']),
   ];
 }
@@ -82,14 +88,15 @@ function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
   ];
 }
 
-function lackLines({ lacks }: SuiteSummary): string[] {
-  const lines = lacks.slice(0, LACKS_MAX).map(({ code, reason, tests, unlocks }) => {
-    const name = code.replace(/^needs-/, '').replace(/^(option|event)-/, '$1 ');
-    const more = tests > unlocks ? `, and ${tests - unlocks} with other features` : '';
-    return `${name}: ${counted(unlocks, 'test')}${more} (${reason})`;
-  });
-  const rest = lacks.length - lines.length;
-  return rest === 0
-    ? lines
-    : [...lines, `and ${rest} more; --reporter tap gives the reason of every skip`];
+function skipLine({ lacks }: SuiteSummary): string[] {
+  const more = lacks.length > 1 ? `; --verbose has all ${lacks.length} reasons` : '';
+  return lacks
+    .slice(0, 1)
+    .map((lack) => `would unlock the most skipped tests: ${lackText(lack)}${more}`);
+}
+
+function lackText({ code, reason, tests, unlocks }: SuiteSummary['lacks'][number]): string {
+  const name = code.replace(/^needs-/, '').replace(/^(option|event)-/, '$1 ');
+  const more = tests > unlocks ? `, and ${tests - unlocks} with other features` : '';
+  return `${name}: ${counted(unlocks, 'test')}${more} (${reason})`;
 }

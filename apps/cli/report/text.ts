@@ -14,6 +14,7 @@ import type { Engine } from '../../system/engine-loader.ts';
 import { EXIT } from '../../system/exit.ts';
 import { lineWidth, type Output, sentenceWidth } from '../../system/host.ts';
 import {
+  counted,
   fitDiagnostic,
   hanging,
   indented,
@@ -27,7 +28,7 @@ import {
   ruleNotes,
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
-import { accountLines, isWholeTest, nextStepLine } from './account.ts';
+import { accountLines, briefAccountLines, isWholeTest, nextStepLine } from './account.ts';
 import { type CommonCause, commonCauseLines, commonCauseReminder } from './common-cause.ts';
 import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
@@ -46,9 +47,6 @@ import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 import { warningLines } from './warnings.ts';
 
-/** Places that are listed for each reason to skip tests. */
-const PLACES = 3;
-
 /** What `createTextReporter` needs. */
 export interface TextReporterOptions {
   readonly out: Output;
@@ -58,6 +56,8 @@ export interface TextReporterOptions {
   readonly traceForm?: TraceForm | undefined;
   /** Whether the summary lists the rules. */
   readonly coverage?: boolean | undefined;
+  /** Whether stacks, library logs, waivers and skips take more than a line each. */
+  readonly verbose?: boolean | undefined;
 }
 
 /** More unchecked properties than this are only counted. */
@@ -120,7 +120,7 @@ export class TextReporter implements Reporter {
   }
 
   tested(outcome: TestOutcome): void {
-    const { style, out } = this.options;
+    const { style, out, verbose = false } = this.options;
     const isFirst = this.tests === 0;
     this.tests += 1 + (outcome.sameCause?.length ?? 0);
     if (outcome.result.skipped !== undefined) {
@@ -140,7 +140,7 @@ export class TextReporter implements Reporter {
     for (const note of outcome.result.notes) {
       details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
     }
-    for (const note of ruleNotesOf(outcome, this.implementation))
+    for (const note of ruleNotesOf(outcome, this.implementation, verbose))
       details.push(...hanging(printable(note), columns - 4).map(style.remark));
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
     const isKnown = isAccepted(outcome);
@@ -148,8 +148,8 @@ export class TextReporter implements Reporter {
       ? [acceptedText(outcome)]
       : (outcome.known?.reasons ?? []).map((reason) => `went on past a known finding: ${reason}`);
     details.push(...known.flatMap((text) => hanging(printable(text), columns - 4)));
-    const report =
-      isKnown && !isTraced ? [] : renderFailure(outcome, reportLook(out, style), details);
+    const look = { ...reportLook(out, style), detail: verbose ? 'all' : 'brief' } as const;
+    const report = isKnown && !isTraced ? [] : renderFailure(outcome, look, details);
     if (report.length === 0) {
       // The summary of the suite counts these.
       if (outcome.suite !== undefined && !isTraced && outcome.path === undefined) return;
@@ -173,18 +173,22 @@ export class TextReporter implements Reporter {
   end(summary: RunSummary): void {
     // The command was mistaken, which its error explains.
     if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
-    const { style } = this.options;
+    const { style, verbose = false } = this.options;
     const lines: string[] = this.spaced ? [] : [''];
     const { suite, rules } = summary;
     if (this.options.coverage === true && rules !== undefined)
       lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
-    if (suite === undefined) lines.push(...this.skipLines());
+    if (suite === undefined || verbose) lines.push(...this.skipLines());
     // Skipped tests have a list of their own.
     const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
-    const account = accountLines({ ...summary, gaps, nextStep: undefined });
+    const account = (verbose ? accountLines : briefAccountLines)({
+      ...summary,
+      gaps,
+      nextStep: undefined,
+    });
     if (account.length > 0)
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
-    if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width));
+    if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
     else if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ result: { file, line, test }, sameCause }) => {
         const more = sameCause === undefined ? '' : `, and ${sameCause.length} more with its cause`;
@@ -203,7 +207,7 @@ export class TextReporter implements Reporter {
     this.print(lines);
   }
 
-  /** Why tests were skipped: the most frequent reason first, each with some of its places. */
+  /** Why tests were skipped: the most frequent reason first, each with its places. */
   private skipLines(): string[] {
     if (this.skipped.length === 0) return [];
     const places = new Map<string, string[]>();
@@ -213,11 +217,18 @@ export class TextReporter implements Reporter {
     }
     const reasons = [...places].sort(([, one], [, other]) => other.length - one.length);
     const name = this.implementation === undefined ? '' : `: ${nameOf(this.implementation)}`;
+    if (this.options.verbose !== true) {
+      const [[reason, all]] = reasons;
+      const what = this.skipped.length === 1 ? all.join() : counted(all.length, 'test');
+      const rest = this.skipped.length - all.length;
+      const more = rest === 0 ? '' : `, and ${rest} more for other reasons`;
+      const hint = this.skipped.length === 1 ? '' : ' (--verbose lists them)';
+      return hanging(printable(`skipped ${what}, because ${reason}${more}${hint}`), this.width);
+    }
     return [
       `skipped${printable(name)}:`,
       ...reasons.flatMap(([reason, all]) => {
-        const more = all.length > PLACES ? ` and ${all.length - PLACES} more` : '';
-        const text = `${all.length} × ${reason}: ${all.slice(0, PLACES).join(', ')}${more}`;
+        const text = `${all.length} × ${reason}: ${all.join(', ')}`;
         return indented(hanging(printable(text), this.width - 2));
       }),
       '',
@@ -237,9 +248,13 @@ export class TextReporter implements Reporter {
 }
 
 /** Of a test that passed, only the names, because the summary tells about each rule. A replay has no summary. */
-function ruleNotesOf({ result, replay }: TestOutcome, about?: Implementation): string[] {
+function ruleNotesOf(
+  { result, replay }: TestOutcome,
+  about: Implementation | undefined,
+  verbose: boolean,
+): string[] {
   if (result.failure !== undefined || replay.ticket !== undefined)
-    return ruleNotes(result, about?.waivers);
+    return ruleNotes(result, about?.waivers, !verbose);
   const rules = result.warnings?.map(({ rule }) => rule);
   return rules === undefined ? [] : [`warned: ${rules.join(', ')}`];
 }

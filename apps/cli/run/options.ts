@@ -52,6 +52,8 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly html?: string | undefined;
   /** List the rules as checked, waived or off. */
   readonly coverage?: true | undefined;
+  /** Print stacks, library logs, waivers and skips in full. */
+  readonly verbose?: true | undefined;
   /** Fail a test on every warning, and look for more by leaving out lines. */
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;

@@ -465,7 +465,7 @@ class Run {
     }
     if (this.options.isSuite) {
       const hint = `name other topics, or run these with ${commandName()} run`;
-      return new UsageError('these scenarios are only for the implementation that ships', hint);
+      return new UsageError('these scenarios are only for the built-in Raft', hint);
     }
     return noTests(this.files.map(({ shown }) => shown));
   }

@@ -1,4 +1,4 @@
-// `whitewater suite`: `run` on the scenarios that ship, without the tests of the core.
+// `whitewater suite`: `run` on the scenarios that ship, without the tests of the built-in Raft.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 // What clients asked for and what they were answered, as a history that can be checked.
 
 import type { Ask, Ended } from '../../../core/client/index.ts';
-import { type LogIndex, NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
+import { type LogIndex, NOBODY } from '../../../core/index.ts';
 import { decodeCommand, itemText } from '../../common/command.ts';
 import { clientName, endpointName, requestName } from '../../common/endpoint.ts';
 import { checkGap } from '../../common/gaps.ts';
@@ -18,6 +18,7 @@ import { leasesAllReads } from '../../common/implementation.ts';
 import type { Listener } from '../../listener.ts';
 import type { World } from '../../world.ts';
 import type { Breach } from '../rule.ts';
+import { type Asked, staleRead } from './harm.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;
@@ -90,15 +91,6 @@ export class ClientHistory implements Listener {
     copy.count = this.count;
     return copy;
   }
-}
-
-/** A request as an operation to check, with what a report says about it. */
-interface Asked {
-  readonly operation: HistoryOperation;
-  readonly request: RequestId;
-  readonly sentAt: number;
-  /** Which node ended it and when; null while it is open. */
-  readonly answer: { readonly by: NodeId; readonly tick: number } | null;
 }
 
 /** All requests for keys, in the order in which they ended. Requests without an outcome come last. */
@@ -256,6 +248,10 @@ export function checkClientHistory(world: World): void {
     .find((found) => found !== undefined);
   world.checks.rules.answeredWrongly({
     ...(facts === undefined ? {} : { facts }),
+    ...staleRead(
+      world,
+      window.operations.flatMap((each) => known.get(each) ?? []),
+    ),
     message: windowSentence(window, words),
     expected: 'an order of all requests that explains every answer',
     observed: windowLines(window, words).join('\n'),

@@ -4,7 +4,7 @@
 
 import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../../core/index.ts';
 import { designOf } from '../../common/design.ts';
-import type { Endpoint } from '../../common/endpoint.ts';
+import { type Endpoint, endpointName } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import { NEVER } from '../../common/latency.ts';
 import { mayVote } from '../../common/majority.ts';
@@ -296,6 +296,15 @@ export class Contacts {
     return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
       ? ['old-order']
       : [];
+  }
+
+  /** `is in contact with n0, leader of term 1`. A contact outlasts a leader that steps down unnoticed. */
+  text(): string {
+    const { leader, term } = this;
+    const core = this.world.nodes.at(leader)?.core;
+    return core?.role.kind === 'leader' && core.currentTerm === term
+      ? `is in contact with ${endpointName(leader)}, leader of term ${term}`
+      : `has recently heard from ${endpointName(leader)}, the former leader of term ${term}`;
   }
 
   tickEnded(): void {

@@ -66,7 +66,7 @@ export class Requests {
         for: 'nothing',
         since,
         after: 'arrival',
-        because: 'a leader accepts or refuses it by itself',
+        because: 'a leader accepts or rejects it by itself',
       };
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
     this.mayHaveOpen[core.id] = true;

@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const acknowledgedEntryRemoved = rule({
   property: 'durable-promises',
   code: 'acknowledged-entry-removed',
+  headline: 'Acknowledged entry removed',
   evidence: 'act',
   says: 'Until its term ends, a follower keeps the entries that it has acknowledged.',
   source: 'paper Figure 2',

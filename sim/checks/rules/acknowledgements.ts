@@ -6,6 +6,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const entriesNotDurable = rule({
   property: 'durable-promises',
   code: 'entries-not-durable',
+  headline: 'Entries acknowledged before they are durable',
   evidence: 'act',
   says: 'The entries that a node acknowledges are on its disk. A late answer may name those that a later leader has removed.',
   source: 'paper Figure 2, thesis 10.2.1',
@@ -21,6 +22,7 @@ export const entriesNotDurable = rule({
 export const acknowledgesOtherEntries = rule({
   property: 'durable-promises',
   code: 'acknowledges-other-entries',
+  headline: 'Follower acknowledges entries that differ from the leader’s',
   evidence: 'act',
   says: 'Up to the index that a follower acknowledges, its log is that of its leader.',
   source: 'paper 5.3',

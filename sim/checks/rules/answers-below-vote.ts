@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const answersBelowVote = rule({
   property: 'term-and-vote-monotone',
   code: 'answers-below-vote',
+  headline: 'Node goes back to a term before its vote',
   evidence: 'act',
   actFormOf: ['restart-loses-term', 'old-leader-obeyed', 'term-falls'],
   says: 'Once a node has sent its vote in a term, it acknowledges no new entries of an earlier term, and a restart does not let it vote in one.',

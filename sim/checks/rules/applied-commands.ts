@@ -10,6 +10,7 @@ import { type Breach, rule } from '../rule.ts';
 export const commandNotProposed = rule({
   property: 'state-machine-safety',
   code: 'command-not-proposed',
+  headline: 'Command applied that no client sent',
   evidence: 'outcome',
   says: 'A node applies only commands that a client has proposed.',
   source: 'paper 2',
@@ -35,6 +36,7 @@ export const commandNotProposed = rule({
 export const commandsDiffer = rule({
   property: 'state-machine-safety',
   code: 'commands-differ',
+  headline: 'Replicas apply different commands',
   evidence: 'outcome',
   says: 'All nodes apply the same commands in the same order, also after a restart or from a snapshot.',
   source: 'paper 5.4.3',

@@ -9,6 +9,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const uncommittedEntryApplied = rule({
   property: 'state-machine-safety',
   code: 'uncommitted-entry-applied',
+  headline: 'Uncommitted entry applied',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A node applies only what it knows to be committed.',
@@ -25,6 +26,7 @@ export const uncommittedEntryApplied = rule({
 export const otherEntryApplied = rule({
   property: 'state-machine-safety',
   code: 'other-entry-applied',
+  headline: 'Wrong entry applied',
   evidence: 'act',
   says: 'At each index, a node applies the entry that was committed there.',
   source: 'paper 5.4.3',

@@ -5,6 +5,7 @@ import { type Breach, rule } from '../rule.ts';
 export const entrySkipped = rule({
   property: 'commit-and-applied-monotone',
   code: 'entry-skipped',
+  headline: 'Entry skipped by a state machine',
   evidence: 'outcome',
   says: 'A node skips no entry when it applies its log.',
   source: 'paper Figure 2',
@@ -19,6 +20,7 @@ export const entrySkipped = rule({
 export const entryAppliedAgain = rule({
   property: 'commit-and-applied-monotone',
   code: 'entry-applied-again',
+  headline: 'Entry applied twice',
   evidence: 'outcome',
   says: 'Until it restarts, a node applies each index once.',
   source: 'paper Figure 2',

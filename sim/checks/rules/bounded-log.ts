@@ -7,6 +7,7 @@ import { type Check, rule } from '../rule.ts';
 export const logGrows = rule({
   property: 'bounded-log',
   code: 'log-grows',
+  headline: 'Log is not compacted in memory',
   evidence: 'convention',
   says: 'With a snapshot policy, a node with an intact disk compacts its log in memory.',
   source: 'paper 7',
@@ -23,6 +24,7 @@ export const logGrows = rule({
 export const diskGrows = rule({
   property: 'bounded-log',
   code: 'disk-grows',
+  headline: 'Log is not compacted on disk',
   evidence: 'convention',
   says: 'With a snapshot policy, a node with an intact disk compacts its log on disk.',
   source: 'thesis 5.1.2',

@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const candidateStays = rule({
   property: 'no-disruption',
   code: 'candidate-stays',
+  headline: 'Candidate does not yield to the leader',
   evidence: 'convention',
   says: 'A candidate that accepts the leader of its term becomes a follower.',
   source: 'paper 5.2',

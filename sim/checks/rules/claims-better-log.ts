@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const claimsBetterLog = rule({
   property: 'leader-completeness',
   code: 'claims-better-log',
+  headline: 'Candidate claims a log that it does not have',
   evidence: 'act',
   says: 'A candidate claims no better log than it has.',
   source: 'paper 5.4.1',

@@ -6,6 +6,7 @@ import { type Breach, rule } from '../rule.ts';
 export const commitFalls = rule({
   property: 'commit-and-applied-monotone',
   code: 'commit-falls',
+  headline: 'Commit index goes backwards',
   evidence: 'convention',
   says: 'Until a node restarts, its commitIndex never decreases.',
   source: 'paper Figure 2',

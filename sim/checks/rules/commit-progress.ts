@@ -15,6 +15,7 @@ const FULL_DISK_TIMEOUTS = 3;
 export const quorumIsReady = rule({
   property: 'commit-progress',
   code: 'quorum-is-ready',
+  headline: 'Commits stall although a quorum is ready',
   evidence: 'convention',
   says: 'A leader commits or steps down if a quorum is ready to store its entries, with or without its own disk.',
   source: 'thesis 10.2.1',
@@ -33,6 +34,7 @@ export const quorumIsReady = rule({
 export const fullDisk = rule({
   property: 'commit-progress',
   code: 'full-disk',
+  headline: 'Leader with a full disk blocks all commits',
   evidence: 'convention',
   says: 'With check-quorum, followers protect their leader, so one with a full disk steps down if a quorum can write.',
   source: 'thesis 6.2',

@@ -5,13 +5,26 @@ import { rule } from '../rule.ts';
 export const crash = rule({
   property: 'assertion',
   code: 'crash',
+  headline: 'Crash',
   evidence: 'outcome',
   says: 'The implementation does not panic, throw, or fail an assertion.',
   source: 'the implementation',
   reports: [],
   on: {
     crashed(check, { said, ...words }) {
-      check.fail(WORLD, { facts: crashFacts(said), ...words });
+      check.fail(WORLD, { facts: crashFacts(said), ...panicOf(said), ...words });
     },
   },
 });
+
+/** The most characters of a panic in a headline. */
+const QUOTED_MAX = 80;
+
+/** The headline of a crash in which the implementation said something. */
+function panicOf(said: string): { headline?: string } {
+  const [line] = said.trim().split('\n', 1);
+  const words = [...line.slice(0, 1_000).replace(/^panic: /i, '')];
+  if (words.length === 0) return {};
+  const cut = words.length > QUOTED_MAX ? '…' : '';
+  return { headline: `Panic: ${words.slice(0, QUOTED_MAX).join('')}${cut}` };
+}

@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const electedByOldMembers = rule({
   property: 'elected-by-quorum',
   code: 'elected-by-old-members',
+  headline: 'Leader elected by an outdated configuration',
   evidence: 'act',
   says: 'A leader’s voters overlap every quorum of the newest committed configuration in its log, even if it has not applied that.',
   source: 'thesis 4.1',
@@ -29,7 +30,7 @@ export const electedByOldMembers = rule({
       check.fail(id, {
         facts: newer.index > node.commitIndex ? ['commit-unknown'] : [],
         about: { term, index: newer.index },
-        message: `${name} is elected in term ${term} by ${configurationText(configuration)}, although entry ${newer.index} of its log has made the members ${configurationText(newer.configuration)}`,
+        message: `${name} is elected in term ${term} by ${configurationText(configuration)}, although entry ${newer.index} of its log has the configuration ${configurationText(newer.configuration)}`,
         expected: 'a node applies the changes that it knows to be committed before it campaigns',
         observed: `the nodes whose votes it lacks are a quorum of ${configurationText(newer.configuration)}`,
       });

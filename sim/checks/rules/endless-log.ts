@@ -7,6 +7,7 @@ const ENTRIES_PER_CAUSE = 10;
 export const endlessLog = rule({
   property: 'assertion',
   code: 'endless-log',
+  headline: 'Log grows without end',
   evidence: 'outcome',
   says: 'A log has no more entries than the requests, elections and ticks so far can explain.',
   source: 'the bounds of a run',

@@ -11,6 +11,7 @@ const SAMPLE_TICKS = 60;
 export const endlessCall = rule({
   property: 'assertion',
   code: 'endless-call',
+  headline: 'Call does not end',
   evidence: 'outcome',
   says: 'One call gives no more output than the logs and the requests can explain.',
   source: 'the bounds of a run',
@@ -38,6 +39,7 @@ export const endlessCall = rule({
 export const endlessTick = rule({
   property: 'assertion',
   code: 'endless-tick',
+  headline: 'Tick does not end',
   evidence: 'outcome',
   says: 'One tick has no more events than the cluster and its logs can explain.',
   source: 'the bounds of a run',
@@ -59,6 +61,7 @@ export const endlessTick = rule({
 export const endlessExchange = rule({
   property: 'assertion',
   code: 'endless-exchange',
+  headline: 'Messages go in circles',
   evidence: 'outcome',
   says: 'While no time passes, nodes stop answering each other.',
   source: 'the bounds of a run',
@@ -81,6 +84,7 @@ export const endlessExchange = rule({
 export const flood = rule({
   property: 'assertion',
   code: 'flood',
+  headline: 'Message storm',
   evidence: 'outcome',
   says: 'Messages do not multiply without end.',
   source: 'the bounds of a run',

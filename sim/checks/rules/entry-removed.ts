@@ -1,11 +1,13 @@
 import { positionName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import type { Removal } from '../facts/logs.ts';
+import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const entryRemoved = rule({
   property: 'committed-never-changes',
   code: 'entry-removed',
+  headline: 'Committed entry removed',
   evidence: 'act',
   says: 'No node removes a committed entry from its log.',
   source: 'paper 5.4',
@@ -20,6 +22,7 @@ export const entryRemoved = rule({
 export const entryReplaced = rule({
   property: 'committed-never-changes',
   code: 'entry-replaced',
+  headline: 'Committed entry overwritten',
   evidence: 'act',
   says: 'No node replaces a committed entry by another.',
   source: 'paper 5.4',
@@ -34,6 +37,7 @@ export const entryReplaced = rule({
 function reportRemoval(check: Check, { id, name }: Server, { index, entry, how }: Removal): void {
   const removed = check.ledger.committedText(index);
   check.fail(id, {
+    ...lostWrite(check.ledger, index),
     facts: [how],
     about: { index, term: check.ledger.committed.at(index)?.term },
     message: `${name} removes entry ${removed} from its log, although it is committed`,

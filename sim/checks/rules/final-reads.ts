@@ -5,6 +5,7 @@ import { type Check, reportMissing, rule } from '../rule.ts';
 export const leaderIgnoresRead = rule({
   property: 'convergence',
   code: 'leader-ignores-read',
+  headline: 'Leader does not answer reads',
   evidence: 'outcome',
   says: 'After all faults end, the leader answers a new read.',
   source: 'thesis 6.4',
@@ -21,6 +22,7 @@ export const leaderIgnoresRead = rule({
 export const memberIgnoresRead = rule({
   property: 'convergence',
   code: 'member-ignores-read',
+  headline: 'Node does not answer reads',
   evidence: 'outcome',
   says: 'After all faults end, every member answers or rejects a new read.',
   source: 'thesis 6.4',
@@ -37,6 +39,7 @@ export const memberIgnoresRead = rule({
 export const leaderRefusesRead = rule({
   property: 'convergence',
   code: 'leader-refuses-read',
+  headline: 'Leader rejects reads',
   evidence: 'outcome',
   says: 'After all faults end, the leader does not reject a new read.',
   source: 'thesis 6.4',
@@ -46,7 +49,7 @@ export const leaderRefusesRead = rule({
   on: {
     stalled(check, { read }) {
       if (read?.isRefused === true)
-        reportMissing(check, `${endpointName(read.node)} leads and refuses a new read`);
+        reportMissing(check, `${endpointName(read.node)} leads and rejects a new read`);
     },
   },
 });

@@ -4,6 +4,7 @@ import { rule } from '../rule.ts';
 export const gapBeforeLog = rule({
   property: 'state-machine-safety',
   code: 'gap-before-log',
+  headline: 'Gap between snapshot and log',
   evidence: 'act',
   says: 'A node’s snapshot covers all entries before the start of its log.',
   source: 'paper 7',

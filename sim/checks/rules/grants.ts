@@ -6,6 +6,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const voteForShorterLog = rule({
   property: 'leader-completeness',
   code: 'vote-for-shorter-log',
+  headline: 'Vote for an outdated log',
   evidence: 'act',
   says: 'A node votes only for a log that is as up to date as its own.',
   source: 'paper 5.4.1',
@@ -19,6 +20,7 @@ export const voteForShorterLog = rule({
 export const preVoteForShorterLog = rule({
   property: 'no-disruption',
   code: 'pre-vote-for-shorter-log',
+  headline: 'Pre-vote for an outdated log',
   evidence: 'convention',
   says: 'A node grants a pre-vote only to a log that is as up to date as its own.',
   source: 'thesis 9.6',
@@ -32,6 +34,7 @@ export const preVoteForShorterLog = rule({
 export const voteNotAskedFor = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-not-asked-for',
+  headline: 'Vote that nobody requested',
   evidence: 'act',
   says: 'A vote answers a request of its term.',
   source: 'paper Figure 2',
@@ -47,6 +50,7 @@ export const voteNotAskedFor = rule({
 export const voteInOldTerm = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-in-old-term',
+  headline: 'Vote in an earlier term',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A node rejects a RequestVote of an earlier term.',
@@ -82,7 +86,7 @@ function wrongTerm(server: Server, grant: Grant, although: string): Breach {
   return {
     about: { nodes: [grant.candidate], term: grant.term },
     message: `${giving(server, grant)}, although ${although}`,
-    expected: 'it refuses a request of an earlier term',
+    expected: 'it rejects a request of an earlier term',
     observed: 'it grants its vote',
   };
 }

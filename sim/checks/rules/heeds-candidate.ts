@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const leaderHeedsCandidate = rule({
   property: 'no-disruption',
   code: 'leader-heeds-candidate',
+  headline: 'Leader deposed by a disruptive candidate',
   evidence: 'convention',
   guardsSafety: 'with-leases',
   says: 'With check-quorum, a leader ignores candidates, unless their campaign is forced.',
@@ -30,6 +31,7 @@ export const leaderHeedsCandidate = rule({
 export const followerHeedsCandidate = rule({
   property: 'no-disruption',
   code: 'follower-heeds-candidate',
+  headline: 'Follower leaves a live leader for a candidate',
   evidence: 'convention',
   guardsSafety: 'with-leases',
   says: 'With check-quorum, a follower in contact with its leader ignores candidates, unless their campaign is forced.',
@@ -40,13 +42,13 @@ export const followerHeedsCandidate = rule({
   on: {
     heedsCandidate(check, server, { currentTerm, options }, candidate, contacts) {
       const { id, name, ownTicks } = server;
-      const { leader, term } = contacts;
+      const { leader } = contacts;
       if (id === leader) return;
       if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
       const ago = ownTicks - (contacts.of(id)?.heardAt ?? 0);
       check.fail(id, {
         about: { nodes: [candidate, leader], term: currentTerm },
-        message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it is in contact with ${endpointName(leader)}, leader of term ${term}`,
+        message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it ${contacts.text()}`,
         expected: `with check-quorum, ${name} ignores candidates while it is in contact with a leader`,
         observed: `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${options.electionTimeoutTicksMin}`,
       });

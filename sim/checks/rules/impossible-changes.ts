@@ -10,6 +10,7 @@ import { type Breach, rule } from '../rule.ts';
 export const noVotersLeft = rule({
   property: 'one-change-at-a-time',
   code: 'no-voters-left',
+  headline: 'Configuration without voters',
   evidence: 'outcome',
   says: 'A leader rejects a membership change that leaves no voter.',
   source: 'thesis 4.1',
@@ -24,7 +25,7 @@ export const noVotersLeft = rule({
       if (check.world.generation > 0) return check.waive('recovery');
       const facts = [step.old.voters.length === 1 ? 'last-voter' : 'several-voters'];
       check.fail(server.id, {
-        ...change(step.index, stepText(server, step), 'a change that leaves no voter is refused'),
+        ...change(step.index, stepText(server, step), 'a change that leaves no voter is rejected'),
         facts,
       });
     },
@@ -34,6 +35,7 @@ export const noVotersLeft = rule({
 export const jointLeftUnasked = rule({
   property: 'one-change-at-a-time',
   code: 'joint-left-unasked',
+  headline: 'Joint consensus left without a request',
   evidence: 'convention',
   says: 'A configuration that is to stay joint does so until an operator asks to leave it.',
   source: 'thesis 4.3',
@@ -53,7 +55,11 @@ export const jointLeftUnasked = rule({
       if (check.world.generation > 0) return check.waive('recovery');
       check.fail(
         server.id,
-        change(step.index, stepText(server, step), 'the members stay joint until `leave joint`'),
+        change(
+          step.index,
+          stepText(server, step),
+          'the configuration stays joint until `leave joint`',
+        ),
       );
     },
   },
@@ -62,6 +68,7 @@ export const jointLeftUnasked = rule({
 export const nothingToLeave = rule({
   property: 'one-change-at-a-time',
   code: 'nothing-to-leave',
+  headline: 'Leader leaves a joint consensus that it is not in',
   evidence: 'convention',
   says: 'A leader rejects a request to leave a joint configuration if it has none.',
   source: 'thesis 4.3',
@@ -73,10 +80,10 @@ export const nothingToLeave = rule({
       if (before === undefined || isJoint(before.configuration)) return;
       const unknown = log.entriesFrom(Math.max(before.index, log.baseIndex) + 1);
       if (unknown.some((entry) => entry.kind === 'configuration' && entry.index < index)) return;
-      const message = `${name} appends entry ${index} to leave a joint configuration, but its members are ${configurationText(before.configuration)}`;
+      const message = `${name} appends entry ${index} to leave a joint configuration, but its configuration is ${configurationText(before.configuration)}`;
       check.fail(
         id,
-        change(index, message, '`leave joint` is refused unless the members are joint'),
+        change(index, message, '`leave joint` is rejected unless the configuration is joint'),
       );
     },
   },
@@ -101,7 +108,7 @@ function leavesNoVoter({ state }: Server, { next }: Step): boolean {
 }
 
 function stepText({ name }: Server, { index, old, next }: Step): string {
-  return `${name} goes from the members ${configurationText(old)} to ${configurationText(next)} at entry ${index}`;
+  return `${name} goes from the configuration ${configurationText(old)} to ${configurationText(next)} at entry ${index}`;
 }
 
 function change(index: LogIndex, message: string, expected: string): Breach {
@@ -110,6 +117,6 @@ function change(index: LogIndex, message: string, expected: string): Breach {
     about: { index },
     message,
     expected,
-    observed: `entry ${index} changes the members`,
+    observed: `entry ${index} changes the configuration`,
   };
 }

@@ -11,6 +11,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const jointStepMissing = rule({
   property: 'one-change-at-a-time',
   code: 'joint-step-missing',
+  headline: 'Membership change skips joint consensus',
   evidence: 'act',
   says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
   source: 'paper 6, thesis 4.3',
@@ -42,6 +43,7 @@ export const jointStepMissing = rule({
 export const jointLeftWrongly = rule({
   property: 'one-change-at-a-time',
   code: 'joint-left-wrongly',
+  headline: 'Joint consensus ends in the wrong configuration',
   evidence: 'act',
   says: 'A joint configuration is followed by its new voters, or, if an operator asked for that, by its old ones or another joint one.',
   source: 'paper 6, thesis 4.3',
@@ -99,7 +101,7 @@ function reportStep(
     ...weaker,
     facts: configuration.voters.length === 0 ? ['no-voters'] : [],
     about: { index },
-    message: `${server.name} ${does} the members ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,
+    message: `${server.name} ${does} the configuration ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,
     expected,
     observed: configurationText(configuration),
   });

@@ -11,6 +11,7 @@ import { type Breach, rule } from '../rule.ts';
 export const leaderNeverElected = rule({
   property: 'known-leader',
   code: 'leader-never-elected',
+  headline: 'Follower names a leader that was never elected',
   evidence: 'convention',
   says: 'A follower names as its leader only a node that has been elected.',
   source: 'paper 5.2',
@@ -30,6 +31,7 @@ export const leaderNeverElected = rule({
 export const leaderOfEarlierTerm = rule({
   property: 'known-leader',
   code: 'leader-of-earlier-term',
+  headline: 'Follower names the leader of an earlier term',
   evidence: 'convention',
   says: 'A follower names the leader of its own term. A hint from an earlier term ends with its first commit in the new one.',
   source: 'paper 5.2',

@@ -2,11 +2,13 @@ import type { LogIndex, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import { firstDifference, logText } from '../facts/logs.ts';
+import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const leaderLacksEntry = rule({
   property: 'leader-completeness',
   code: 'leader-lacks-entry',
+  headline: 'Leader lacks a committed entry',
   evidence: 'act',
   says: 'A leader has every entry that was committed in a lower term.',
   source: 'paper 5.4',
@@ -43,6 +45,7 @@ function checkHolds(
   const missing = ledger.committedText(index);
   check.fail(server.id, {
     ...(isByStatus && { evidence: 'convention' }),
+    ...lostWrite(ledger, index),
     facts: by === server.id ? ['own-commit'] : [],
     about: { nodes: [by], index, term },
     message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,

@@ -9,6 +9,7 @@ import { type Breach, rule } from '../rule.ts';
 export const leaderReplacesEntries = rule({
   property: 'leader-append-only',
   code: 'leader-replaces-entries',
+  headline: 'Leader overwrites its own log',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A leader only appends to its log.',
@@ -35,6 +36,7 @@ export const leaderReplacesEntries = rule({
 export const leaderDropsClaimedEntry = rule({
   property: 'leader-append-only',
   code: 'leader-drops-claimed-entry',
+  headline: 'Leader drops an entry that it campaigned with',
   evidence: 'act',
   actFormOf: ['leader-replaces-entries', 'claims-better-log'],
   says: 'A leader still has the log that its RequestVote named, because any entry of that may be committed.',

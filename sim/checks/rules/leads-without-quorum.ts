@@ -9,6 +9,7 @@ import { rule } from '../rule.ts';
 export const leadsWithoutQuorum = rule({
   property: 'convergence',
   code: 'leads-without-quorum',
+  headline: 'Leader without a quorum does not step down',
   evidence: 'convention',
   says: 'With check-quorum, a leader steps down if no quorum answers it for two election timeouts.',
   source: 'thesis 6.2',

@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const conflictKeptAfterSnapshot = rule({
   property: 'log-matching',
   code: 'conflict-kept-after-snapshot',
+  headline: 'Conflicting entries kept after a snapshot',
   evidence: 'act',
   says: 'A node that installs a snapshot keeps the rest of its log only if that follows the snapshot.',
   source: 'paper Figure 13',
@@ -26,6 +27,7 @@ export const conflictKeptAfterSnapshot = rule({
 export const coveredEntryReplaced = rule({
   property: 'committed-never-changes',
   code: 'covered-entry-replaced',
+  headline: 'Entry overwritten below a snapshot',
   evidence: 'act',
   says: 'A node may store entries again that its snapshot covers, but no others in their place.',
   source: 'paper 5.4, 7',
@@ -50,6 +52,7 @@ export const coveredEntryReplaced = rule({
 export const termFallsAlongLog = rule({
   property: 'log-matching',
   code: 'term-falls-along-log',
+  headline: 'Terms decrease along a log',
   evidence: 'act',
   says: 'Terms never decrease along a log.',
   source: 'paper 5.3',
@@ -71,6 +74,7 @@ export const termFallsAlongLog = rule({
 export const compactedBeyondSnapshot = rule({
   property: 'snapshot-integrity',
   code: 'compacted-beyond-snapshot',
+  headline: 'Log compacted beyond its snapshot',
   evidence: 'act',
   says: 'A node compacts only the entries that a stored snapshot covers.',
   source: 'paper 7',

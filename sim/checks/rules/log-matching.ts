@@ -9,6 +9,7 @@ import { type Breach, rule } from '../rule.ts';
 export const positionReused = rule({
   property: 'log-matching',
   code: 'position-reused',
+  headline: 'Two entries with the same index and term',
   evidence: 'act',
   says: 'An index and a term name one entry, once that was sent, stored or committed.',
   source: 'paper 5.3',
@@ -24,6 +25,7 @@ export const positionReused = rule({
 export const earlierEntriesDiffer = rule({
   property: 'log-matching',
   code: 'earlier-entries-differ',
+  headline: 'Logs differ below a matching entry',
   evidence: 'act',
   says: 'Two logs with the same index and term have the same entries before it.',
   source: 'paper 5.3',

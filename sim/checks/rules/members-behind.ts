@@ -3,6 +3,7 @@ import { reportMissing, rule } from '../rule.ts';
 export const staysJoint = rule({
   property: 'convergence',
   code: 'stays-joint',
+  headline: 'Stuck in joint consensus',
   evidence: 'outcome',
   says: 'After all faults end, a leader finishes a joint configuration, unless that is to stay joint.',
   source: 'paper 6',
@@ -10,7 +11,7 @@ export const staysJoint = rule({
   parts: ['recover-alone'],
   on: {
     stalled(check, { isChanging }) {
-      if (isChanging) reportMissing(check, 'a change of the members stays joint');
+      if (isChanging) reportMissing(check, 'a membership change stays joint');
     },
   },
 });
@@ -18,6 +19,7 @@ export const staysJoint = rule({
 export const memberBehind = rule({
   property: 'convergence',
   code: 'member-behind',
+  headline: 'Replica does not catch up',
   evidence: 'outcome',
   says: 'After all faults end, every running member follows the leader, and applies the new write.',
   source: 'paper 5.6',

@@ -1,6 +1,5 @@
 // A term lasts while a quorum is in contact with its leader.
 
-import { endpointName } from '../../common/endpoint.ts';
 import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
@@ -13,6 +12,7 @@ import { type Breach, rule } from '../rule.ts';
 export const termWithoutCampaign = rule({
   property: 'no-disruption',
   code: 'term-without-campaign',
+  headline: 'Term rises without an election',
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node enters a term for which nobody has campaigned.',
   source: 'thesis 9.6',
@@ -21,11 +21,13 @@ export const termWithoutCampaign = rule({
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
       if (by !== 'no-campaign' || !disrupts(check.world, node, since, contacts)) return;
-      const what = `enters term ${node.currentTerm} without any campaign for it,`;
-      check.fail(
-        server.id,
-        disruption(server, contacts, what, `term ${node.currentTerm} in tick ${since}`),
-      );
+      check.fail(server.id, {
+        facts: contacts.factsOf(server),
+        about: { nodes: [contacts.leader], term: contacts.term },
+        message: `${server.name} enters term ${node.currentTerm} without any campaign for it`,
+        expected: 'a new term begins only with an election',
+        observed: `term ${node.currentTerm} in tick ${since}`,
+      });
     },
   },
 });
@@ -33,6 +35,7 @@ export const termWithoutCampaign = rule({
 export const campaignWithoutPreVotes = rule({
   property: 'no-disruption',
   code: 'campaign-without-pre-votes',
+  headline: 'Election without pre-vote',
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node campaigns without asking for pre-votes.',
   source: 'thesis 9.6',
@@ -52,6 +55,7 @@ export const campaignWithoutPreVotes = rule({
 export const preVotesAgainstLeader = rule({
   property: 'no-disruption',
   code: 'pre-votes-against-leader',
+  headline: 'Pre-vote won against a live leader',
   evidence: 'convention',
   says: 'While a quorum is in contact with a leader, no node wins a pre-vote.',
   source: 'thesis 9.6',
@@ -90,8 +94,8 @@ function disruption(server: Server, contacts: Contacts, what: string, observed: 
   return {
     facts: contacts.factsOf(server),
     about: { nodes: [leader], term },
-    message: `${server.name} ${what} although a quorum is in contact with ${endpointName(leader)}, leader of term ${term}`,
-    expected: `the term stays ${term} while a quorum is in contact with its leader`,
+    message: `${server.name} ${what} although a quorum ${contacts.text()}`,
+    expected: `the term stays ${term} while a quorum has recently heard from its leader`,
     observed,
   };
 }

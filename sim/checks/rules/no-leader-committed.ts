@@ -7,6 +7,7 @@ import { type Breach, rule } from '../rule.ts';
 export const noLeaderCommitted = rule({
   property: 'commit-durability',
   code: 'no-leader-committed',
+  headline: 'Commit that no leader made',
   evidence: 'convention',
   guardsSafety: true,
   says: 'Only a leader commits what no node has committed before.',

@@ -18,6 +18,7 @@ interface Chance {
 export const noPromotion = rule({
   property: 'convergence',
   code: 'no-promotion',
+  headline: 'Learner is not promoted',
   evidence: 'convention',
   says: 'A learner that waits for its promotion gets it once it keeps up.',
   source: 'thesis 4.2.1',

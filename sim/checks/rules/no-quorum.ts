@@ -9,6 +9,7 @@ import { type Check, rule } from '../rule.ts';
 export const noQuorum = rule({
   property: 'commit-durability',
   code: 'no-quorum',
+  headline: 'Commit without a quorum',
   evidence: 'act',
   says: 'When a leader commits an entry, a quorum has it on disk.',
   source: 'paper 5.3',
@@ -24,6 +25,7 @@ export const noQuorum = rule({
 export const ownWriteCountedEarly = rule({
   property: 'commit-durability',
   code: 'own-write-counted-early',
+  headline: 'Commit before the leader’s own write is durable',
   evidence: 'act',
   says: 'A leader counts itself for a commit only once its own write is durable.',
   source: 'thesis 10.2.1',

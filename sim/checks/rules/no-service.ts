@@ -3,6 +3,7 @@ import { reportMissing, rule } from '../rule.ts';
 export const noLeader = rule({
   property: 'convergence',
   code: 'no-leader',
+  headline: 'No leader is elected',
   evidence: 'outcome',
   says: 'After all faults end, the cluster elects a leader.',
   source: 'paper 5.6',
@@ -18,6 +19,7 @@ export const noLeader = rule({
 export const noWrite = rule({
   property: 'convergence',
   code: 'no-write',
+  headline: 'Cluster accepts no writes',
   evidence: 'outcome',
   says: 'After all faults end, a new write succeeds.',
   source: 'paper 5.6',

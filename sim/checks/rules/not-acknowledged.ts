@@ -3,17 +3,19 @@
 
 import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
-import { endpointNames, positionName } from '../../common/endpoint.ts';
+import { positionName } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { DoubtfulCommit } from '../facts/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { rivalsWithout } from '../facts/rivals.ts';
+import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
 export const notAcknowledged = rule({
   property: 'commit-durability',
   code: 'not-acknowledged',
+  headline: 'Commit before a quorum has acknowledged',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A leader commits an entry only once a quorum has acknowledged it.',
@@ -39,7 +41,7 @@ export const notAcknowledged = rule({
         about: { index, term },
         message: `${name} commits ${positionName(index, entry.term)} in term ${term} before a quorum has acknowledged it`,
         expected: `acknowledgements of a quorum of ${configurationText(configuration)}`,
-        observed: `it has those of ${endpointNames(arrived)}`,
+        observed: supportText('acknowledgements', arrived),
       });
     },
   },
@@ -48,6 +50,7 @@ export const notAcknowledged = rule({
 export const earlierTermCounted = rule({
   property: 'leader-completeness',
   code: 'earlier-term-counted',
+  headline: 'Unsafe commit of an earlier term’s entry',
   evidence: 'act',
   says: 'A leader commits an entry of an earlier term only with one of its own, unless all voters have that entry.',
   source: 'paper 5.4.2, Figure 8',

@@ -4,6 +4,7 @@ import { rule } from '../rule.ts';
 export const oldLeaderObeyed = rule({
   property: 'term-and-vote-monotone',
   code: 'old-leader-obeyed',
+  headline: 'Deposed leader obeyed',
   evidence: 'convention',
   guardsSafety: true,
   says: 'An AppendEntries or InstallSnapshot of an earlier term changes nothing.',
@@ -25,7 +26,7 @@ export const oldLeaderObeyed = rule({
         facts: [does[0]],
         about: { term },
         message: `${name} is in term ${before.term}, but obeys a request of term ${term}`,
-        expected: 'it refuses or ignores a request of an earlier term',
+        expected: 'it rejects or ignores a request of an earlier term',
         observed: `it ${does[1]}`,
       });
     },

@@ -11,6 +11,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const earlierChangeOpen = rule({
   property: 'one-change-at-a-time',
   code: 'earlier-change-open',
+  headline: 'Two membership changes at once',
   evidence: 'act',
   says: 'A leader appends a membership change only once the one before is committed.',
   source: 'thesis 4.1',
@@ -34,6 +35,7 @@ export const earlierChangeOpen = rule({
 export const noCommitInTerm = rule({
   property: 'one-change-at-a-time',
   code: 'no-commit-in-term',
+  headline: 'Membership change before the leader’s first commit',
   evidence: 'act',
   says: 'A leader with other voters commits an entry of its term before it appends a change of one voter that takes effect at once.',
   source: 'thesis 4.1, as corrected',
@@ -77,7 +79,7 @@ function evidenceOf(
 function appending({ name }: Server, { index, term, configuration }: Entry): string {
   const what =
     configuration === null
-      ? 'a change of the members'
-      : `the members ${configurationText(configuration)}`;
+      ? 'a membership change'
+      : `the configuration ${configurationText(configuration)}`;
   return `${name} appends ${what} at ${positionName(index, term)}`;
 }

@@ -8,6 +8,7 @@ import { type Check, rule } from '../rule.ts';
 export const learnerCampaigns = rule({
   property: 'only-voters-campaign',
   code: 'learner-campaigns',
+  headline: 'Learner campaigns',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A learner does not campaign, once its demotion is committed.',
@@ -24,6 +25,7 @@ export const learnerCampaigns = rule({
 export const nonMemberCampaigns = rule({
   property: 'only-voters-campaign',
   code: 'non-member-campaigns',
+  headline: 'Non-member campaigns',
   evidence: 'convention',
   says: 'A node outside its own configuration does not campaign, once its removal is committed.',
   source: 'thesis 4.2.2',

@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const ordersNonVoter = rule({
   property: 'only-voters-campaign',
   code: 'orders-non-voter',
+  headline: 'Leadership transfer to a non-voter',
   evidence: 'convention',
   says: 'A leader sends no TimeoutNow to a node that cannot be elected.',
   source: 'thesis 3.10',
@@ -18,9 +19,9 @@ export const ordersNonVoter = rule({
       if ([core, ...configurations].some(({ configuration }) => mayVote(configuration, to))) return;
       check.fail(from, {
         about: { nodes: [to], term },
-        message: `${name} hands over to ${endpointName(to)}, which is not a voter of ${configurationText(core.configuration)}`,
-        expected: 'a transfer to a node without a vote is refused',
-        observed: 'it tells that node to campaign',
+        message: `${name} sends TimeoutNow to ${endpointName(to)}, which is not a voter of ${configurationText(core.configuration)}`,
+        expected: 'a transfer to a non-voter is rejected',
+        observed: 'it starts the transfer',
       });
     },
   },

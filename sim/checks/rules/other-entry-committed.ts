@@ -8,6 +8,7 @@ import { type Breach, rule } from '../rule.ts';
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
   code: 'other-entry-committed',
+  headline: 'Two entries committed at one index',
   evidence: 'convention',
   guardsSafety: true,
   says: 'All nodes commit the same entry at an index.',

@@ -7,6 +7,7 @@ import { rule } from '../rule.ts';
 export const voteRestartsNoTimer = rule({
   property: 'no-disruption',
   code: 'vote-restarts-no-timer',
+  headline: 'Node campaigns too soon after voting',
   evidence: 'convention',
   says: 'A follower gives the candidate for which it has voted a whole election timeout.',
   source: 'paper Figure 2',
@@ -32,6 +33,7 @@ export const voteRestartsNoTimer = rule({
 export const timesOutEarly = rule({
   property: 'no-disruption',
   code: 'times-out-early',
+  headline: 'Follower times out too early',
   evidence: 'convention',
   says: 'A follower gives a leader that is a voter a whole election timeout.',
   source: 'paper 5.2',

@@ -3,6 +3,7 @@ import { reportMissing, rule } from '../rule.ts';
 export const peerBehind = rule({
   property: 'convergence',
   code: 'peer-behind',
+  headline: 'Read-only peer does not catch up',
   evidence: 'outcome',
   says: 'After all faults end, a read-only peer with an intact source gets what is committed.',
   source: 'paper 5.6',

@@ -7,6 +7,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const matchFalls = rule({
   property: 'replication-progress',
   code: 'match-falls',
+  headline: 'Leader’s matchIndex goes backwards',
   evidence: 'convention',
   says: 'Within a term, a leader’s matchIndex of a peer never decreases.',
   source: 'paper Figure 2',
@@ -21,6 +22,7 @@ export const matchFalls = rule({
 export const nextNotAboveMatch = rule({
   property: 'replication-progress',
   code: 'next-not-above-match',
+  headline: 'Leader’s nextIndex is not above its matchIndex',
   evidence: 'convention',
   says: 'A leader’s nextIndex of a peer is above its matchIndex.',
   source: 'thesis 3.5',
@@ -36,6 +38,7 @@ export const nextNotAboveMatch = rule({
 export const matchNotAcknowledged = rule({
   property: 'replication-progress',
   code: 'match-not-acknowledged',
+  headline: 'Leader counts entries that were not acknowledged',
   evidence: 'convention',
   guardsSafety: true,
   says: 'Beyond what is committed, a leader’s matchIndex of a peer is no more than the peer has acknowledged.',

@@ -17,6 +17,7 @@ interface Mark {
 export const promotedTooEarly = rule({
   property: 'learner-catch-up',
   code: 'promoted-too-early',
+  headline: 'Learner promoted before it has caught up',
   evidence: 'convention',
   says: 'A learner is promoted only if it has what its leader had two election timeouts before.',
   source: 'thesis 4.2.1',

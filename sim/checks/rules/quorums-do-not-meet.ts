@@ -7,6 +7,7 @@ import { rule } from '../rule.ts';
 export const quorumsDoNotMeet = rule({
   property: 'commit-durability',
   code: 'quorums-do-not-meet',
+  headline: 'Commit by a quorum that an election can bypass',
   evidence: 'act',
   says: 'Half of the voters commit an entry only if no node without it can be elected by its own configuration.',
   source: 'paper 5.4.1',

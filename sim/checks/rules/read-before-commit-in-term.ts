@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const readBeforeCommitInTerm = rule({
   property: 'confirmed-reads',
   code: 'read-before-commit-in-term',
+  headline: 'Read before the leader’s first commit',
   evidence: 'act',
   says: 'A new leader does not know how much of its log is committed, so a read sees all of it.',
   source: 'paper 8',

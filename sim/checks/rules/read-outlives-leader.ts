@@ -17,6 +17,7 @@ const DROPPED_MAX = 32;
 export const readOutlivesLeader = rule({
   property: 'confirmed-reads',
   code: 'read-outlives-leader',
+  headline: 'Outdated read confirmed after a change of leader',
   evidence: 'act',
   says: 'A read that is confirmed after its leader has changed sees all that was answered before it began.',
   source: 'thesis 6.4',

@@ -1,15 +1,17 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
-import { endpointNames, requestName } from '../../common/endpoint.ts';
+import { requestName } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/reads.ts';
+import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({
   property: 'confirmed-reads',
   code: 'read-without-quorum',
+  headline: 'Read not confirmed by a quorum',
   evidence: 'act',
   says: 'Except by a lease, a read is allowed only once a quorum has answered messages that left after it began.',
   source: 'thesis 6.4',
@@ -35,8 +37,8 @@ export const readWithoutQuorum = rule({
         message: `${name} allows the read ${requestName(request)} before a quorum has confirmed ${leads ? 'that it still leads' : 'its leader'}`,
         expected: `answers of a quorum of ${configurationText(node.configuration)} to requests that were sent after the read began`,
         observed: leads
-          ? `such answers of ${endpointNames(answered)}`
-          : 'no leader that had such answers has responded to it',
+          ? supportText('answers to such requests', answered)
+          : 'no leader with such a quorum has given it a ReadIndex',
       });
     },
   },

@@ -13,6 +13,7 @@ const LINGERING_TIMEOUTS = 4;
 export const removedLeaderLeads = rule({
   property: 'only-voters-campaign',
   code: 'removed-leader-leads',
+  headline: 'Leader keeps leading after it loses its vote',
   evidence: 'convention',
   says: 'A leader steps down when it commits its own removal, or within a bound if its design is `steps-down-later`.',
   source: 'thesis 4.2.2',
@@ -63,7 +64,7 @@ function checkRemoved(
   }
   check.fail(id, {
     about: { index, term: node.currentTerm },
-    message: `${name} still leads term ${node.currentTerm}, although it committed the members ${configurationText(configuration)} and is not a voter of them`,
+    message: `${name} still leads term ${node.currentTerm}, although it committed the configuration ${configurationText(configuration)}, in which it is not a voter`,
     expected: `a leader steps down ${when} it commits its own removal`,
     observed: 'it still leads',
   });

@@ -7,6 +7,7 @@ import { type Breach, rule } from '../rule.ts';
 export const requestAppliedTwice = rule({
   property: 'exactly-once',
   code: 'request-applied-twice',
+  headline: 'Request applied twice',
   evidence: 'outcome',
   says: 'A client’s request takes effect at one index.',
   source: 'thesis 6.3',

@@ -6,6 +6,7 @@ import { type Breach, rule } from '../rule.ts';
 export const restartLosesTerm = rule({
   property: 'term-and-vote-monotone',
   code: 'restart-loses-term',
+  headline: 'Term lost in a restart',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A node restarts in the term that its disk had, or in a later one.',
@@ -21,6 +22,7 @@ export const restartLosesTerm = rule({
 export const restartLosesVote = rule({
   property: 'term-and-vote-monotone',
   code: 'restart-loses-vote',
+  headline: 'Vote lost in a restart',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A node that restarts in the same term has the vote that its disk had.',
@@ -35,6 +37,7 @@ export const restartLosesVote = rule({
 export const startsWithDamagedVote = rule({
   property: 'term-and-vote-monotone',
   code: 'starts-with-damaged-vote',
+  headline: 'Node starts with a damaged term or vote',
   evidence: 'act',
   actFormOf: ['restart-loses-term', 'restart-loses-vote'],
   says: 'A node does not start if the record of its term and vote is damaged, because others may have counted on it.',

@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const snapshotBehindApplied = rule({
   property: 'commit-and-applied-monotone',
   code: 'snapshot-behind-applied',
+  headline: 'Snapshot rolls a state machine back',
   evidence: 'outcome',
   says: 'A snapshot never takes a state machine back.',
   source: 'paper Figure 13',

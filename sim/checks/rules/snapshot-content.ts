@@ -7,6 +7,7 @@ import { type Breach, rule } from '../rule.ts';
 export const otherIndex = rule({
   property: 'snapshot-integrity',
   code: 'other-index',
+  headline: 'Snapshot with the wrong index',
   evidence: 'outcome',
   says: 'A snapshot ends at the index at which it was taken.',
   source: 'paper 7',
@@ -26,6 +27,7 @@ export const otherIndex = rule({
 export const otherContent = rule({
   property: 'snapshot-integrity',
   code: 'other-content',
+  headline: 'Snapshot with the wrong content',
   evidence: 'outcome',
   says: 'A snapshot has the content that was taken at its index.',
   source: 'paper 7, Figure 13',

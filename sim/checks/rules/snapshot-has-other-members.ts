@@ -6,8 +6,9 @@ import { rule } from '../rule.ts';
 export const snapshotHasOtherMembers = rule({
   property: 'state-machine-safety',
   code: 'snapshot-has-other-members',
+  headline: 'Snapshot with the wrong configuration',
   evidence: 'act',
-  says: 'A snapshot has the configuration that held at its last index.',
+  says: 'A snapshot has the configuration that was in effect at its last index.',
   source: 'paper 7',
   reports: ['status', 'writes'],
   waivers: ['unknown-configuration'],
@@ -24,10 +25,10 @@ export const snapshotHasOtherMembers = rule({
       );
       // Any later configuration is an entry that the snapshot covers.
       if (isEmpty && known.index === 0 && hasJoiners) return check.waive('unknown-configuration');
-      const expected = `the members ${configurationText(known.configuration)} of entry ${known.index}`;
+      const expected = `the configuration ${configurationText(known.configuration)} of entry ${known.index}`;
       const observed = isEmpty
         ? 'no voters'
-        : `the members ${configurationText(configuration)} of entry ${configurationIndex}`;
+        : `the configuration ${configurationText(configuration)} of entry ${configurationIndex}`;
       const other = configurationIndex < known.index ? 'earlier-change' : 'later-change';
       const kind = configurationIndex === known.index ? 'same-change' : other;
       check.fail(id, {

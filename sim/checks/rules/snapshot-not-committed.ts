@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const snapshotNotCommitted = rule({
   property: 'state-machine-safety',
   code: 'snapshot-not-committed',
+  headline: 'Snapshot of uncommitted entries',
   evidence: 'act',
   says: 'A snapshot covers only committed entries.',
   source: 'paper 7',

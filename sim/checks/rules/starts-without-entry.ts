@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const startsWithoutEntry = rule({
   property: 'durable-promises',
   code: 'starts-without-entry',
+  headline: 'Node starts with a damaged log',
   evidence: 'act',
   says: 'A node does not start if an entry that it had made durable is damaged or missing, because others may have counted on it.',
   source: 'thesis 3.8',

@@ -6,6 +6,7 @@ import { type Breach, rule } from '../rule.ts';
 export const statesDiffer = rule({
   property: 'state-machine-safety',
   code: 'states-differ',
+  headline: 'Replicas diverge',
   evidence: 'outcome',
   says: 'All state machines have the same state after the same index.',
   source: 'paper 5.4.3',

@@ -10,6 +10,7 @@ import { rule } from '../rule.ts';
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
   code: 'steps-down-early',
+  headline: 'Leader steps down before its removal is committed',
   evidence: 'convention',
   says: 'A leader that is being removed leads until that is committed, unless it has another reason to step down.',
   source: 'thesis 4.2.2',
@@ -32,8 +33,8 @@ export const stepsDownEarly = rule({
       if (reason !== 'none') return;
       check.fail(id, {
         message: `${name} steps down in term ${node.currentTerm} before its removal is committed`,
-        expected: 'it leads until it has committed members in which it has no vote',
-        observed: `entry ${newest.index} has the members ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
+        expected: 'it leads until it has committed a configuration in which it has no vote',
+        observed: `entry ${newest.index} has the configuration ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
       });
     },
   },

@@ -6,8 +6,9 @@ import { rule } from '../rule.ts';
 export const stepsDownWithQuorum = rule({
   property: 'no-disruption',
   code: 'steps-down-with-quorum',
+  headline: 'Leader steps down although it has a quorum',
   evidence: 'convention',
-  says: 'A leader that a quorum answers goes on leading, unless it is removed, hands over, or its disk stalls.',
+  says: 'A leader that a quorum answers goes on leading, unless it is removed, transfers leadership, or its disk stalls.',
   source: 'thesis 6.2',
   waivers: ['storage-error'],
   on: {

@@ -3,6 +3,7 @@ import { rule } from '../rule.ts';
 export const termFalls = rule({
   property: 'term-and-vote-monotone',
   code: 'term-falls',
+  headline: 'Term goes backwards',
   evidence: 'act',
   says: 'A node’s term never decreases, in memory or on disk.',
   source: 'paper Figure 2',

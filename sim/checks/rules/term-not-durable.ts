@@ -9,6 +9,7 @@ import { rule } from '../rule.ts';
 export const termNotDurable = rule({
   property: 'durable-promises',
   code: 'term-not-durable',
+  headline: 'Message sent before its term is durable',
   evidence: 'act',
   says: 'The term of a message is on its sender’s disk. Only an answer without a vote or an entry may leave during that write.',
   source: 'paper Figure 2',

@@ -1,12 +1,13 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
-import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
+import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
 export const tooFewPreVotes = rule({
   property: 'no-disruption',
   code: 'too-few-pre-votes',
+  headline: 'Election without a quorum of pre-votes',
   evidence: 'convention',
   says: 'A node that has asked for pre-votes raises its term only once those of a quorum have arrived.',
   source: 'thesis 9.6',
@@ -25,7 +26,7 @@ export const tooFewPreVotes = rule({
         about: { term },
         message: `${name} raises its term to ${term} without the pre-votes of a quorum`,
         expected: `pre-votes of a quorum of ${configurationText(configuration)}`,
-        observed: `it has those of ${endpointNames(peers)}`,
+        observed: supportText('pre-votes', peers),
       });
     },
   },

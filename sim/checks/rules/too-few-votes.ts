@@ -6,6 +6,7 @@ import { rule } from '../rule.ts';
 export const tooFewVotes = rule({
   property: 'elected-by-quorum',
   code: 'too-few-votes',
+  headline: 'Leader elected without a quorum',
   evidence: 'act',
   says: 'A quorum of a leader’s newest configuration has voted for it.',
   source: 'paper 5.2, 6',

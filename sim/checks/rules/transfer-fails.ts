@@ -34,6 +34,7 @@ interface Transfers {
 export const transferFails = rule({
   property: 'convergence',
   code: 'transfer-fails',
+  headline: 'Leadership transfer fails',
   evidence: 'convention',
   says: 'A leadership transfer to a voter with the whole log succeeds if nothing fails.',
   source: 'thesis 3.10',

@@ -17,6 +17,7 @@ interface Service {
 export const twoClustersServe = rule({
   property: 'no-split-brain',
   code: 'two-clusters-serve',
+  headline: 'Split brain',
   evidence: 'outcome',
   says: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
   source: 'paper 6, Figure 10',

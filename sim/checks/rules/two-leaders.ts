@@ -5,6 +5,7 @@ import { rule } from '../rule.ts';
 export const twoLeaders = rule({
   property: 'election-safety',
   code: 'two-leaders',
+  headline: 'Two leaders in one term',
   evidence: 'act',
   says: 'At most one node is elected in a term.',
   source: 'paper 5.2',

@@ -5,6 +5,7 @@ import { type Breach, type Check, rule } from '../rule.ts';
 export const twoVotes = rule({
   property: 'vote-uniqueness',
   code: 'two-votes',
+  headline: 'Two votes in one term',
   evidence: 'act',
   says: 'A node votes for one candidate in a term. A vote for the winner decides nothing more, so it may follow.',
   source: 'paper 5.2',

@@ -23,6 +23,7 @@ function unanswered<const Kind extends Ask['kind']>(
   return rule({
     property: 'responsiveness',
     code: `unanswered-${kind}`,
+    headline: `No answer to ${what}`,
     evidence: 'outcome',
     says: `A node answers or rejects ${what} once it needs nothing more from other nodes or its disk: by convention within an election timeout, and at the latest after the final recovery.`,
     source: 'thesis 6.2, 6.4',
@@ -52,8 +53,8 @@ function unanswered<const Kind extends Ask['kind']>(
         check.fail(id, {
           evidence: isFinal ? 'outcome' : 'convention',
           facts: [`after-${after}`],
-          message: `${name} neither answers nor refuses the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
-          expected: `an answer or a refusal ${when}, because ${because}`,
+          message: `${name} neither answers nor rejects the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
+          expected: `an answer or a rejection ${when}, because ${because}`,
           observed: `none after ${ownTicks - since} ticks`,
           request: packet.request,
         });

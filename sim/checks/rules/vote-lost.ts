@@ -9,6 +9,7 @@ import { type Check, rule } from '../rule.ts';
 export const voteCleared = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-cleared',
+  headline: 'Vote forgotten within its term',
   evidence: 'convention',
   guardsSafety: true,
   says: 'A node keeps the vote that it gave until its term ends, or until it is no voter.',
@@ -23,6 +24,7 @@ export const voteCleared = rule({
 export const voteChanged = rule({
   property: 'term-and-vote-monotone',
   code: 'vote-changed',
+  headline: 'Vote changed within its term',
   evidence: 'convention',
   guardsSafety: true,
   says: 'Within a term, a node replaces the vote that it gave only by the name of the winner.',
@@ -38,6 +40,7 @@ export const voteChanged = rule({
 export const sentVoteErased = rule({
   property: 'term-and-vote-monotone',
   code: 'sent-vote-erased',
+  headline: 'Vote erased from disk',
   evidence: 'act',
   actFormOf: ['vote-cleared'],
   says: 'A voter does not erase from its disk the vote that it has sent in its term, without storing anything in its place.',

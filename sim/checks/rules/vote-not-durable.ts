@@ -7,6 +7,7 @@ import { type Check, rule } from '../rule.ts';
 export const voteNotDurable = rule({
   property: 'durable-promises',
   code: 'vote-not-durable',
+  headline: 'Vote sent before it is durable',
   evidence: 'act',
   says: 'A vote is on its sender’s disk when it leaves, unless it is for the winner.',
   source: 'paper Figure 2',
@@ -21,6 +22,7 @@ export const voteNotDurable = rule({
 export const ownVoteNotDurable = rule({
   property: 'durable-promises',
   code: 'own-vote-not-durable',
+  headline: 'Leader acts before its own vote is durable',
   evidence: 'act',
   says: 'A leader that needed its own vote sends nothing before that has been on its disk.',
   source: 'paper Figure 2',

@@ -1,12 +1,13 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
-import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
+import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
 export const votesNotArrived = rule({
   property: 'elected-by-quorum',
   code: 'votes-not-arrived',
+  headline: 'Leader takes over before its votes arrive',
   evidence: 'act',
   says: 'A candidate leads only once the votes of a quorum have reached it.',
   source: 'paper 5.2',
@@ -25,7 +26,7 @@ export const votesNotArrived = rule({
         about: { term },
         message: `${name} leads term ${term} before the votes of a quorum have reached it`,
         expected: `votes of a quorum of ${configurationText(configuration)}`,
-        observed: `it has those of ${endpointNames(peers)}`,
+        observed: supportText('votes', peers),
       });
     },
   },

@@ -4,6 +4,7 @@ import { rule } from '../rule.ts';
 export const staleRead = rule({
   property: 'linearizability',
   code: 'stale-read',
+  headline: 'Stale read',
   evidence: 'outcome',
   says: 'A read sees every write that ended before it began.',
   source: 'paper 8',
@@ -19,6 +20,7 @@ export const staleRead = rule({
 export const unexplainedAnswer = rule({
   property: 'linearizability',
   code: 'unexplained-answer',
+  headline: 'Answers are not linearizable',
   evidence: 'outcome',
   says: 'Some order of all requests explains every answer.',
   source: 'Herlihy and Wing, 1990',

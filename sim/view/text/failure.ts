@@ -10,7 +10,7 @@ import {
   type Tolerated,
 } from '../../index.ts';
 import { type Fact, renderFacts } from './facts.ts';
-import { lastWords, logsBeside, logText } from './library-lines.ts';
+import { allLogs, lastWords, logLine, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
@@ -26,6 +26,8 @@ export interface FailureLook {
    * because programs look for them.
    */
   readonly width?: number;
+  /** `brief`: a line each for a stack and a library's logs. `all`: every log line. By default, the logs near the steps. */
+  readonly detail?: 'brief' | 'all' | undefined;
 }
 
 /** A failure of a test; see `Failure` in the language. Empty texts are left out. */
@@ -39,29 +41,58 @@ export interface ShownFailure extends Ending {
     readonly source: string;
   };
   readonly level?: Level;
+  readonly finding?: { readonly rule: string };
+  readonly doubt?: string;
+  readonly inFinalCheck?: true;
+  readonly evidence?: string;
+  readonly headline?: string;
+  readonly story?: string;
   readonly after?: readonly Tolerated[];
   readonly symptom?: string;
   readonly reasons?: readonly (readonly ToldClause[])[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
   readonly state: readonly StateRow[];
-  readonly cause?: {
-    readonly sentence: string;
-    readonly covered?: readonly string[];
-    readonly lines: readonly { readonly file: string; readonly line: number }[];
-    readonly facts: readonly Fact[];
-    readonly steps: readonly Step[];
-  };
+  readonly cause?:
+    | undefined
+    | {
+        readonly sentence: string;
+        readonly covered?: readonly string[];
+        readonly lines: readonly { readonly file: string; readonly line: number }[];
+        readonly blame?: string;
+        readonly edits?: readonly Edit[];
+        readonly otherEdits?: readonly Edit[];
+        readonly reference?: { readonly text?: string } | null;
+        readonly facts: readonly Fact[];
+        readonly steps: readonly Step[];
+      };
 }
+
+type Edit = Record<
+  'lines' | 'options' | 'dependent',
+  readonly { readonly file: string; readonly line: number; readonly text: string }[]
+>;
 
 /** The most reasons beside a known cause. `--json` has them all. */
 const REASONS_MAX = 2;
 
-/** The first line of a report: the place to look at, and the cause if it is known. */
+const LEVELS: Readonly<Record<Level, string>> = {
+  harm: 'user-visible failure',
+  rule: 'invariant violation',
+  expectation: 'unmet expectation',
+};
+
+/** A failure in one line: the place to look at, and the cause if it is known. */
 export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
   const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
   const sentence = printable(cause?.sentence ?? symptom ?? message);
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
+}
+
+/** What went wrong, in one sentence. The message about a condition only points at its line. */
+export function symptomOf({ message, symptom, observed }: ShownFailure): string {
+  if (symptom === undefined) return message;
+  return observed === '' || observed.includes('\n') ? symptom : observed;
 }
 
 /** The way to a failure, in at most five steps. */
@@ -70,11 +101,15 @@ export function stepsOf(failure: ShownFailure): readonly Step[] {
 }
 
 /**
- * The sections below the first line, none of them empty. Outdated golden lines are only compared, because the cluster does
+ * The sections below the first line, starting with `facts`, none of them empty. Outdated golden lines are only compared, because the cluster does
  * not explain them.
  */
-export function failureSections(failure: ShownFailure, look: FailureLook): string[][] {
-  const { style = PLAIN, columns, width = Infinity } = look;
+export function failureSections(
+  failure: ShownFailure,
+  look: FailureLook,
+  facts = factsOf(failure),
+): string[][] {
+  const { style = PLAIN, columns, width = Infinity, detail } = look;
   if (failure.difference !== undefined) {
     const lines = failure.difference.flatMap((line) => {
       const mark = line.startsWith('-') ? style.bad : line.startsWith('+') ? style.good : String;
@@ -82,10 +117,16 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
     });
     const title = hanging('- golden lines, + what `show` prints now:', width);
     const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
-    return [[...title, ...indented(lines), ...advice]];
+    const place = renderFacts(
+      facts.filter(([label]) => label === 'at'),
+      columns,
+      style,
+      width,
+    );
+    return [[...place, ...title, ...indented(lines), ...advice]];
   }
   const way = stepsOf(failure);
-  const logs = logsBeside(way, failure.events);
+  const logs = logsBeside(way, detail === undefined ? failure.events : []);
   const steps = way.flatMap(({ tick, text }, at) =>
     [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
   );
@@ -93,19 +134,22 @@ export function failureSections(failure: ShownFailure, look: FailureLook): strin
   const topic = property === undefined ? { statement } : { property: property.name };
   // A wrong answer is found at the end, when the nodes have long moved on.
   const isTelling = state.length > 0 && request === undefined;
+  const libraryFacts = (): readonly Fact[] => {
+    if (detail !== undefined) return (detail === 'all' ? allLogs : logLine)(failure.events);
+    return isTelling ? lastWords(failure.events, logs.flat()) : [];
+  };
   const sections = [
-    renderFacts(factsOf(failure), columns, style, width),
+    renderFacts(facts, columns, style, width),
     renderFacts(steps, columns, style, width),
     isTelling ? renderState(state, topic, style, width) : [],
-    isTelling ? renderFacts(lastWords(failure.events, logs.flat()), columns, style, width) : [],
+    renderFacts(libraryFacts(), columns, style, width),
   ];
   return sections.filter((section) => section.length > 0);
 }
 
-/** The facts that the first line does not have yet. */
-export function factsOf(failure: ShownFailure): readonly Fact[] {
+/** The facts that a `headline` does not have yet. */
+export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): readonly Fact[] {
   const { statement, span, property, expected, observed, cause } = failure;
-  const headline = headlineOf(failure);
   // After the last statement, failures are reported at `cluster of`.
   const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
   const isSaid = (text: string): boolean =>
@@ -118,7 +162,7 @@ export function factsOf(failure: ShownFailure): readonly Fact[] {
     property === undefined
       ? [`line ${span.line}`, statement]
       : ['violates', `${property.name} (${property.source.split(';', 1).join()})${place}`],
-    ['level', failure.level ?? ''],
+    ['level', failure.level === undefined ? '' : LEVELS[failure.level]],
     ...(failure.after ?? []).map(({ tick, message }): Fact => [
       'after',
       `a known finding in tick ${tick}: ${message}`,

@@ -2,6 +2,7 @@
 
 import { endpointName, faultVerb, type Step, type TraceEvent } from '../../index.ts';
 import type { Fact } from './facts.ts';
+import { counted } from './words.ts';
 
 /** The most log lines beside a step or at the end, and the most views. The trace has the others. */
 const LINES_MAX = 3;
@@ -47,4 +48,24 @@ export function lastWords(
     said === 'log' ? 'last log' : 'own view',
     `${endpointName(node)}, tick ${tick}: ${text}`,
   ]);
+}
+
+/** Every log line, and the last view of each node that runs. */
+export function allLogs(events: readonly TraceEvent[]): readonly Fact[] {
+  const logs = events.filter(({ said }) => said === 'log');
+  return [
+    ...logs.map(({ node, tick, text }): Fact => [
+      'log',
+      `${endpointName(node)}, tick ${tick}: ${text}`,
+    ]),
+    ...lastWords(events, logs),
+  ];
+}
+
+/** How much the library has logged; empty if nothing. */
+export function logLine(events: readonly TraceEvent[]): readonly Fact[] {
+  const { length } = allLogs(events);
+  return length === 0
+    ? []
+    : [['logs', `--verbose shows ${counted(length, 'line')} from the library`]];
 }

@@ -30,10 +30,11 @@ export function waiverText({ rule, waiver, reason }: UsedWaiver): string {
   return `${rule}, by the adapter${reason === undefined ? '' : `: ${reason}`}`;
 }
 
-/** A sentence for each warning and each used waiver of a result. Not yet `printable`. */
+/** A sentence for each warning and each used waiver of a result. Not yet `printable`. `isBrief`: one for all waivers. */
 export function ruleNotes(
   result: { readonly warnings?: readonly RuleWarning[]; readonly waived?: readonly string[] },
   declared?: readonly RuleWaiver[],
+  isBrief = false,
 ): string[] {
   const { warnings = [], waived = [] } = result;
   const used = usedWaivers(Object.fromEntries(waived.map((name) => [name, 1])), declared);
@@ -42,6 +43,8 @@ export function ruleNotes(
       ({ rule, evidence, guardsSafety, tick, message }) =>
         `${guardsSafety ? 'safety warning' : 'warning'}: ${rule} (${evidence}) in tick ${tick}: ${message}`,
     ),
-    ...used.map((waiver) => `waived: ${waiverText(waiver)}`),
+    ...(isBrief && used.length > 1
+      ? [`waived: ${used.map(({ rule }) => rule).join(', ')} (--verbose says why)`]
+      : used.map((waiver) => `waived: ${waiverText(waiver)}`)),
   ];
 }

@@ -5,7 +5,13 @@ import { rule } from '../../../sim/checks/rule.ts';
 import { log, note } from './log.ts';
 
 const EVENTS = Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[];
-const ABOUT = { property: 'assertion', evidence: 'outcome', says: '', source: '' } as const;
+const ABOUT = {
+  property: 'assertion',
+  evidence: 'outcome',
+  headline: '',
+  says: '',
+  source: '',
+} as const;
 
 function handlers(events: readonly RuleEvent[], into: 'all' | 'core') {
   return Object.fromEntries(

@@ -1,0 +1,49 @@
+// How the built-in Raft's result of a test compares with a failure on something else.
+
+import { divergenceOf, findRule } from '../../sim/index.ts';
+import type { Failure, Reference, TestResult } from '../run/result.ts';
+import { placeOf } from './sentence.ts';
+import { isSameFailure } from './trials.ts';
+
+/** `isTwin`: the failure is that of a planted bug. */
+export function referenceOf(failure: Failure, result: TestResult, isTwin: boolean): Reference {
+  const other = result.failure;
+  const [outcome, does] = comparison(failure, result);
+  return {
+    passes: outcome === 'passes',
+    outcome,
+    text: `${isTwin ? 'without the bug, ' : ''}the built-in Raft ${does}`,
+    ...(other && {
+      failure: {
+        file: other.file,
+        line: other.span.line,
+        text: other.statement,
+        message: other.symptom ?? other.message,
+        ...(other.refusal !== undefined && { refusal: other.refusal }),
+      },
+    }),
+    // Unrelated implementations differ from the first message on.
+    divergence: isTwin ? divergenceOf(failure.events, result.trace ?? []) : null,
+  };
+}
+
+function comparison(
+  failure: Failure,
+  { verdict, failure: other, gaps = [] }: TestResult,
+): readonly [NonNullable<Reference['outcome']>, string] {
+  if (verdict === 'passed') {
+    const skips = gaps.some(({ code }) => code.startsWith('statements/'));
+    return ['passes', skips ? 'passes, but skips lines that it does not support' : 'passes'];
+  }
+  if (other === undefined) return ['skips', 'cannot run this test'];
+  if (isSameFailure(failure, other))
+    return ['same', other.property ? 'breaks the same rule' : 'fails at the same line'];
+  if (other.property !== undefined) {
+    const what = findRule(other.finding?.rule)?.code ?? other.property.name;
+    return ['other', `fails in another way (${what})`];
+  }
+  const line = placeOf({ file: other.file, line: other.span.line }, failure);
+  if (other.refusal === undefined) return ['other', `fails in another way, at ${line}`];
+  const survives = failure.finding?.rule === 'crash' ? ' and does not crash' : '';
+  return ['other', `rejects ${line} (${other.refusal})${survives}`];
+}

@@ -1,0 +1,74 @@
+// Words that several rules share: for a lost write, a stale read, and a quorum that is not complete.
+
+import type { LogIndex, NodeId, RequestId } from '../../../core/index.ts';
+import { endpointName, endpointNames } from '../../common/endpoint.ts';
+import { isSameRequest } from '../../common/packet.ts';
+import type { HistoryOperation } from '../../linearizability/index.ts';
+import { faultVerb } from '../../trace/find-event.ts';
+import type { World } from '../../world.ts';
+import type { Breach } from '../rule.ts';
+import type { Ledger } from './ledger.ts';
+
+type Words = Pick<Breach, 'headline' | 'story'>;
+
+/** A request as an operation to check, with what a report says about it. */
+export interface Asked {
+  readonly operation: HistoryOperation;
+  readonly request: RequestId;
+  readonly sentAt: number;
+  /** Which node ended it and when; null while it is open. */
+  readonly answer: { readonly by: NodeId; readonly tick: number } | null;
+}
+
+/** What a node has got of its peers. */
+export function supportText(what: string, peers: readonly NodeId[]): string {
+  if (peers.length === 0) return `it has no ${what} from other nodes`;
+  return `of the other nodes, it has ${what} only from ${endpointNames(peers)}`;
+}
+
+/** Empty unless the committed entry at an index is a command, as opposed to a no-op or a configuration. */
+export function lostWrite({ committed, seen }: Ledger, index: LogIndex): Words {
+  const chain = committed.at(index)?.chain;
+  const entry = chain === undefined ? undefined : seen.withChain(index, chain)?.entry;
+  return entry?.kind === 'command' ? { headline: 'Lost write' } : {};
+}
+
+/** Empty unless the operations that no order explains are a write and a later read of a value that the key had before. */
+export function staleRead(world: World, window: readonly Asked[]): Words {
+  const [write, read] = window.slice(-2);
+  if (window.length < 2 || write.answer === null || read.answer === null) return {};
+  const { call, key, outcome, returnedAt, invokedAt } = write.operation;
+  const { result } = read.operation;
+  const did = call.kind === 'write' ? `${key} = ${call.value ?? '""'}` : `the deletion of ${key}`;
+  const isUpdate = (call.kind === 'write' || call.kind === 'delete') && outcome === 'ok';
+  const isLater = read.operation.call.kind === 'read' && returnedAt < read.operation.invokedAt;
+  const earlier = window.slice(0, -2).map(({ operation }) => operation);
+  const wasThere =
+    result === null ||
+    earlier.some(({ call: old }) => old.kind === 'write' && old.value === result);
+  if (!isUpdate || !isLater || !wasThere || earlier.some((old) => old.returnedAt > invokedAt))
+    return {};
+  const [first, second] = [write, read].map((each) => leaderTermAt(world, each));
+  const still = first !== undefined && second !== undefined && second < first ? 'still ' : '';
+  const writer = `${endpointName(write.answer.by)}${first === undefined ? '' : `, leader of term ${first},`}`;
+  const reader = `${endpointName(read.answer.by)}${second === undefined ? '' : `, ${still}leader of term ${second},`}`;
+  return {
+    headline: 'Stale read',
+    story: `${writer} acknowledged ${did}. Then ${reader} answered that ${key} is ${result ?? 'unset'}.`,
+  };
+}
+
+/** The term that a node led as it answered a request. Undefined if it did not lead, or no trace shows it. */
+function leaderTermAt({ trace }: World, { request, answer }: Asked): number | undefined {
+  let term: number | undefined;
+  for (const event of trace?.events ?? []) {
+    const { node, kind, change, message } = event;
+    if (node !== answer?.by) continue;
+    if (change?.kind === 'role') term = change.to === 'leader' ? change.term : undefined;
+    else if (change?.kind === 'start' || faultVerb(event) === 'crash') term = undefined;
+    else if (kind === 'send' && message?.kind === 'client-response' && message.answer.ok) {
+      if (isSameRequest(message.request, request)) return term;
+    }
+  }
+  return undefined;
+}

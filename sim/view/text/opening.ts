@@ -1,0 +1,62 @@
+// How the report of one failure starts: what happened, where, and what changed tests have shown.
+
+import type { Fact } from './facts.ts';
+import { factsOf, type FailureLook, type ShownFailure, symptomOf } from './failure.ts';
+import { printable } from './printable.ts';
+import { shortFormOf, titleOf } from './short-form.ts';
+import { stackLine } from './stack.ts';
+
+export interface Opening {
+  readonly title: string;
+  /** What happened, in full. Absent if the title has all of it. */
+  readonly sentence?: string;
+  readonly facts: readonly Fact[];
+}
+
+export function openingOf(failure: ShownFailure, { detail }: FailureLook): Opening {
+  const { cause, story, finding, property, observed, message } = failure;
+  const isBrief = detail === 'brief';
+  const short = shortFormOf(failure);
+  const title = titleOf(short);
+  const symptom = printable(story ?? symptomOf(failure));
+  const obstacle = cause?.covered?.map((text): Fact => ['why', text]) ?? [];
+  const hasOutput = finding?.rule === 'crash' || (property ?? failure.level) === undefined;
+  const facts = factsOf(failure, `${title} ${symptom}`).flatMap(([label, text]): Fact[] => {
+    if (label === 'compare' && text === short.comparison) return [];
+    if (label === `line ${failure.span.line}` || (isBrief && label === 'level')) return [];
+    if (label === 'violates') return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
+    if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
+    // The story is about the same two requests.
+    if (isBrief && story !== undefined && (label === 'observed' || label === 'why')) return [];
+    if (label !== 'observed' || !hasOutput || !observed.includes('\n')) return [[label, text]];
+    return isBrief ? [['output', stackLine(text)]] : [[label, text]];
+  });
+  const partOf = (label: string): number => (isOfSearch(label, failure) ? 2 : +(label === 'why'));
+  const [known, reasons, searched] = [0, 1, 2].map((part) =>
+    facts.filter(([label]) => partOf(label) === part),
+  );
+  return {
+    title,
+    ...(!title.includes(symptom) && { sentence: symptom }),
+    facts: [
+      ...placeOf(failure),
+      ...known,
+      ...(story !== undefined && !isBrief ? [['problem', message] as const] : []),
+      ...obstacle,
+      ...reasons,
+      ...(cause?.blame === undefined ? [] : [['tried', cause.blame] as const]),
+      ...searched,
+    ],
+  };
+}
+
+function isOfSearch(label: string, { cause }: ShownFailure): boolean {
+  return cause?.facts.some(([own]) => own === label) === true;
+}
+
+/** The prompt has no file. */
+function placeOf({ file, span, statement, inFinalCheck }: ShownFailure): readonly Fact[] {
+  const place = file === '' ? `line ${span.line}` : `${file}:${span.line}`;
+  if (inFinalCheck !== true) return [['at', statement === '' ? place : `${place}: ${statement}`]];
+  return [['at', `${place}: after the last line, when no line had failed`]];
+}
