@@ -3,6 +3,8 @@
 // the list that help, completion and the language's pages come from.
 
 export { currentName, OLD_NAMES } from './run/old-names.ts';
+export { departureOf } from './run/departures.ts';
+export { reachable } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';
 export { gapsWithoutLacks, lackForStatement, lacksFor, withoutLacks } from './run/requirements.ts';
 export type {

@@ -154,18 +154,21 @@ const RECORDS = {
   },
   crashes: {
     help: 'Crashes nodes, often during a write. Most restart soon.',
+    causes: ['crashes'],
     family: 'nodes',
     likelihood: 55,
     weight: 7,
   },
   'unsynced-crashes': {
     help: 'Crashes a node before its next write is durable.',
+    causes: ['crashes'],
     family: 'nodes',
     likelihood: 30,
     weight: 4,
   },
   'torn-crashes': {
     help: 'Crashes a node in the middle of a write.',
+    causes: ['crashes', 'disk-faults'],
     family: 'nodes',
     likelihood: 15,
     weight: 3,
@@ -173,18 +176,21 @@ const RECORDS = {
   },
   outages: {
     help: 'Crashes a node for a long time.',
+    causes: ['crashes'],
     family: 'nodes',
     likelihood: 15,
     weight: 2,
   },
   pauses: {
     help: 'Pauses a node. It may then read its connections in any order.',
+    causes: ['timing-faults'],
     family: 'nodes',
     likelihood: 20,
     weight: 3,
   },
   'leader-crashes': {
     help: 'Crashes the leader again and again.',
+    causes: ['crashes'],
     family: 'nodes',
     likelihood: 12,
     weight: 1,
@@ -384,6 +390,7 @@ const RECORDS = {
   },
   'repeated-crashes': {
     help: 'Nodes crash and restart, some with damaged disks.',
+    causes: ['crashes'],
     family: 'nodes',
     likelihood: 30,
     weight: 6,
@@ -429,6 +436,7 @@ const RECORDS = {
   },
   'paused-leaders': {
     help: 'A leader pauses in the middle of its work while the others elect a new one.',
+    causes: ['timing-faults'],
     family: 'nodes',
     likelihood: 35,
     weight: 6,

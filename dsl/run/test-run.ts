@@ -6,6 +6,7 @@ import {
   checkGap,
   lackIn,
   Convergence,
+  faults,
   IS_PLANTED,
   nameOf,
   findProperty,
@@ -19,6 +20,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { departureOf } from './departures.ts';
 import { lackForStatement, lacksFor, setupFor, stepFor } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
@@ -390,6 +392,8 @@ export class TestRun {
         watcher.schedule.note(kind.changes.bind(kind, action, run), duration, run);
     }
     try {
+      const departure = departureOf(action, state.world.raft.about);
+      if (departure !== undefined) faults.noteDeparture(state.world, departure);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteRequest(answer, place);
       return answer;

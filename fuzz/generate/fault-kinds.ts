@@ -8,7 +8,13 @@ import {
   type RandomFault,
   type RandomProfile,
 } from '../../dsl/index.ts';
-import { type Implementation, isOutside, lackOf, type World } from '../../sim/index.ts';
+import {
+  type ExcludableFault,
+  type Implementation,
+  isOutside,
+  lackOf,
+  type World,
+} from '../../sim/index.ts';
 import { cas, commands, reads, retriedReads, retries, writes } from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
@@ -124,8 +130,15 @@ export function canDoFault(about: Implementation, fault: RandomFault): boolean {
 
 /** Whether the model of an implementation has room for a kind of fault. */
 export function isInModel(about: Implementation, fault: RandomFault): boolean {
-  return !(FAULT_RECORDS[fault].causes ?? []).some((caused) => isOutside(about, caused));
+  const { family, causes = CAUSED_BY_FAMILY[family] ?? [] } = FAULT_RECORDS[fault];
+  return !causes.some((caused) => isOutside(about, caused));
 }
+
+const CAUSED_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>> = {
+  disks: ['disk-faults'],
+  clocks: ['timing-faults'],
+  clients: ['clients'],
+};
 
 /** All kinds. */
 export const FAULT_KINDS: readonly FaultKind[] = RANDOM_FAULTS.map((name) => {

@@ -21,7 +21,7 @@ import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
-import { keepingOrder, profileWithin } from './within-model.ts';
+import { isLeftOut, keepingOrder, profileWithin } from './within-model.ts';
 import { aimed, isUnreported, load, opening, withinReports } from './unreported.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
@@ -104,6 +104,7 @@ export class Generator implements RandomStream {
         if (typeof step === 'number') return tickTo(step);
         const statement = statementOf(aimed(step, world));
         if (isUnreported(statement, world.raft.about, this.order.words)) continue;
+        if (isLeftOut(statement, world.raft.about, this.order.words)) continue;
         return this.profile.keepsOrder ? keepingOrder(statement) : statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;

@@ -1,6 +1,6 @@
 // Keeps a random run within the faults that a library is made to bear.
 
-import type { Statement } from '../../dsl/index.ts';
+import { departureOf, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
 import { type Implementation, isOutside } from '../../sim/index.ts';
 import { isInModel } from './fault-kinds.ts';
 import type { Profile } from './profile.ts';
@@ -17,6 +17,16 @@ export function profileWithin(
   );
   const isAsked = words.includes('reorderings') || words.includes('late-messages');
   return { ...profile, faults, keepsOrder: isOutside(about, 'reordering') && !isAsked };
+}
+
+/** Whether a step of a fault sequence leaves the model. If `words` name faults, all steps are carried out. */
+export function isLeftOut(
+  { action }: Statement,
+  about: Implementation,
+  words: readonly string[],
+): boolean {
+  if (departureOf(action, about) === undefined) return false;
+  return words.every((word) => RANDOM_PROFILES.some((profile) => profile === word));
 }
 
 /** A link that keeps its order holds and delivers its messages whatever their kind is. */

@@ -14,6 +14,7 @@ import {
   DEFAULT_EDITION,
   type EditionName,
   EDITIONS,
+  type ExcludableFault,
   type Implementation,
   isOutside,
   type Strictness,
@@ -103,12 +104,15 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const { fitsClusters, variesHosts } = EDITIONS[edition ?? DEFAULT_EDITION];
-  const timing = drawTiming(dice, isFixed && fitsClusters);
+  const excludes = (fault: ExcludableFault): boolean => !!about && isOutside(about, fault);
+  const timing = excludes('timing-faults')
+    ? USUAL_TIMING
+    : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'));
   const options = [
     ...learnersOption(dice, overrides.learners),
     ...paperOptions(dice),
     ...sizeOptions(dice),
-    ...logsOption(dice, profile, size),
+    ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
     ...(variesHosts ? hostOptions(dice, about) : []),
   ];
@@ -118,7 +122,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,
-    ...(about && isOutside(about, 'mixed-options') ? [] : oddOptions(dice, size, timing.heartbeat)),
+    ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing.heartbeat)),
     ...settings(dice),
     ...randomLines(
       profile,
@@ -210,21 +214,22 @@ interface Timing {
   readonly heartbeat: number;
 }
 
+const USUAL_TIMING: Timing = { options: [], lines: [], heartbeat: 2 };
+
 /**
  * Latencies and timeouts that still let elections succeed: a round trip and its disk writes fit
  * well into the shortest election timeout (5.6). With `doubles`, the longest is twice as long.
  */
-function drawTiming(dice: Streams, doubles: boolean): Timing {
+function drawTiming(dice: Streams, doubles: boolean, hasInstantDisks: boolean): Timing {
   const latency = drawLatency(dice, 'latency', 20, [0, 1, 2, 4]);
-  const diskLatency = drawLatency(dice, 'disk', 30, [0, 1, 3, 6]);
+  const diskLatency = drawLatency(dice, 'disk', hasInstantDisks ? 0 : 30, [0, 1, 3, 6]);
   const lines: string[] = [];
   if (latency.most > 0) lines.push(`set network.latency to ${latency.least}..${latency.most}`);
   if (diskLatency.most > 0)
     lines.push(`set disk.latency to ${diskLatency.least}..${diskLatency.most}`);
   const roundTrip = 2 * Math.max(1, latency.most) + 2 * diskLatency.most;
   const isAlike = dice('equal timeouts').chance(7);
-  if (roundTrip <= 8 && !isAlike && !dice('timing').chance(25))
-    return { options: [], lines, heartbeat: 2 };
+  if (roundTrip <= 8 && !isAlike && !dice('timing').chance(25)) return { ...USUAL_TIMING, lines };
   const least = roundTrip + dice('shortest timeout').pick([2, 4, 8, 15, 30]);
   // Candidates with almost equal timeouts tie again and again, unless logs or leaders decide.
   const spread = isAlike

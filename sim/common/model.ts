@@ -89,6 +89,10 @@ export const EXCLUDABLE_FAULTS = {
   reordering: 'a link delivers messages out of order',
   duplication: 'a link delivers a message twice',
   'mixed-options': 'nodes of one cluster have different options',
+  'disk-faults': 'a disk or a state machine is slow, fails or loses data',
+  'timing-faults': 'a node pauses, a clock drifts, or the usual latency is changed',
+  crashes: 'a node crashes',
+  clients: 'a client sends a request',
 } as const;
 
 export type ExcludableFault = keyof typeof EXCLUDABLE_FAULTS;

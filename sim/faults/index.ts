@@ -49,7 +49,7 @@ export {
   startCampaign,
   stepDown,
 } from './node-commands.ts';
-export { noteMixedOptions } from './outside-model.ts';
+export { noteDeparture, noteMixedOptions } from './outside-model.ts';
 export {
   addRule,
   deliverByHand,

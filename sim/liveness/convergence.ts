@@ -31,7 +31,7 @@ import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallFacts } from './stall-facts.ts';
 import { Traffic } from './traffic.ts';
 import { unrecoverable } from './unrecoverable.ts';
-import { isReported } from '../common/model.ts';
+import { isOutside, isReported } from '../common/model.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
 
 /**
@@ -254,7 +254,7 @@ export class Convergence {
     const leader = this.world.currentLeader();
     return this.world.checks.rules.firstFailure('stalled', {
       leader,
-      hasWritten: this.target > 0,
+      hasWritten: this.target > 0 || isOutside(this.world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : this.stagedMembers(leader),
       arePeersUpToDate: this.arePeersUpToDate(),
       read: this.hasEqualLogs() ? this.unread : undefined,
@@ -275,6 +275,7 @@ export class Convergence {
 
   private hasConverged(): boolean {
     const { world, among } = this;
+    if (isOutside(world.raft.about, 'clients')) return this.hasEqualLogs();
     if (world.checks.commands !== null) return this.hasAppliedAll();
     const leader = world.currentLeader();
     if (leader === undefined) return false;
@@ -344,6 +345,7 @@ export class Convergence {
   /** Whether reads are answered. Failed reads are repeated after the longest election timeout. */
   private servesReads(): boolean {
     const { world, longestTimeout: longest } = this;
+    if (isOutside(world.raft.about, 'clients')) return true;
     if (world.now < this.readAt) return false;
     this.readAt = world.now + longest;
     this.unread = missingReads(world, READ_TIMEOUTS * longest + READ_TRIPS * tripTicks(world));

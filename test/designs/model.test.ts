@@ -114,3 +114,29 @@ test('random runs stay within the model, say so, and replay', () => {
     expect(runTest(parseFile('plan.raft', random.planText()).tests[0], { raft }).hash).toBe(hash);
   }
 });
+
+test.each([
+  ['disk 1 slow 5', 'disk-faults'],
+  ['crash 1 with torn tail', 'disk-faults'],
+  ['after 1 ticks: pause 1; tick 2', 'timing-faults'],
+  ['set network.latency to 3', 'timing-faults'],
+  ['crash 1', 'crashes'],
+  ['client foo', 'clients'],
+] as const)('the suite skips `%s` only if the model excludes %s', (lines, fault) => {
+  const verdictWith = (model: FaultModel): string =>
+    run(`${LED}; ${lines}`, model, { staysInModel: true }).verdict;
+  expect([verdictWith({ excludes: [fault] }), verdictWith(TCP)]).toEqual(['skipped', 'passed']);
+});
+
+test('with only network faults left, random runs name no others, and end without a write', () => {
+  const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
+  for (let seed = 0; seed < 4; seed += 1) {
+    const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 }, edition: '0.7' } as const;
+    const random = new RandomRun({ ...spec, profile: 'everything' }, { raft, trace: true });
+    while (!random.advance(1000)) continue;
+    const { verdict, trace = [] } = random.result();
+    expect(random.planText()).not.toMatch(/^(disk|crash|pause|clock|client)|^set .*latency/m);
+    const asks = trace.map(({ message }) => message?.kind === 'client-request' && message.ask.kind);
+    expect([verdict, asks.includes('command')]).toEqual(['passed', false]);
+  }
+});

@@ -33,7 +33,9 @@ export const CHANGES = {
   ],
   'old-term-committed': [['replication.go', ' && rf.termAt(index) == rf.currentTerm', '']],
   'candidate-stays': [['replication.go', '\trf.role = follower\n', '']],
-  panic: [['replication.go', 'PrevLogIndex > rf.lastIndex() {', 'PrevLogIndex > rf.lastIndex()+1 {']],
+  panic: [
+    ['replication.go', 'PrevLogIndex > rf.lastIndex() {', 'PrevLogIndex > rf.lastIndex()+1 {'],
+  ],
   deadlock: [['replication.go', /(?=\t\treply.RetryFrom = rf.lastIndex)/, '\t\trf.GetState()\n']],
   'busy-loop': [['raft.go', 'rf.canApply.Wait()', 'rf.mu.Unlock()\n\t\t\trf.mu.Lock()']],
 

@@ -62,7 +62,11 @@ function as2021(files: Files): Files {
   const edits: Edit[] = [
     ['raft.go', /$/, `\n${applyMsg}`],
     ['raft.go', /(?=\treceived )/, '\tappliedBeforeOffer int\n'],
-    ['raft.go', /(?=\t\t\tmessage, rf.received =)/, '\t\t\trf.appliedBeforeOffer = rf.lastApplied\n'],
+    [
+      'raft.go',
+      /(?=\t\t\tmessage, rf.received =)/,
+      '\t\t\trf.appliedBeforeOffer = rf.lastApplied\n',
+    ],
     ['snapshot.go', /\trf.install\(args.*\n/, ''],
     ['snapshot.go', /$/, COND_INSTALL_SNAPSHOT],
   ];

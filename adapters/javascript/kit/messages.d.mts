@@ -338,7 +338,14 @@ export interface Waiver {
   reason: string;
 }
 
-export type ExcludableFault = 'reordering' | 'duplication' | 'mixed-options';
+export type ExcludableFault =
+  | 'reordering'
+  | 'duplication'
+  | 'mixed-options'
+  | 'disk-faults'
+  | 'timing-faults'
+  | 'crashes'
+  | 'clients';
 
 /**
  * What the library is made to bear. It limits the faults of random runs, and never the rules.

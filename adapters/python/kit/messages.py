@@ -326,6 +326,10 @@ ExcludableFault = Literal[
     "reordering",
     "duplication",
     "mixed-options",
+    "disk-faults",
+    "timing-faults",
+    "crashes",
+    "clients",
 ]
 
 

@@ -337,6 +337,10 @@ public final class Protocol {
     @SerializedName("reordering") REORDERING,
     @SerializedName("duplication") DUPLICATION,
     @SerializedName("mixed-options") MIXED_OPTIONS,
+    @SerializedName("disk-faults") DISK_FAULTS,
+    @SerializedName("timing-faults") TIMING_FAULTS,
+    @SerializedName("crashes") CRASHES,
+    @SerializedName("clients") CLIENTS,
   }
 
   /**

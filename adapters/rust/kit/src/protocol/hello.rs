@@ -109,6 +109,10 @@ pub enum Fault {
     Reordering,
     Duplication,
     MixedOptions,
+    DiskFaults,
+    TimingFaults,
+    Crashes,
+    Clients,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
