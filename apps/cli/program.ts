@@ -10,6 +10,7 @@ import { checkWaivers } from './shared-options.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
 import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
 import { addHistory } from './commands/history.ts';
+import { addLab } from './commands/lab.ts';
 import { addLsp } from './commands/lsp.ts';
 import { addRun, addSuite } from './commands/run.ts';
 import { addExplore, addReplay, addShrink } from './commands/search.ts';
@@ -21,6 +22,7 @@ import { currentWords } from './deprecated.ts';
 const COMMANDS = [
   addRun,
   addSuite,
+  addLab,
   addView,
   addPlay,
   addRepl,

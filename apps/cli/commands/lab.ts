@@ -1,0 +1,60 @@
+// The command for a Raft that was written for a course.
+
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { nonEmpty, type Setting, wholeNumber } from '../commander.ts';
+import { GO_VERSIONS, type Part, PARTS, RUNS } from '../lab/options.ts';
+import { RUNS_MAX } from '../shared-options.ts';
+
+const LAB_HELP = `
+It needs Go ${GO_VERSIONS[0]} to ${GO_VERSIONS.at(-1)} (https://go.dev/dl), whatever version your go.mod names.
+It changes none of your files. Check your course's rules on outside tools first.
+The guide is docs/lab.md.
+
+Examples:
+  whitewater lab
+  whitewater lab ~/6.5840 --part B
+  whitewater lab --runs 2000 --seed 7`;
+
+export function addLab({ program, host, onStatus }: Setting): void {
+  program
+    .command('lab')
+    .description(
+      'Builds the Raft that you wrote for MIT 6.5840 or 6.824, runs the suite and a short fuzz ' +
+        'session on it, and shows each bug as a small scenario',
+    )
+    .summary('test your Raft from MIT 6.5840 or 6.824')
+    .argument('[folder]', 'the course repository, or its Raft folder', nonEmpty, '.')
+    .option('--part <letter>', 'test parts A up to this one (default: all that are written)', part)
+    .option('--hint <name=field>', 'name a field that was not found; can be repeated', hint)
+    .option('--runs <count>', 'the number of random runs', wholeNumber(0, RUNS_MAX), RUNS)
+    .option('--seed <seed>', 'another seed gives other runs', seed, '1')
+    .option(
+      '--out <folder>',
+      'for results (default: whitewater-out/lab in the repository)',
+      nonEmpty,
+    )
+    .option('--verbose', 'also show what was inferred about your code, and more of each failure')
+    .option('--json', 'print one JSON object per line')
+    .addHelpText('after', LAB_HELP)
+    .action(async (folder, typed) => {
+      const { labCommand } = await import('../lab/command.ts');
+      onStatus(await labCommand(folder, typed, host));
+    });
+}
+
+/** The course calls part B `2B` or `3B`. */
+function part(typed: string): Part {
+  const found = PARTS.find((letter) => letter === typed.replace(/^[23]/, '').toUpperCase());
+  if (found !== undefined) return found;
+  throw new InvalidArgumentError('Use A (elections), B (log), C (persistence) or D (snapshots).');
+}
+
+function hint(typed: string, earlier: readonly string[] = []): readonly string[] {
+  if (/^[^=]+=.+$/.test(typed)) return [...earlier, typed];
+  throw new InvalidArgumentError('Write it like votedFor=myField.');
+}
+
+function seed(typed: string): string {
+  if (/^\w{1,32}$/.test(typed)) return typed;
+  throw new InvalidArgumentError('Use up to 32 letters and digits.');
+}

@@ -1,0 +1,187 @@
+// `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
+
+import { resolve } from 'node:path';
+import { openAdapter } from '../../system/adapter/command.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
+import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { createProgress } from '../../system/progress.ts';
+import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
+import { loadFile } from '../run/load.ts';
+import { buildAdapter, type Built, checkGo, CompileError } from './build.ts';
+import { bySeverity, type Finding, findingOf } from './finding.ts';
+import type { LabOptions } from './options.ts';
+import { type FindingItem, LabReport } from './report.ts';
+import { Results } from './results.ts';
+import { Search, type Tools } from './search.ts';
+import { topicIn } from './sightings.ts';
+import { storyOf, titleOf } from './story.ts';
+
+/** How many of the student's own log lines a finding shows. */
+const PRINTED = { usual: 6, verbose: 60 };
+
+interface Lab extends Tools {
+  readonly options: LabOptions;
+  readonly built: Built;
+  readonly results: Results;
+  readonly report: LabReport;
+}
+
+export async function labCommand(
+  folder: string,
+  options: LabOptions,
+  host: Host,
+): Promise<ExitStatus> {
+  const started = host.now();
+  const results = new Results(folder, options.out, host.folder);
+  const built = await build(resolve(host.folder, folder), results, options, host);
+  if (typeof built === 'number') return built;
+  const report = new LabReport(host.out, options);
+  const shown = results.shown(results.path);
+  report.add({
+    type: 'build',
+    ...built,
+    raftFolder: results.shown(built.raftFolder),
+    results: shown,
+  });
+  const raft = openAdapter({ adapter: [built.adapter], sharesCore: true });
+  const [engine, progress] = [await loadEngine(), await createProgress(host)];
+  try {
+    const totals = await test({ engine, raft, host, progress, options, built, results, report });
+    const milliseconds = Math.round(host.now() - started);
+    report.add({ type: 'summary', part: built.part, ...totals, milliseconds, results: shown });
+    return totals.status;
+  } finally {
+    progress.hide();
+    raft.end();
+  }
+}
+
+async function build(
+  folder: string,
+  results: Results,
+  options: LabOptions,
+  host: Host,
+): Promise<Built | ExitStatus> {
+  const slow = setTimeout(
+    () => host.err.write('Building. The first time, this can take a minute.\n'),
+    8_000,
+  );
+  try {
+    await checkGo(host.interrupted);
+    return await buildAdapter(folder, results.path, options, host.interrupted);
+  } catch (error) {
+    if (host.interrupted.aborted) return EXIT.interrupted;
+    if (!(error instanceof CompileError)) throw error;
+    const lines = ['whitewater: your Raft does not compile:', ...error.message.trim().split('\n')];
+    host.err.write(`${lines.map((line) => printable(line.replaceAll('\t', '  '))).join('\n')}\n`);
+    return EXIT.usage;
+  } finally {
+    clearTimeout(slow);
+    results.hideFromGit();
+  }
+}
+
+async function test(lab: Lab) {
+  const { host, options, progress, report, results } = lab;
+  const search = new Search(lab);
+  const saved = await repeatSaved(search, lab);
+  await search.runSuite(options.seed);
+  await search.runRandom(options.seed, options.runs);
+  progress.hide();
+  const isInterrupted = (): boolean => host.interrupted.aborted;
+  const gone = [...saved].filter(([key]) => !search.found.has(key) && !isInterrupted());
+  const fixed = gone.flatMap(([key, state]) => (state === 'passes' ? key : []));
+  for (const key of fixed) {
+    results.markFixed(key);
+    report.add({ type: 'fixed', id: key, title: titleOf(key) });
+  }
+  // An edit has moved its place in the code, so it is saved under another key.
+  for (const [key, state] of gone) if (state === 'fails') results.remove(key);
+  const found = [...search.found.values()].sort((one, other) =>
+    bySeverity(one.examples[0].sighting, other.examples[0].sighting),
+  );
+  const levels = found.map(({ examples }) => examples[0].sighting.level);
+  for (const one of found) {
+    const finding = await findingOf(one, lab);
+    progress.hide();
+    report.add(saveFinding(finding, saved.has(finding.key), lab));
+  }
+  const warnings = levels.filter((level) => level === 'warning').length;
+  const worst = levels.includes('bug')
+    ? EXIT.failed
+    : levels.includes('error')
+      ? EXIT.internal
+      : EXIT.ok;
+  return {
+    ...search.counts,
+    bugs: levels.length - warnings,
+    warnings,
+    fixed: fixed.length,
+    stopped: isInterrupted()
+      ? ('interrupted' as const)
+      : search.isStuck
+        ? ('stuck' as const)
+        : undefined,
+    status: isInterrupted() ? EXIT.interrupted : worst,
+  };
+}
+
+/** What each saved failure does now, by its key. */
+async function repeatSaved(search: Search, { engine, host, report, results }: Lab) {
+  const states = new Map<string, Awaited<ReturnType<Search['repeat']>>>();
+  const counts = { fails: 0, passes: 0, unknown: 0 };
+  for (const key of results.keys()) {
+    const path = results.fileOf(key);
+    const read = loadFile(engine, { path, shown: results.shown(path) }, host.folder);
+    const { tests = [], diagnostics = [], text = '' } = read.ok ? read.loaded.parsed : {};
+    // A file that was cut off may pass, which shows nothing.
+    const isWhole =
+      tests.length === 1 &&
+      diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'changed');
+    if (!isWhole)
+      host.err.write(
+        `warning: ${printable(results.shown(path))} was changed or damaged; delete it\n`,
+      );
+    const state = isWhole ? await search.repeat(tests[0], text, topicIn(key)) : 'unknown';
+    states.set(key, state);
+    counts[state] += 1;
+  }
+  if (states.size > 0) report.add({ type: 'saved', ...counts });
+  return states;
+}
+
+function saveFinding(
+  finding: Finding,
+  wasSaved: boolean,
+  { built, options, results }: Lab,
+): FindingItem {
+  const { key, level, place, rule, runs, scenario, inSuite } = finding;
+  const story = storyOf(finding, built, options.verbose ? PRINTED.verbose : PRINTED.usual);
+  if (scenario !== undefined) results.save(key, story.title, scenario.text);
+  const file = scenario && results.shown(results.fileOf(key));
+  // The value of --adapter is a command line itself, and a bare name would be looked for on the PATH.
+  const adapter = quoted(results.shown(built.adapter).replace(/^(?=[^/]*$)/, './'));
+  const line = (command: string, what: string, more = {}): string =>
+    typedLine(`${commandName()} ${command} ${quoted(what)}`, { ...more, adapter });
+  const seed = options.seed === '1' ? undefined : options.seed;
+  const commands: FindingItem['commands'] =
+    file !== undefined
+      ? { view: line('view', file), trace: line('run', file, { trace: true }) }
+      : inSuite !== undefined && level !== 'warning'
+        ? { run: line('suite', inSuite, { seed }) }
+        : {};
+  return {
+    type: 'finding',
+    id: key,
+    level,
+    code: rule,
+    place,
+    runs,
+    wasSaved,
+    ...story,
+    file,
+    commands,
+  };
+}

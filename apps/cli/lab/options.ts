@@ -1,0 +1,20 @@
+// What can be typed after `whitewater lab`. The help imports this, so it imports nothing.
+
+export const PARTS = ['A', 'B', 'C', 'D'] as const;
+export type Part = (typeof PARTS)[number];
+
+/** Those of adapters/go/goroutines/simgo/edits.go. */
+export const GO_VERSIONS = ['1.25', '1.26', '1.27'];
+
+/** Random runs by default. */
+export const RUNS = 200;
+
+export interface LabOptions {
+  readonly part?: Part | undefined;
+  readonly hint?: readonly string[] | undefined;
+  readonly runs: number;
+  readonly seed: string;
+  readonly out?: string | undefined;
+  readonly verbose?: boolean | undefined;
+  readonly json?: boolean | undefined;
+}

@@ -1,0 +1,223 @@
+// What `whitewater lab` prints. The lines of `--json` are the same objects that the text is made from.
+
+import { type Output, sentenceWidth, writeJson } from '../../system/host.ts';
+import {
+  counted,
+  indented,
+  printable,
+  quoted,
+  type Style,
+  wrapped,
+} from '../../../sim/view/index.ts';
+import { paintFor } from '../paint.ts';
+import type { Built } from './build.ts';
+import { type LabOptions, type Part, PARTS } from './options.ts';
+import type { Sighting } from './sightings.ts';
+import type { Story } from './story.ts';
+
+export type Item =
+  | ({ readonly type: 'build'; readonly results: string } & Built)
+  | {
+      readonly type: 'saved';
+      readonly fails: number;
+      readonly passes: number;
+      readonly unknown: number;
+    }
+  | { readonly type: 'fixed'; readonly id: string; readonly title: string }
+  | FindingItem
+  | Summary;
+
+export interface FindingItem extends Story, Pick<Sighting, 'level' | 'place'> {
+  readonly type: 'finding';
+  readonly id: string;
+  /** The simulator's rule. */
+  readonly code: string | undefined;
+  readonly runs: number;
+  /** Whether an earlier command has saved it. */
+  readonly wasSaved: boolean;
+  readonly file: string | undefined;
+  readonly commands: Readonly<Record<string, string>>;
+}
+
+export interface Summary {
+  readonly type: 'summary';
+  readonly part: Part;
+  readonly tests: number;
+  readonly runs: number;
+  readonly failed: number;
+  readonly bugs: number;
+  readonly warnings: number;
+  readonly fixed: number;
+  /** Why the search ended early, if it did. */
+  readonly stopped: 'interrupted' | 'stuck' | undefined;
+  readonly milliseconds: number;
+  readonly results: string;
+  readonly status: number;
+}
+
+const PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
+/** Without `--verbose`, later bugs get their title and their command. */
+const STORIES_MAX = 3;
+const SCENARIO_LINES_MAX = 20;
+
+export class LabReport {
+  private readonly out: Output;
+  private readonly options: LabOptions;
+  private readonly style: Style;
+  private stories = 0;
+
+  constructor(out: Output, options: LabOptions) {
+    this.out = out;
+    this.options = options;
+    this.style = paintFor(out);
+  }
+
+  add(item: Item): void {
+    if (this.options.json) writeJson(this.out, item);
+    else this.out.write(`${this.linesOf(item).join('\n')}\n`);
+  }
+
+  private linesOf(item: Item): string[] {
+    switch (item.type) {
+      case 'build':
+        return this.buildLines(item);
+      case 'saved':
+        return [savedLine(item)];
+      case 'fixed':
+        return [this.style.good(`✓ Fixed: ${printable(item.title)}`)];
+      case 'finding':
+        return ['', ...this.findingLines(item)];
+      case 'summary':
+        return this.summaryLines(item);
+    }
+  }
+
+  private buildLines(built: Built): string[] {
+    const { raftFolder, part, parts, missing, notes, reports } = built;
+    const unwritten =
+      this.options.part === undefined ? parts.filter(({ written }) => !written) : [];
+    const why = unwritten[0]?.why ? `: ${unwritten[0].why}` : '';
+    const names = unwritten.map((one) => `${one.part} (${PART_NAMES[one.part]})`).join(', ');
+    const sentences = [
+      `Testing ${partsText(part)} of ${raftFolder}.`,
+      ...(unwritten.length === 0
+        ? []
+        : [`Not written yet: part${unwritten.length > 1 ? 's' : ''} ${names}${why}.`]),
+      ...(notes ?? []),
+    ];
+    return [
+      ...sentences.flatMap((sentence) => this.wrap(sentence)),
+      ...(missing ?? []).flatMap(({ name, candidates, hint }) => [
+        ...this.wrap(
+          `Cannot tell which field is your ${name}, so fewer rules are checked. Candidates: ${candidates?.join(', ') || 'none'}.`,
+        ),
+        `  To name it, add: --hint ${quoted(hint)}`,
+      ]),
+      ...(reports.length === 0 ? ['Only what your Raft sends on applyCh is checked.'] : []),
+      ...(this.options.verbose ? indented(inferredLines(built)) : []),
+    ];
+  }
+
+  private findingLines(item: FindingItem): string[] {
+    const { style } = this;
+    const { level, title, runs, wasSaved, happened, rule, commands } = item;
+    const tags = [runs > 0 && counted(runs, 'run'), wasSaved && 'not fixed yet']
+      .filter(Boolean)
+      .join(' · ');
+    const isMild = level === 'warning';
+    const mark = isMild ? style.remark(`! Warning: ${title}`) : style.bad(`✗ ${printable(title)}`);
+    const isShort = !this.options.verbose && (isMild || (this.stories += 1) > STORIES_MAX);
+    const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(5)} ${command}`);
+    const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
+    const blocks = isShort ? [] : [this.scenarioLines(item), this.timelineLines(item)];
+    return [
+      `${mark}   ${style.faint(tags)}`.trimEnd(),
+      ...indented([
+        ...said.flatMap((text) => this.wrap(text, 2)),
+        ...blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...indented(lines)])),
+        ...(isShort ? next.slice(0, 1) : next.length === 0 ? [] : ['', ...next]),
+      ]),
+    ];
+  }
+
+  private scenarioLines({ scenario }: Story): string[] {
+    const shown = this.options.verbose ? scenario : scenario.slice(0, SCENARIO_LINES_MAX);
+    const width = Math.min(44, Math.max(0, ...shown.map(({ line }) => line.length)));
+    const more = scenario.length - shown.length;
+    return [
+      ...shown.map(({ line, remark }) =>
+        remark === '' ? line : `${line.padEnd(width)}  ${this.style.faint(`# ${remark}`)}`,
+      ),
+      ...(more > 0 ? [`… and ${counted(more, 'more line')} in the file`] : []),
+    ];
+  }
+
+  private timelineLines({ timeline }: Story): string[] {
+    const width = Math.max(0, ...timeline.map(({ time }) => time.length));
+    return timeline.flatMap(({ time, text, isPrinted }) =>
+      this.wrap(text, width + 6).map((line, at) => {
+        const said = isPrinted ? this.style.faint(line) : line;
+        return `${(at === 0 ? time : '').padStart(width)}  ${said}`;
+      }),
+    );
+  }
+
+  private summaryLines(summary: Summary): string[] {
+    const { part, tests, runs, failed, bugs, warnings, stopped, milliseconds, results, status } =
+      summary;
+    const all = `${counted(tests, 'test')} and ${counted(runs, 'random run')}`;
+    const mild = warnings === 0 ? '' : `, with ${counted(warnings, 'warning')}`;
+    const time = `(${Math.round(milliseconds / 1000)} s)`;
+    const verdict =
+      status === 0
+        ? this.style.good(`✓ Passed ${partsText(part)}: ${all}${mild} ${time}.`)
+        : this.style.bad(
+            `${counted(bugs, 'finding')}${mild}. Of ${all}, ${failed} failed ${time}.`,
+          );
+    const next =
+      bugs > 0 && stopped !== 'interrupted' ? ' After a fix, type the same command again.' : '';
+    return [
+      ...(bugs + warnings > 0 || status !== 0 ? [''] : []),
+      ...(stopped === 'interrupted' ? ['Interrupted.'] : []),
+      ...(stopped === 'stuck' ? ['Stopped early, because each further run could hang too.'] : []),
+      verdict,
+      `Results are in ${printable(results)}.${next}`,
+    ];
+  }
+
+  private wrap(text: string, indent = 0): string[] {
+    return text
+      .split('\n')
+      .flatMap((line) => wrapped(printable(line), sentenceWidth(this.out) - indent));
+  }
+}
+
+function savedLine({ fails, passes, unknown }: Extract<Item, { type: 'saved' }>): string {
+  const counts = [
+    fails > 0 && `${fails} still ${fails === 1 ? 'fails' : 'fail'}`,
+    passes > 0 && `${passes} now ${passes === 1 ? 'passes' : 'pass'}`,
+    unknown > 0 && `${unknown} cannot be checked now`,
+  ];
+  return `Repeated ${counted(fails + passes + unknown, 'saved failure')}: ${counts.filter(Boolean).join(', ')}.`;
+}
+
+function inferredLines({ layout, timing, rpcs, inferred }: Built): string[] {
+  const rows = [
+    ['layout', layout],
+    ['election timeout', `${timing.electionMinMs} to ${timing.electionMaxMs} ms`],
+    ['heartbeat', `${timing.heartbeatMs} ms`],
+    ['RPCs', Object.values(rpcs ?? {}).join(', ')],
+    ...(inferred ?? []).map(({ name, found, by }) => [name, `${found} (by ${by})`]),
+  ];
+  const width = Math.max(...rows.map(([name]) => name.length));
+  return rows.map(([name, value]) => printable(`${name.padEnd(width)}  ${value}`));
+}
+
+function partsText(last: Part): string {
+  return last === 'A' ? 'part A' : `parts A ${PARTS.indexOf(last) === 1 ? 'and' : 'to'} ${last}`;
+}
+
+/** Names such as n0 and applyCh keep their case. */
+function sentenceOf(text: string): string {
+  return `${text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()).replace(/\.$/, '')}.`;
+}

@@ -1,0 +1,189 @@
+// Runs saved failures, the suite and random runs, and keeps for each mistake the shortest scenarios that show it.
+
+import { join } from 'node:path';
+import {
+  departureOf,
+  lacksFor,
+  reachable,
+  recordingText,
+  type TestCase,
+  type TestResult,
+  TestRun,
+} from '../../../dsl/index.ts';
+import { createRandomPort, RandomRun } from '../../../fuzz/index.ts';
+import { isOutside, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
+import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import { runToEnd } from '../../system/execute.ts';
+import { collectFiles } from '../../system/files/collect.ts';
+import { breathe, type Host } from '../../system/host.ts';
+import type { Progress } from '../../system/progress.ts';
+import { packageRoot } from '../../system/version.ts';
+import { statementsIn } from '../fuzz/tasks.ts';
+import { loadFile } from '../run/load.ts';
+import { isInSuite, placeOf } from '../suite/score.ts';
+import { type Sighting, sightingsIn, SILENT } from './sightings.ts';
+
+export interface Tools {
+  readonly engine: Engine;
+  readonly raft: RaftFactory;
+  readonly host: Host;
+  readonly progress: Progress;
+}
+
+/** A run that shows a mistake. */
+export interface Example {
+  readonly sighting: Sighting;
+  readonly result: TestResult;
+  /** A scenario that does the same. */
+  readonly text: string;
+  /** Whether that is shrunk already. */
+  readonly isSmall?: boolean;
+  /** For a test of the suite, what `whitewater suite` takes to run it. */
+  readonly inSuite?: string;
+}
+
+export interface Found {
+  readonly runs: number;
+  /** The best first. */
+  readonly examples: readonly Example[];
+}
+
+/** A test of the suite may not fail in the same way as a plain scenario, so there are spare examples. */
+const EXAMPLES_MAX = 3;
+/** A change of the code changes its timing, so a saved scenario must pass with other seeds, too. */
+const SAVED_SEEDS = 10;
+/** Lines that change nothing, and that only the suite treats mildly. */
+const CHECKS = ['check', 'always', 'never', 'show'];
+
+export class Search {
+  /** By key. */
+  readonly found = new Map<string, Found>();
+  /** How many tests of the suite and random runs were made, and how many of all these showed a bug. */
+  readonly counts = { tests: 0, runs: 0, failed: 0 };
+  private readonly tools: Tools;
+
+  constructor(tools: Tools) {
+    this.tools = tools;
+  }
+
+  /** Every further run would wait as long. */
+  get isStuck(): boolean {
+    return [...this.found.values()].some(({ examples: [{ sighting }] }) =>
+      [SILENT, 'endless-loop'].includes(sighting.topic),
+    );
+  }
+
+  private get hasStopped(): boolean {
+    return this.tools.host.interrupted.aborted || this.isStuck;
+  }
+
+  /** Whether a scenario still shows a topic. `unknown`: it does not fit the tested parts, or fails in another way first. */
+  async repeat(
+    saved: TestCase,
+    text: string,
+    topic: string,
+  ): Promise<'fails' | 'passes' | 'unknown'> {
+    if (!this.canRun({ ...saved, plan: false })) return 'unknown';
+    let isMasked = false;
+    for (let seed = 1; seed <= SAVED_SEEDS; seed += 1) {
+      const test = seed === 1 ? saved : { ...saved, seed: null };
+      const run = this.start(test, `${seed}`, true);
+      const result = await this.finish(run);
+      if (result === undefined) return 'unknown';
+      const sightings = sightingsIn(result);
+      const same = sightings.find((sighting) => sighting.topic === topic);
+      if (same !== undefined) {
+        const scenario = seed === 1 ? { text, isSmall: true } : { text: planOf(test, run) };
+        this.keep({ sighting: same, result, ...scenario }, 0);
+        return 'fails';
+      }
+      if (seed === 1)
+        isMasked = result.verdict === 'skipped' || sightings.some((one) => !one.wasTolerated);
+    }
+    return isMasked ? 'unknown' : 'passes';
+  }
+
+  async runSuite(seed: string): Promise<void> {
+    const { engine, host, progress } = this.tools;
+    const files = await collectFiles([join(packageRoot(), 'scenarios')], host.folder);
+    const tests = files
+      .map((file) => loadFile(engine, file, host.folder))
+      .flatMap((read) => (read.ok ? read.loaded.parsed.tests : []))
+      .filter((test) => isInSuite(test) && this.canRun(test));
+    for (const [done, given] of tests.entries()) {
+      progress.update(done / tests.length, () => `${done} of ${tests.length} tests of the suite`);
+      const test = { ...given, suite: { knownLines: [] } };
+      if (this.hasStopped) return;
+      const run = this.start(test, seed);
+      const result = await this.finish(run);
+      if (result === undefined) return;
+      if (result.ticks > 0 || result.verdict !== 'skipped') this.counts.tests += 1;
+      const inSuite = `${placeOf(test, host.folder).scenario}:${test.line}`;
+      this.count(sightingsIn(result, true), () => ({ result, text: planOf(test, run), inSuite }));
+    }
+  }
+
+  /** The same runs as those of `whitewater fuzz`. */
+  async runRandom(seed: string, runs: number): Promise<void> {
+    const { raft, progress } = this.tools;
+    for (let index = 0; index < runs && !this.hasStopped; index += 1) {
+      progress.update(index / runs, () => `${index} of ${runs} random runs`);
+      const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
+      const run = new RandomRun({ ...spec, profile: 'everything' }, { raft, failOn: 'act' });
+      const result = await this.finish(run);
+      if (result === undefined) return;
+      if (result.verdict !== 'skipped') this.counts.runs += 1;
+      this.count(sightingsIn(result), () => ({ result, text: run.planText() }));
+    }
+  }
+
+  /** Whether the text of a test stays within the course's world and the tested parts. */
+  private canRun(test: TestCase): boolean {
+    const { about } = this.tools.raft;
+    const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
+    return (
+      test.expectedViolation === null &&
+      !(hasLogs && isOutside(about, 'crashes')) &&
+      lacksFor(test, about, test.plan).next().done === true &&
+      reachable(test.statements, test.define).every(({ action }) => !departureOf(action, about))
+    );
+  }
+
+  private start(test: TestCase, seed: string, plan = false): TestRun {
+    const { raft } = this.tools;
+    const options = { raft, seed, plan, record: true, staysInModel: true };
+    return new TestRun(test, { ...options, failOn: 'act', random: createRandomPort() });
+  }
+
+  /** Undefined if the user has interrupted it, which also ends the adapter. */
+  private async finish(run: RunningTest): Promise<TestResult | undefined> {
+    const { interrupted } = this.tools.host;
+    const result = await runToEnd(run, interrupted, {});
+    await breathe();
+    await breathe();
+    return interrupted.aborted ? undefined : result;
+  }
+
+  private count(sightings: readonly Sighting[], example: () => Omit<Example, 'sighting'>): void {
+    if (sightings.some(({ level }) => level === 'bug')) this.counts.failed += 1;
+    for (const sighting of sightings) this.keep({ sighting, ...example() }, 1);
+  }
+
+  private keep(example: Example, more: number): void {
+    const { key } = example.sighting;
+    const { runs = 0, examples = [] } = this.found.get(key) ?? {};
+    const best = [...examples, example].sort((one, other) => costOf(one) - costOf(other));
+    this.found.set(key, { runs: runs + more, examples: best.slice(0, EXAMPLES_MAX) });
+  }
+}
+
+/** Roughly how long it takes to shrink. A bug comes before a warning of the same topic. */
+function costOf({ text, result, isSmall, sighting }: Example): number {
+  const cost = isSmall ? 0 : statementsIn(text) * (result.ticks + 20);
+  return sighting.level === 'warning' ? cost + 1e12 : cost;
+}
+
+function planOf(test: TestCase, { recording }: TestRun): string {
+  const statements = recording.statements.filter(({ action }) => !CHECKS.includes(action.kind));
+  return recordingText(test, { ...recording, statements });
+}

@@ -1,0 +1,85 @@
+// What one run has shown: its failure, and the rules that it went on past.
+
+import type { Failure, TestResult } from '../../../dsl/index.ts';
+import { findRule, type RuleWarning } from '../../../sim/index.ts';
+import { topicOf } from './topics.ts';
+
+export interface Sighting {
+  /** The same for all sightings of one mistake: the topic, and after `_` its place in the student's code. */
+  readonly key: string;
+  /** Of `TOPICS`, or else the code of the rule. */
+  readonly topic: string;
+  /** A `warning` cannot lose data, and does not fail the command. An `error` is Whitewater's own. */
+  readonly level: 'bug' | 'warning' | 'error';
+  /** The simulator's rule, if one broke. */
+  readonly rule: string | undefined;
+  readonly message: string;
+  /** Such as `raft.go:123`. */
+  readonly place?: string | undefined;
+  /** Whether the run went on. */
+  readonly wasTolerated: boolean;
+}
+
+/** The topic of a run in which the adapter did not answer in time. */
+export const SILENT = 'no-answer';
+/** The topic of a line of the suite that says what must be true, and is not. */
+export const CLAIM = 'suite-test';
+
+export function sightingsIn(result: TestResult, isOfSuite = false): Sighting[] {
+  const { failure, warnings = [] } = result;
+  const all = [
+    ...(failure === undefined ? [] : ofFailure(result, failure, isOfSuite)),
+    ...warnings.flatMap(ofWarning),
+  ];
+  return all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
+}
+
+/** The adapter's own findings begin with their kind. */
+const OF_ADAPTER = /\b(panic|deadlock|endless loop|lost snapshot|applyCh|persist|Start): ([^]*)/;
+
+function ofFailure(
+  { verdict, test }: TestResult,
+  failure: Failure,
+  isOfSuite: boolean,
+): Sighting[] {
+  const { finding, message, property } = failure;
+  const plain = { rule: undefined, message, wasTolerated: false };
+  if (verdict === 'failed') {
+    // Elsewhere, such a line only says how to get into a state, which need not be possible.
+    if (!isOfSuite) return [];
+    return [{ ...plain, key: `${CLAIM}_${slug(test)}`, topic: CLAIM, level: 'bug' }];
+  }
+  if (property === undefined || finding === undefined) {
+    const topic = verdict === 'stalled' ? SILENT : 'not-run';
+    return [{ ...plain, key: topic, topic, level: 'error' }];
+  }
+  const { rule, facts } = finding;
+  const [, kind = rule, said = message] = (rule === 'crash' && OF_ADAPTER.exec(message)) || [];
+  const topic = topicOf([...(verdict === 'stalled' ? facts : []), kind]) ?? rule;
+  const place = rule === 'crash' ? /[\w./-]+\.go:\d+/.exec(said)?.[0] : undefined;
+  const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
+  const level = failure.evidence === 'convention' && !guardsSafety(rule) ? 'warning' : 'bug';
+  return [{ ...plain, key, topic, level, rule, message: said, place }];
+}
+
+/** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
+function ofWarning({ rule, message, guardsSafety }: RuleWarning): Sighting[] {
+  const topic = topicOf([rule]) ?? (guardsSafety ? rule : undefined);
+  if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
+  const level = guardsSafety ? 'bug' : 'warning';
+  return [{ key: topic, topic, level, rule, message, wasTolerated: true }];
+}
+
+function guardsSafety(code: string): boolean {
+  const rule = findRule(code);
+  return rule?.evidence !== 'convention' || rule.guardsSafety === true;
+}
+
+function slug(text: string): string {
+  return (text.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-').slice(0, 80);
+}
+
+/** The topic in a key. */
+export function topicIn(key: string): string {
+  return key.split('_')[0];
+}

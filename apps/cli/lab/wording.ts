@@ -1,0 +1,98 @@
+// The simulator's sentences and scenarios in a student's words: the names of their RPCs, persist(), and milliseconds.
+
+import { type Action, clusterSetup, type TestCase } from '../../../dsl/index.ts';
+import { DEFAULT_OPTIONS } from '../../../core/index.ts';
+import { grouped } from '../../../sim/view/index.ts';
+import type { Built } from './build.ts';
+
+const RPCS = { vote: 'RequestVote', append: 'AppendEntries', snapshot: 'InstallSnapshot' };
+
+const WORDS: readonly (readonly [RegExp, string])[] = [
+  [/\bafter (\d+)@(\d+):/g, 'prevLogIndex $1, prevLogTerm $2:'],
+  [/\b(?:entry )?(\d+)@(\d+)\b/g, 'entry $1 (term $2)'],
+  [/, commit (\d+)\)/g, ', leaderCommit $1)'],
+  [/\b(is|are) not on its disk\b/g, '$1 not saved'],
+  [/\bits disk had\b/g, 'it had saved'],
+  [/\b(?:on|from) its disk\b/g, 'in its saved state'],
+  [/\bhas it on disk\b/g, 'has saved it'],
+  [/\bquorum\b/g, 'majority'],
+  [/\bmember(s?)\b|\bnode(s?)\b/g, 'server$1$2'],
+  [/\bRefus|\brefus(?=e|ing)/g, 'reject'],
+  [/\breject(e)(?=s\b)|\brejecte\b/g, 'reject'],
+  [/\bnew write\b/g, 'new command'],
+  [/ after the last statement\b/g, ' after all faults had ended'],
+];
+
+export class Wording {
+  private readonly rpcs: NonNullable<Built['rpcs']>;
+  private readonly tickMs: number;
+
+  /** A tick is a share of the election timeout, and the scenario says which. */
+  constructor({ rpcs, timing }: Built, test?: TestCase) {
+    const { electionTimeoutTicksMin } = {
+      ...DEFAULT_OPTIONS,
+      ...(test && clusterSetup(test).options),
+    };
+    this.rpcs = rpcs ?? {};
+    this.tickMs = timing.timeoutMs / electionTimeoutTicksMin;
+  }
+
+  ms(ticks: number): string {
+    return `${grouped(Math.round(ticks * this.tickMs))} ms`;
+  }
+
+  sentence(text: string): string {
+    const ms = (ticks: string): string => this.ms(Number(ticks.replaceAll(',', '')));
+    const timed = this.withRpcs(text)
+      .replace(
+        /\b(in )?tick (\d+(?:,\d{3})*)/g,
+        (_, at: string | undefined, ticks: string) => (at ? 'at ' : '') + ms(ticks),
+      )
+      .replace(/\b(\d+(?:,\d{3})*) ticks?\b/g, (_, ticks: string) => ms(ticks));
+    return WORDS.reduce((said, [ours, theirs]) => said.replace(ours, theirs), timed);
+  }
+
+  /** What a line of a scenario means for the student's code. Empty if the line says it. */
+  remarkOn(action: Action, line: string): string {
+    if ('statement' in action) return this.remarkOn(action.statement.action, line);
+    const times =
+      /\b(?:tick(?: to)?|for|after|delay|every|within) (\d+)(?:\.\.(\d+))?(?! time)\b/.exec(line);
+    const range = action.kind === 'set' ? [] : (times?.slice(1).filter(Boolean) ?? []);
+    const kind = /\b\w+-(request|response)\b/.exec(line)?.[0];
+    return [
+      REMARKS[action.kind],
+      kind && this.withRpcs(kind),
+      range.map((ticks) => this.ms(Number(ticks))).join(' to '),
+    ]
+      .filter(Boolean)
+      .join('; ');
+  }
+
+  private withRpcs(text: string): string {
+    return text.replace(
+      /\b(vote|append|snapshot)-(request|response)(s?)/g,
+      (_, kind: keyof typeof RPCS, side: string, plural: string) => {
+        const name = this.rpcs[`${kind}-request`] ?? RPCS[kind];
+        return side === 'request' ? name : `${name} ${plural ? 'replies' : 'reply'}`;
+      },
+    );
+  }
+}
+
+const START = 'Start() on the leader';
+
+const REMARKS: Partial<Record<Action['kind'], string>> = {
+  client: START,
+  clientSends: START,
+  clientWrites: START,
+  clientCas: START,
+  compact: 'Snapshot() with all that it has applied',
+  snapshot: 'Snapshot() with all that it has applied',
+  set: 'the service calls Snapshot() after this many entries',
+  restart: 'Make() with the saved state',
+  elect: 'time passes until it is leader',
+  timeOut: 'its election timeout passes',
+  nominate: 'its election timeout passes',
+  settle: 'all RPCs and replies arrive',
+  checkAlone: 'faults end among these servers, and the others stay cut off',
+};
