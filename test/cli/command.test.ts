@@ -339,7 +339,7 @@ describe('watching and completing', () => {
       return lines.map((line) => line.split('\t')[0] ?? '');
     };
     expect(await proposals('')).toEqual([
-      ...['run', 'suite', 'view', 'play'],
+      ...['run', 'suite', 'lab', 'view', 'play'],
       ...['repl', 'check', 'fmt', 'lsp', 'history', 'fuzz', 'merge', 'worker'],
       ...['replay', 'shrink', 'explore', 'diagram'],
       ...['init', 'check-adapter', 'complete', 'help'],
