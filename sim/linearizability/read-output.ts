@@ -92,10 +92,11 @@ function plainOutput(output: Form, call: Event, remarks: Remarks): Output {
 }
 
 /** An update may return the previous value, which the model does not have. */
-function noteReturned(form: Form, { value }: Event, remarks: Remarks): void {
+function noteReturned(form: Form, { f, value }: Event, remarks: Remarks): void {
   const isEcho =
     value !== undefined && 'text' in value && 'text' in form && value.text === form.text;
-  if (isSet(form) && !isEcho) remarks.ignore(form.at, 'the value that an update returns');
+  if (f !== 'scan' && isSet(form) && !isEcho)
+    remarks.ignore(form.at, 'the value that an update returns');
 }
 
 function isFailure(field: string, form: Form): boolean {
