@@ -129,5 +129,5 @@ function groupFacts({ sameCause = [] }: Reported): (readonly [string, string])[]
   const rest = sameCause.length - places.length;
   const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
   const count = counted(sameCause.length + 1, 'test');
-  return [['count', `${count} have this cause; the others are ${places.join(', ')}${more}`]];
+  return [['count', `${count} fail in this way; the others are ${places.join(', ')}${more}`]];
 }

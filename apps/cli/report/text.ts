@@ -191,7 +191,7 @@ export class TextReporter implements Reporter {
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
     else if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ result: { file, line, test }, sameCause }) => {
-        const more = sameCause === undefined ? '' : `, and ${sameCause.length} more with its cause`;
+        const more = sameCause === undefined ? '' : `, and ${sameCause.length} more like it`;
         return printable(`  ${file}:${line}  ${test}${more}`);
       });
       lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');

@@ -23,7 +23,7 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
   const hasOutput = finding?.rule === 'crash' || (property ?? failure.level) === undefined;
   const facts = factsOf(failure, `${title} ${symptom}`).flatMap(([label, text]): Fact[] => {
     if (label === 'compare' && text === short.comparison) return [];
-    if (label === `line ${failure.span.line}` || (isBrief && label === 'level')) return [];
+    if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label))) return [];
     if (label === 'violates') return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
     if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
     // The story is about the same two requests.
