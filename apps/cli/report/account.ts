@@ -8,7 +8,7 @@ import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
 
-const KINDS = { skipped: 'skipped', excused: 'did not apply', unchecked: 'not checked' } as const;
+export const GAP_LABELS = { skipped: 'skipped', excused: 'did not apply', unchecked: 'not checked' } as const;
 
 /** The most subjects of a brief line. */
 const NAMED_MAX = 2;
@@ -89,7 +89,7 @@ export function accountSentences(account: Account): string[] {
 export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Account): string[] {
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
-    ...gaps.map(({ kind, runs, text }) => `${KINDS[kind]} in ${counted(runs, 'run')}: ${text}`),
+    ...gaps.map(({ kind, runs, text }) => `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${text}`),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ];
@@ -107,6 +107,10 @@ export function briefAccountLines(account: Account): string[] {
     const more = distinct.length > NAMED_MAX ? ` and ${distinct.length - NAMED_MAX} more` : '';
     return [`${label}: ${distinct.slice(0, NAMED_MAX).join(', ')}${more} (--verbose says why)`];
   };
+  const inRuns = (all: readonly CountedGap[]): string => {
+    const most = Math.max(...all.map(({ runs }) => runs));
+    return `in ${all.every(({ runs }) => runs === most) ? '' : 'up to '}${counted(most, 'run')}`;
+  };
   const subjects = (all: readonly CountedGap[]): string[] =>
     all.map(({ text }) => text.split(':', 1)[0]);
   return [
@@ -115,8 +119,8 @@ export function briefAccountLines(account: Account): string[] {
       { gaps: [], waivers },
       waivers.map(({ rule }) => rule),
     ),
-    ...line('not checked in some runs', { gaps: unchecked }, subjects(unchecked)),
-    ...line('skipped in some runs', { gaps: skipped }, subjects(skipped)),
+    ...line(`not checked ${inRuns(unchecked)}`, { gaps: unchecked }, subjects(unchecked)),
+    ...line(`skipped ${inRuns(skipped)}`, { gaps: skipped }, subjects(skipped)),
     ...accountLines({ ...account, gaps: [], waivers: [] }),
   ];
 }

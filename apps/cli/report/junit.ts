@@ -5,7 +5,7 @@ import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
 import type { Output } from '../../system/host.ts';
 import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
-import { accountSentences } from './account.ts';
+import { accountSentences, GAP_LABELS } from './account.ts';
 import { renderFailure } from './failure.ts';
 import { inconclusiveText, tooManyInconclusive } from './inconclusive.ts';
 import {
@@ -67,7 +67,7 @@ export class JunitReporter implements Reporter {
     const { result, difference, path } = outcome;
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
-    const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${kind}: ${text}`));
+    const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${GAP_LABELS[kind]}: ${text}`));
     const inconclusive = [inconclusiveText(outcome) ?? []]
       .flat()
       .map((text) => `inconclusive: ${text}`);

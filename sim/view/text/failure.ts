@@ -118,7 +118,7 @@ export function failureSections(
     const title = hanging('- golden lines, + what `show` prints now:', width);
     const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
     const place = renderFacts(
-      facts.filter(([label]) => label === 'at'),
+      facts.filter(([label]) => label === 'where'),
       columns,
       style,
       width,

@@ -57,6 +57,6 @@ function isOfSearch(label: string, { cause }: ShownFailure): boolean {
 /** The prompt has no file. */
 function placeOf({ file, span, statement, inFinalCheck }: ShownFailure): readonly Fact[] {
   const place = file === '' ? `line ${span.line}` : `${file}:${span.line}`;
-  if (inFinalCheck !== true) return [['at', statement === '' ? place : `${place}: ${statement}`]];
-  return [['at', `${place}: after the last line, when no line had failed`]];
+  if (inFinalCheck !== true) return [['where', statement === '' ? place : `${place}: ${statement}`]];
+  return [['where', `${place}: after the last line, when no line had failed`]];
 }

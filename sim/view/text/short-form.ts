@@ -55,16 +55,14 @@ function headlineOf(failure: ShownFailure): string {
   const { headline, property, finding, refusal, difference, doubt, statement, level, symptom } =
     failure;
   if (headline !== undefined) return headline;
-  if (property !== undefined)
-    return findRule(finding?.rule)?.headline ?? `Violation of ${property.name}`;
-  if (difference !== undefined) return 'Output of `show` changed';
+  const what = symptomOf(failure);
+  if (property !== undefined) return findRule(finding?.rule)?.headline ?? what;
   if (doubt !== undefined) return 'Warning, which fails with --strict';
   if (refusal !== undefined) return `Request rejected: ${refusal}`;
-  if (level !== 'expectation') return 'Test could not finish';
+  if (difference !== undefined || level !== 'expectation') return what;
   if (symptom === undefined && failure.evidence === undefined)
     return `Statement failed: ${statement}`;
-  const what = symptomOf(failure);
-  return `Unmet expectation: ${what.length <= QUOTED_MAX ? what : statement}`;
+  return what.length <= QUOTED_MAX ? `Unexpected: ${what}` : `Unmet expectation: ${statement}`;
 }
 
 function storyOf(failure: ShownFailure): readonly string[] {
