@@ -40,7 +40,7 @@ test('`view` writes the first failing test, with what it uses', async () => {
 test('`run --html` writes a page for each failure, and names it in the report', async () => {
   const folder = folderWith(FILES);
   const { status, out } = await runProcess(folder, ['run', 'my.raft', '--html', 'pages']);
-  const pages = readdirSync(join(folder, 'pages'));
+  const pages = readdirSync(join(folder, 'pages')).filter((name) => name !== 'index.html');
   expect([status, pages.length]).toEqual([1, 2]);
   for (const page of pages) expect(out).toContain(`view      ${join('pages', page)}\n`);
 });

@@ -89,7 +89,15 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     knownFindings: examiner.knownSummary(totals),
     shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
   };
-  reporter.end(ending);
+  let overview: string | undefined;
+  try {
+    if (options.html !== undefined) {
+      const { writeSessionOverview } = await import('../overview/of-session.ts');
+      overview = writeSessionOverview(options.html, ending, findings, tools);
+    }
+  } finally {
+    reporter.end({ ...ending, overview });
+  }
   if (!interrupted) journal.forget();
   if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(totals, options);
   return status;

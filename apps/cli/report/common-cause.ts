@@ -80,7 +80,14 @@ export function commonCauseSentences(cause: CommonCause | undefined): string[] {
   ];
 }
 
-function headlineOf({ count, total, unit, rule, evidence, declarations }: CommonCause): string {
+export function headlineOf({
+  count,
+  total,
+  unit,
+  rule,
+  evidence,
+  declarations,
+}: CommonCause): string {
   const share = `${grouped(count)} of ${counted(total, unit)}`;
   if (declarations !== undefined) {
     const names = declarations.map(({ name }) => `\`${name}\``).join(' and ');
@@ -98,7 +105,7 @@ function remedyLines(cause: CommonCause, style: Style, width: number): string[] 
 }
 
 /** Each is a sentence and a line to copy, which may be empty. */
-function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
+export function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
   const { rule, evidence, hello, command, declarations } = cause;
   const offer = (advice: string, line?: string) =>
     line === undefined ? [] : [[advice, line] as const];

@@ -24,7 +24,12 @@ export interface OpenReporter {
 }
 
 /** With `--output` the report goes to the file, and text to the terminal. Throws a `UsageError`. */
-export function openReporter(options: RunOptions, engine: Engine, host: Host): OpenReporter {
+export function openReporter(
+  options: RunOptions,
+  engine: Engine,
+  host: Host,
+  ...others: readonly Reporter[]
+): OpenReporter {
   const { output, json, reporter = json ? 'json' : 'text' } = options;
   const onOutput = (out: Output, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
@@ -32,11 +37,12 @@ export function openReporter(options: RunOptions, engine: Engine, host: Host): O
     return made instanceof TextReporter ? new ByCauseReporter(made) : made;
   };
   if (output === undefined) {
-    return { reporter: annotated(host, onOutput(host.out, reporter)), close: () => undefined };
+    const all = annotated(host, onOutput(host.out, reporter), ...others);
+    return { reporter: all, close: () => undefined };
   }
   const file = openFile(output, host);
   const reporters = [onOutput(file.output, reporter), onOutput(host.out, 'text')];
-  return { reporter: annotated(host, ...reporters), close: file.close };
+  return { reporter: annotated(host, ...reporters, ...others), close: file.close };
 }
 
 /** A reporter on an output. */

@@ -8,7 +8,7 @@ import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
 import type { Host } from '../../system/host.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { createProgress } from '../../system/progress.ts';
-import { commandName, quoted, type Tested } from '../../../sim/view/index.ts';
+import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
@@ -48,7 +48,13 @@ export async function runCommand(
     };
     const keepPage = await pageKeeper(options, engine, host);
     const progress = await createProgress(host);
-    const { reporter, close } = openReporter(options, engine, host);
+    const overviews = [];
+    if (options.html !== undefined) {
+      const { OverviewReporter } = await import('../overview/of-tests.ts');
+      const command = commandLine(paths, options, testedIn(options));
+      overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
+    }
+    const { reporter, close } = openReporter(options, engine, host, ...overviews);
     const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
     const tools = {
       host,

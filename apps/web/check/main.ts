@@ -4,5 +4,6 @@ import './access.ts';
 import './changes.ts';
 import './failures.ts';
 import './viewer.ts';
+import './overview.ts';
 import './bad-input.ts';
 import './content.ts';

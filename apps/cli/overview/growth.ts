@@ -1,0 +1,105 @@
+// Distinct bugs and coverage points over the runs of a fuzz session. A curve that still rises says that more runs would pay.
+
+import { counted, grouped } from '../../../sim/view/index.ts';
+import { bugId } from './bugs.ts';
+import { type Markup, markup, type Part, prose } from './markup.ts';
+import type { Bug, Growth } from './model.ts';
+
+/** More bugs than this get no numbers on their curve. */
+const MARKERS_MAX = 12;
+
+interface Curve {
+  readonly title: string;
+  readonly noun: string;
+  /** For each thing that was found: how many runs that took. */
+  readonly finds: readonly number[];
+  /** How many there are to find, if that is known. */
+  readonly possible?: number;
+}
+
+export function growthPlots(growth: Growth, bugs: readonly Bug[]): Markup {
+  const { from, runs, points, firstReached } = growth;
+  const took = (run: number | undefined): number[] => (run === undefined ? [] : [run - from + 1]);
+  const finds = bugs.flatMap(({ firstRun }) => took(firstRun));
+  const found = plot({ title: 'Distinct bugs', noun: 'bug', finds }, runs, true);
+  if (firstReached === undefined) {
+    const advice = prose(
+      'Some of these runs did not record coverage points. For this plot, start the fuzz session, or each shard, with `--html`.',
+    );
+    return markup`
+      <div class="plots">
+        ${found}<figure class="card plot"><h3>Coverage points</h3><p>${advice}</p></figure>
+      </div>`;
+  }
+  const reached = {
+    title: 'Coverage points',
+    noun: 'coverage point',
+    finds: points.flatMap(({ id }) => took(firstReached[id])),
+    possible: points.length,
+  };
+  const missing = points
+    .filter(({ id }) => firstReached[id] === undefined)
+    .map(({ id, sentence }) => markup`<li><code>${id}</code><span>${sentence}</span></li>`);
+  const list = markup`
+    <details class="card">
+      <summary><h3>${counted(missing.length, 'coverage point')} that no run reached</h3></summary>
+      <ul class="pairs">${missing}</ul>
+    </details>`;
+  return markup`<div class="plots">${found}${plot(reached, runs)}</div>${missing.length > 0 && list}`;
+}
+
+/** The labels are HTML beside a stretched picture, so that they keep their size on a phone. */
+function plot(curve: Curve, runs: number, isOfBugs = false): Markup {
+  const { title, finds, possible } = curve;
+  const top = possible ?? Math.max(1, finds.length);
+  const x = (run: number): string => ((100 * run) / runs).toFixed(2);
+  const y = (count: number): string => (100 - (100 * count) / Math.max(1, top)).toFixed(2);
+  const sorted = finds.map((run, place) => ({ run, place })).sort((a, b) => a.run - b.run);
+  const line = `M0 100${sorted.map(({ run }, at) => `H${x(run)}V${y(at + 1)}`).join('')}H100`;
+  const markers = sorted.map(({ run, place }, at) => {
+    const where = `left:${x(run)}%;top:${y(at + 1)}%`;
+    const hint = `Bug ${place + 1}, found after ${counted(run, 'run')}`;
+    return markup`
+      <a class="number" href="#${bugId(place)}" style="${where}" title="${hint}">${place + 1}</a>`;
+  });
+  const level = (count: number): Markup =>
+    markup`<hr style="top:${y(count)}%"><small class="y" style="top:${y(count)}%">${count}</small>`;
+  const tick = (run: number): Markup =>
+    markup`<small class="x" style="left:${x(run)}%">${grouped(run)}</small>`;
+  const amount = `${grouped(finds.length)}${possible === undefined ? '' : ` of ${possible}`}`;
+  return markup`
+    <figure class="card plot ${isOfBugs && finds.length > 0 ? 'failed' : 'covered'}">
+      <h3>${title} <b>${amount}</b></h3>
+      <div class="area">
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+          <path class="fill" d="${{ html: line }}V100Z"/><path d="${{ html: line }}"/>
+        </svg>
+        ${axis(top, level)}
+        ${axis(runs, tick)}
+        ${isOfBugs && finds.length <= MARKERS_MAX && markers}
+        <small class="unit">runs</small>
+      </div>
+      <figcaption>${trendOf(curve, runs)}</figcaption>
+    </figure>`;
+}
+
+/** Labels at 0, at the end, and at up to three round numbers between them. */
+function axis(end: number, label: (value: number) => Markup): Part {
+  const power = 10 ** Math.max(0, Math.floor(Math.log10(end / 4)));
+  const step = power * ([1, 2, 5].find((factor) => factor * power * 4 >= end) ?? 10);
+  const between = [1, 2, 3].map((count) => count * step).filter((value) => value <= end * 0.8);
+  return [0, ...between, end].map(label);
+}
+
+/** What the curve says, in words. */
+function trendOf({ noun, finds, possible }: Curve, runs: number): Part {
+  if (finds.length === 0) return `No ${noun} in ${counted(runs, 'run')}.`;
+  const last = Math.max(...finds);
+  if (finds.length === possible)
+    return markup`<b>Complete.</b> All were reached after ${counted(last, 'run')}.`;
+  const late = finds.filter((run) => run * 2 > runs).length;
+  if (late === 0)
+    return markup`<b>Flat.</b> No new ${noun} in the last ${counted(runs - last, 'run')}.`;
+  const text = `${late} new in the last ${counted(Math.ceil(runs / 2), 'run')}`;
+  return markup`<b>Still rising.</b> ${text}, so more runs may find more.`;
+}

@@ -1,0 +1,183 @@
+// The overview of `run` and `suite`: a reporter that writes it at the end.
+
+import { dirname } from 'node:path';
+import { counted, grouped, printable, testedName } from '../../../sim/view/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { EXIT } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { bySize } from '../report/by-cause.ts';
+import { tooManyInconclusive } from '../report/inconclusive.ts';
+import {
+  type Diagnosed,
+  isFailure,
+  type Reporter,
+  type RunSummary,
+  type TestOutcome,
+} from '../report/reporter.ts';
+import type { RunOptions } from '../run/options.ts';
+import type { Bug, Count, Labelled, Line, Overview, Test } from './model.ts';
+import { bugOf, isComment, linesOf, rowOf, statementsOf } from './outcome.ts';
+import { writeOverview } from './page.ts';
+import { countsOf, groupedBy } from './tests.ts';
+
+/** Further failures have only their row among the tests. */
+const CARDS_MAX = 300;
+/** Tests that a card names besides its own. */
+const OTHERS_MAX = 5;
+
+interface Tools {
+  readonly options: RunOptions;
+  readonly engine: Engine;
+  readonly host: Host;
+  /** The command that runs the same tests. */
+  readonly command: string;
+}
+
+export class OverviewReporter implements Reporter {
+  private readonly pages: string;
+  private readonly tools: Tools;
+  /** Only a failure keeps its outcome, whose group may change until the end. */
+  private readonly rows: { row: Test; file: string; failed?: TestOutcome }[] = [];
+  private readonly problems: string[] = [];
+  private readonly warnings = new Set<string>();
+  /** By file: its lines, and those at which its tests start. */
+  private readonly files = new Map<string, { lines: Line[]; starts: number[] }>();
+
+  /** `pages`: the folder of `--html`. */
+  constructor(pages: string, tools: Tools) {
+    this.pages = pages;
+    this.tools = tools;
+  }
+
+  readonly begin = (): void => undefined;
+  readonly traced = (): void => undefined;
+
+  unreadable(_file: string, problem: string): void {
+    this.problems.push(problem);
+  }
+
+  diagnosed({ diagnostics }: Diagnosed): void {
+    for (const { file, span, severity, message } of diagnostics) {
+      const text = `${file}:${span.line}: ${message}`;
+      if (severity === 'error') this.problems.push(text);
+      else this.warnings.add(text);
+    }
+  }
+
+  tested(outcome: TestOutcome): void {
+    const { file, doubts = [], verdict } = outcome.result;
+    const row = rowOf(outcome, outcome.suite?.topic ?? dirname(file));
+    const isFailed = isFailure(outcome) && verdict !== 'interrupted';
+    this.rows.push({ row, file, ...(isFailed && { failed: outcome }) });
+    for (const { file: its, span, statement, message, hint } of doubts)
+      this.warnings.add(`${its}:${span.line}: \`${statement}\` ${message}; ${hint}`);
+  }
+
+  end(summary: RunSummary): void {
+    const { options, host } = this.tools;
+    const path = writeOverview(this.overview(summary), this.pages, host);
+    const { json, reporter = json ? 'json' : 'text', output } = options;
+    const out = reporter === 'text' || output !== undefined ? host.out : host.err;
+    if (path !== undefined) out.write(`overview  ${printable(path)}\n`);
+  }
+
+  private overview(summary: RunSummary): Overview {
+    const { options, engine, command } = this.tools;
+    const failed = this.rows.flatMap((one) => one.failed ?? []).sort(bySize);
+    const all = [...groupedBy(failed, (outcome) => outcome.group ?? outcome).values()];
+    const groups = all.sort((one, other) => other.length - one.length).slice(0, CARDS_MAX);
+    const cards = new Map(groups.flatMap((group, at) => group.map((outcome) => [outcome, at])));
+    // In a single folder, each file is a topic.
+    const isByFile = !options.isSuite && new Set(this.rows.map(({ row }) => row.topic)).size === 1;
+    const tests = this.rows.map(({ row, file, failed: outcome }) => ({
+      ...row,
+      topic: isByFile ? file : row.topic,
+      bug: outcome && cards.get(outcome),
+    }));
+    const counts = countsOf(tests);
+    const { seeds, notRun, filesNotReached, failOn = 'convention' } = summary;
+    return {
+      kind: options.isSuite ? 'suite' : 'run',
+      isPassed: summary.status === EXIT.ok,
+      title: titleOf(counts, summary),
+      facts: [
+        testedName(options, engine.implementation) ?? 'the built-in Raft',
+        counted(summary.files, 'file'),
+        seeds ? `seeds ${seeds.first}..${seeds.last}` : `default seed ${options.seed}`,
+        ...(failOn === 'convention' ? [] : [`--fail-on ${failOn}`]),
+        `${(summary.milliseconds / 1000).toFixed(1)} s`,
+      ],
+      command,
+      counts,
+      problems: [
+        tooManyInconclusive(summary.suite),
+        notRun > 0 && `${counted(notRun, 'test')} not run`,
+        filesNotReached > 0 && `${counted(filesNotReached, 'file')} not reached`,
+        all.length > CARDS_MAX &&
+          `Failures shows ${CARDS_MAX} of ${grouped(all.length)}; Tests lists every test`,
+        ...this.problems,
+      ].filter((text) => typeof text === 'string'),
+      bugs: groups.map((group) => this.cardOf(group)),
+      tests,
+      warnings: [...this.warnings],
+      account: summary,
+    };
+  }
+
+  /** The first test of a group stands for all. */
+  private cardOf([first, ...others]: readonly TestOutcome[]): Bug {
+    const { result, shrunk, seeds } = first;
+    const bug = bugOf(first, this.linesOfTest(first));
+    const names = others.slice(0, OTHERS_MAX).map((other) => other.result.test);
+    const rest = others.length - names.length;
+    const also = [...names, ...(rest > 0 ? [`… and ${grouped(rest)} more`] : [])].join('\n');
+    const card = {
+      ...bug,
+      count: counted(others.length + 1, 'test'),
+      tags: [...(seeds ? [`seed ${result.seed}`] : []), ...bug.tags],
+      subtitle: result.test,
+      caption: rowOf(first, '').place,
+      facts: [...bug.facts, ...(also === '' ? [] : [['also fails', also] as const])],
+    };
+    if (shrunk === undefined) return card;
+    const run: Labelled[] = shrunk.command ? [['Run this scenario', shrunk.command]] : [];
+    return {
+      ...card,
+      caption: `Shrunk from ${card.caption}`,
+      scenario: statementsOf(shrunk.text),
+      commands: [...run, ...bug.commands.map(([, line]) => ['Run the whole test', line] as const)],
+    };
+  }
+
+  /** Up to the comments above the next test of its file. */
+  private linesOfTest({ result: { file, line }, sources }: TestOutcome): Line[] {
+    let known = this.files.get(file);
+    if (known === undefined) {
+      const text = sources.get(file) ?? '';
+      const { tests } = this.tools.engine.parseFile(file, text, { read: (at) => sources.get(at) });
+      known = { lines: linesOf(text), starts: tests.map((test) => test.line) };
+      this.files.set(file, known);
+    }
+    const next = known.starts.find((start) => start > line) ?? Infinity;
+    const own = known.lines.filter(({ number }) => number >= line && number < next);
+    return own.slice(0, own.findLastIndex((one) => !isComment(one)) + 1);
+  }
+}
+
+function titleOf(counts: readonly Count[], summary: RunSummary): string {
+  const { badFiles, interrupted, status } = summary;
+  const all = counts.reduce((sum, { count }) => sum + count, 0);
+  const [failed, passed] = ['failed', 'passed'].map(
+    (name) => counts.find((one) => one.status === name)?.count ?? 0,
+  );
+  const share = (count: number): string =>
+    `${count === all ? '' : `${grouped(count)} of `}${counted(all, 'test')}`;
+  const result = failed > 0 ? `${share(failed)} failed` : `${share(passed)} passed`;
+  const isInconclusive = status === EXIT.failed && failed === 0;
+  return [
+    all === 0 ? 'No test ran' : result,
+    ...(isInconclusive ? ['too many inconclusive'] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
+    ...(interrupted ? ['interrupted'] : []),
+  ].join(', ');
+}

@@ -1,0 +1,108 @@
+// A finished test as the overview shows it: as a row, and if it failed, as a bug.
+
+import type { Failure } from '../../../dsl/index.ts';
+import {
+  factsOf,
+  reproduceLine,
+  shortFormOf,
+  STANDARD_INPUT,
+  stepsOf,
+} from '../../../sim/view/index.ts';
+import { inconclusiveText, isUndecided } from '../report/inconclusive.ts';
+import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
+import type { Bug, Labelled, Line, Test } from './model.ts';
+
+export function rowOf(outcome: TestOutcome, topic: string): Test {
+  const { result, suite, replay } = outcome;
+  const place = `${suite?.scenario ?? result.file}:${result.line}`;
+  return { topic, name: result.test, place, page: replay.page, ...endingOf(outcome) };
+}
+
+function endingOf(outcome: TestOutcome): Pick<Test, 'status' | 'note'> {
+  const { result, known } = outcome;
+  if (result.verdict === 'interrupted') return { status: 'interrupted' };
+  if (isFailure(outcome)) return { status: 'failed', note: titleOf(outcome) };
+  if (isAccepted(outcome))
+    return { status: 'known', note: `Known finding: ${known?.reasons.at(-1) ?? ''}` };
+  if (isUndecided(outcome))
+    return { status: 'inconclusive', note: `Inconclusive: ${inconclusiveText(outcome) ?? ''}` };
+  if (result.skipped !== undefined)
+    return { status: 'skipped', note: `Skipped: ${result.skipped.reason}` };
+  const notes = [
+    ...(known?.reasons ?? []).map((reason) => `Went on past a known finding: ${reason}`),
+    ...(result.warnings ?? []).map(({ rule }) => `Warning: ${rule}`),
+  ];
+  return { status: 'passed', note: notes.length === 0 ? undefined : notes.join(' · ') };
+}
+
+function titleOf({ result: { failure, verdict }, difference }: TestOutcome): string {
+  if (difference !== undefined) return 'Not deterministic';
+  return failure === undefined ? verdict : shortFormOf(failure).headline;
+}
+
+/** `lines` are those of its file that are to be shown. */
+export function bugOf(
+  outcome: TestOutcome,
+  lines: readonly Line[],
+): Omit<Bug, 'count' | 'caption'> {
+  const { result, replay, difference } = outcome;
+  const { failure } = result;
+  const canRepeat = replay.file !== STANDARD_INPUT;
+  const commands: Labelled[] = canRepeat ? [['Run this scenario', reproduceLine(replay)]] : [];
+  const bug = {
+    title: titleOf(outcome),
+    commands,
+    page: replay.page,
+    rule: failure?.finding?.rule,
+  };
+  if (failure === undefined || difference !== undefined) {
+    const { message = '', first = '', second = '' } = difference ?? {};
+    const steps = Object.entries({ 'first run': first, 'second run': second });
+    return { ...bug, tags: [], story: [message], scenario: lines, steps, facts: [] };
+  }
+  const { story, needs, comparison, passesWithout } = shortFormOf(failure);
+  const isOwn = failure.file === result.file;
+  // What fails after the last statement is reported at `cluster of`.
+  const failing = /^cluster of/i.test(failure.statement) ? undefined : failure.span.line;
+  const marked = (line: Line): Line => {
+    if (line.number === failing) return { ...line, isFailing: true };
+    const isCause = passesWithout.includes(line.number);
+    return isCause ? { ...line, mark: 'passes without this line' } : line;
+  };
+  return {
+    ...bug,
+    tags: [...needs.map((setting) => `needs ${setting}`), ...(comparison ? [comparison] : [])],
+    story,
+    scenario: isOwn ? lines.map(marked) : lines,
+    steps: wayTo(failure),
+    facts: [
+      ...factsOf(failure),
+      ...Object.entries({ rule: bug.rule, source: outcome.suite?.source }).flatMap(
+        ([label, text]): Labelled[] => (text ? [[label, text]] : []),
+      ),
+      ['seed', result.seed],
+    ],
+  };
+}
+
+function wayTo(failure: Failure): Labelled[] {
+  if (failure.difference !== undefined) return [['- golden, + now', failure.difference.join('\n')]];
+  return stepsOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
+}
+
+/** The lines of a text that are not blank. */
+export function linesOf(text: string): Line[] {
+  return text
+    .split(/\r\n|\n|\r/)
+    .map((line, at) => ({ number: at + 1, text: line }))
+    .filter((line) => line.text.trim() !== '');
+}
+
+/** The lines of a scenario that Whitewater wrote, without its comments and its checksum. */
+export function statementsOf(text: string): Line[] {
+  return linesOf(text.replace(/^(edition \S+) +#.*/m, '$1')).filter((line) => !isComment(line));
+}
+
+export function isComment({ text }: Line): boolean {
+  return text.trimStart().startsWith('#');
+}

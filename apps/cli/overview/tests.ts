@@ -1,0 +1,96 @@
+// The tests by topic, with a filter.
+
+import { grouped } from '../../../sim/view/index.ts';
+import { bugId } from './bugs.ts';
+import { addressOf, type Markup, markup, type Part } from './markup.ts';
+import { type Count, type Status, STATUSES, type Test } from './model.ts';
+
+/** Topics are open at first if all tests, or the topics with failures, have at most so many rows. */
+const OPEN_ROWS_MAX = 60;
+/** A longer topic is cut into lists of this size, which the browser lays out only when they are in sight. */
+const LIST_ROWS = 200;
+
+export function testList(tests: readonly Test[]): Markup {
+  const topics = [...groupedBy(tests, ({ topic }) => topic)]
+    .map(([name, own]) => ({ name, own: own.toSorted(failedFirst) }))
+    .sort((one, other) => failedFirst(one.own[0], other.own[0]));
+  let rows = 0;
+  const cards = topics.map(({ name, own }) => {
+    rows += own.length;
+    const isWanted = own[0].status === 'failed' ? rows : tests.length;
+    return topicCard(name, own, isWanted <= OPEN_ROWS_MAX);
+  });
+  const choices = countsOf(tests).map(({ status, count }) => choice(status, count));
+  return markup`
+    <div class="filter">
+      <input type="search" aria-label="Filter tests" placeholder="Filter by name, file or topic">
+      <div role="radiogroup" aria-label="Status">${choice('all', tests.length)}${choices}</div>
+    </div>
+    <div class="topics">${cards}</div>
+    <p id="matches" role="status"></p>`;
+}
+
+export function groupedBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+  }
+  return groups;
+}
+
+/** Without the statuses that no test has. */
+export function countsOf(tests: readonly Test[]): Count[] {
+  return STATUSES.map((status) => ({
+    status,
+    count: tests.filter((test) => test.status === status).length,
+    label: status === 'known' ? 'known to fail' : status,
+  })).filter(({ count }) => count > 0);
+}
+
+/** The shares of some counts as one bar, and the counts in words. */
+export function countBar(counts: readonly Count[]): Part {
+  const shares = counts.map(
+    ({ status, count }) => markup`<i class="${status}" style="flex:${count}"></i>`,
+  );
+  const words = counts.map(
+    ({ status, count, label }) =>
+      markup`<span class="${status}"><b>${grouped(count)}</b> ${label}</span>`,
+  );
+  return markup`<span class="counts">${words}</span><span class="bar">${shares}</span>`;
+}
+
+function failedFirst(one: Test, other: Test): number {
+  return Number(other.status === 'failed') - Number(one.status === 'failed');
+}
+
+function choice(status: Status | 'all', count: number): Markup {
+  return markup`
+    <label>
+      <input type="radio" name="status" value="${status}"${status === 'all' && ' checked'}>
+      ${status} <small>${grouped(count)}</small>
+    </label>`;
+}
+
+function topicCard(name: string, tests: readonly Test[], isOpen: boolean): Markup {
+  const lists = Array.from({ length: Math.ceil(tests.length / LIST_ROWS) }, (_, at) => {
+    const rows = tests.slice(at * LIST_ROWS, (at + 1) * LIST_ROWS).map(row);
+    return markup`<ul class="rows${at > 0 && ' later'}">${rows}</ul>`;
+  });
+  return markup`
+    <details class="card topic"${isOpen && ' open'}>
+      <summary><h3>${name}</h3>${countBar(countsOf(tests))}</summary>${lists}
+    </details>`;
+}
+
+function row({ name, place, status, note, bug, page }: Test): Markup {
+  const why = bug === undefined ? note : markup`<a href="#${bugId(bug)}">${note}</a>`;
+  const viewer = page && markup` · <a href="${addressOf(page)}">viewer</a>`;
+  return markup`
+    <li class="${status}">
+      <span>${name}</span><small>${place}</small>${note && markup`<p>${why}${viewer}</p>`}
+    </li>`;
+}

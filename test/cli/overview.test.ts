@@ -1,0 +1,106 @@
+// The overview of `--html`, as text. `apps/web/check/overview.ts` tries it in a browser.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { growthPlots } from '../../apps/cli/overview/growth.ts';
+import { OverviewReporter } from '../../apps/cli/overview/of-tests.ts';
+import type { RunOptions } from '../../apps/cli/run/options.ts';
+import { runFiles } from '../../apps/cli/run/run.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { collectFiles } from '../../apps/system/files/collect.ts';
+import { SITUATIONS } from '../../sim/index.ts';
+import { IS_LONG } from '../setup/sweep.ts';
+import { merge, shards } from './shards/sharded.ts';
+import { folderWith, hostIn } from './surroundings.ts';
+
+const PASSING = 'test "index"\ncluster of 1\ntick 1\n';
+const failing = (name: string): string => `test "${name}"\ncluster of 1\ncheck 0.term is 9\n`;
+
+/** As `run . --html pages`, but without viewers, which would have to be built. */
+async function run(folder: string, more: Partial<RunOptions> = {}) {
+  const [host, options] = [hostIn(folder), { seed: '1', cause: false, ...more }];
+  const engine = await loadEngine(options);
+  const reporter = new OverviewReporter('pages', { options, engine, host, command: 'run .' });
+  const progress = { update: () => undefined, hide: () => undefined };
+  const secondRun = (): Promise<never> => Promise.reject(new Error('not asked for'));
+  const files = await collectFiles(['.'], folder);
+  await runFiles(files, options, { host, engine, reporter, progress, secondRun });
+  return { out: host.out.text(), err: host.err.text() };
+}
+
+const read = (folder: string, file = 'index.html'): string =>
+  readFileSync(join(folder, 'pages', file), 'utf8');
+const titleIn = (html: string): string[] | undefined =>
+  /<h1 class="(\w+)">(.*?)</.exec(html)?.slice(1);
+/** The words of the coverage plot. */
+const coverageIn = (html: string): string | undefined =>
+  /Coverage points.*?<\/figure>/.exec(html)?.[0];
+
+test('a card has the lines of its own test, and foreign text stays text', async () => {
+  const folder = folderWith({ 'a.raft': `${failing('<img> --> \u202e')}\n# Next.\n${PASSING}` });
+  await run(folder);
+  const html = read(folder);
+  expect(titleIn(html)).toEqual(['failed', '1 of 2 tests failed']);
+  const lines = [...html.matchAll(/<li value="(\d)"( class="failed")?/g)];
+  expect(lines.map(([, number, mark]) => (mark ? `${number}!` : number))).toEqual(['1', '2', '3!']);
+  expect(html).toContain('&#60;img&#62; --&#62; ‹202E›');
+  expect(html).not.toMatch(/<img|\u202e/);
+});
+
+test('a file with errors is not green, and a report for programs stays clean', async () => {
+  const folder = folderWith({ 'a.raft': PASSING, 'b.raft': 'cluster of 1\nfly\n' });
+  expect((await run(folder, { json: true })).out).toBe('');
+  expect(titleIn(read(folder))).toEqual(['failed', '1 test passed, 1 file with errors']);
+  expect(read(folder)).toContain('b.raft:2: ');
+});
+
+test('an index.html of the user stays', async () => {
+  const folder = folderWith({ 'a.raft': PASSING, 'pages/index.html': 'mine' });
+  const { out, err } = await run(folder);
+  expect([read(folder), titleIn(read(folder, 'index-run.html'))?.[0]]).toEqual(['mine', 'passed']);
+  expect(out).toContain('index-run.html');
+  expect(err).toMatch(/^warning: .*index\.html/);
+  writeFileSync(join(folder, 'pages/index-run.html'), 'also mine');
+  expect((await run(folder)).err).toContain('--html');
+  expect(read(folder, 'index-run.html')).toBe('also mine');
+});
+
+test('a command that passes links to the one that failed in the same folder', async () => {
+  const folder = folderWith({ 'a.raft': failing('a'), 'b.raft': PASSING });
+  await run(folder, { isSuite: true });
+  await run(folder, { grep: 'index' });
+  expect(read(folder)).toContain('<a href="index-suite.html">suite: 1 of 2 tests failed</a>');
+  await run(folder, { isSuite: true });
+  expect(readdirSync(join(folder, 'pages')).sort()).toEqual(['index-run.html', 'index.html']);
+  expect(read(folder, 'index-run.html')).not.toContain('index-suite.html');
+});
+
+test.each([
+  [[0, 49], 3, 'Flat.</b> No new coverage point in the last 50 runs.'],
+  [[0, 50], 3, 'Still rising.</b> 1 new in the last 50 runs'],
+  [[0, 99], 2, 'Complete.</b> All were reached after 100 runs.'],
+])('runs %j of 100 reach some of %i coverage points: %s', (found, possible, words) => {
+  const points = SITUATIONS.slice(0, possible);
+  const firstReached = Object.fromEntries(found.map((run, at) => [points[at].id, 300 + run]));
+  const { html } = growthPlots({ from: 300, runs: 100, points, firstReached }, []);
+  expect(coverageIn(html)).toContain(words);
+});
+
+test.runIf(IS_LONG)('a merge without the implementation has bugs and plots', async () => {
+  const folder = folderWith({});
+  const bug = resolve('fixtures/bugs/quorum-too-small');
+  const names = await shards(folder, 2, { runs: 3, ticks: '60', shrink: false, bug, cause: false });
+  expect((await merge(folder, names, { html: 'pages' })).status).toBe(1);
+  const html = read(folder);
+  expect(titleIn(html)?.[1]).toMatch(/^\d bugs? in 3 runs$/);
+  expect(html).toMatch(/<li value="\d+"><code>cluster of/);
+  expect(coverageIn(html)).toContain('<svg');
+});
+
+test('shards of 0.6.0 get an overview that says what they did not record', async () => {
+  const folder = folderWith({});
+  await merge(folder, [resolve('fixtures/released/0.6.0/shards/failing')], { html: 'pages' });
+  expect(titleIn(read(folder))?.[0]).toBe('failed');
+  expect(coverageIn(read(folder))).toContain('did not record');
+});
