@@ -50,6 +50,8 @@ export interface Edition {
   readonly failsOnIdleTimeout: boolean;
   /** A host that stops a removed leader stores its commit index. Otherwise it does so only at the third stop for one removal. */
   readonly storesCommitOnRemoval: boolean;
+  /** The final check waits for an idle cluster to catch up before it writes. Otherwise, it tries that in a copy. */
+  readonly catchesUpFirst: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -73,6 +75,7 @@ const EDITION_0_5: Edition = {
   distrustsHints: false,
   failsOnIdleTimeout: false,
   storesCommitOnRemoval: false,
+  catchesUpFirst: false,
   spareEvents: 10_000_000,
 };
 
@@ -104,6 +107,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     distrustsHints: true,
     failsOnIdleTimeout: true,
     storesCommitOnRemoval: true,
+    catchesUpFirst: true,
   },
 };
 

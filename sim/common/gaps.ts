@@ -56,6 +56,8 @@ export const OMISSIONS = {
   'too-long': 'the search would take too long',
   'unseen-wait': 'the node may have been waiting for a message that was lost or late',
   'not-promised': 'the implementation does not promise it',
+  'unknown-leader':
+    'a leader without a no-op may need a new write, and the adapter does not report which node leads',
   'left-to-host': 'the library leaves that to its host',
 } as const;
 
@@ -64,6 +66,7 @@ export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
 /** Parts of properties that can be left out on their own. */
 const PARTS = {
   'recover-alone': 'recovery of a majority alone',
+  'catch-up': 'catching up in an idle cluster',
   'final-reads': 'reads after the recovery',
   'read-only-peers': 'recovery of read-only peers',
   'lease-reads': 'some lease reads',

@@ -1,15 +1,17 @@
 // The liveness check at the end of a test. All faults end and crashed nodes restart, except those
-// whose disk is wiped or damaged. In time, the cluster must have one leader and the same committed
-// log on all members, and a new write must succeed. Where a fault or the settings make that
-// impossible, the result is not a stall. This is checked at the start and at the end, because
-// damage may be discovered in between.
+// whose disk is wiped or damaged. In time, the cluster must have one leader, and its members must
+// catch up while it is idle (catch-up.ts). Then a new write must succeed and reach them all. Where a
+// fault or the settings make that impossible, the result is not a stall. This is checked at the
+// start and at the end, because damage may be discovered in between.
 
 import type { NodeId } from '../../core/index.ts';
+import { checkClientHistory } from '../checks/facts/client-history.ts';
 import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
-import { isProbe, PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import { PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { checkGap, type Excuse } from '../common/gaps.ts';
+import { ImplementationFailure } from '../common/implementation.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { hasMajority, isJoint, isMember } from '../common/majority.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
@@ -18,18 +20,12 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
-import {
-  catchUpTicks,
-  longestTimeout,
-  pendingTicks,
-  remainingTicks,
-  tripTicks,
-  usualTicks,
-} from './recovery-time.ts';
+import { CatchUp } from './catch-up.ts';
+import { Deadline, recoveringServers } from './deadline.ts';
+import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallFacts } from './stall-facts.ts';
-import { Traffic } from './traffic.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { isOutside, isReported } from '../common/model.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
@@ -44,12 +40,18 @@ const READ_TRIPS = 24;
 /** Stopped members that a read-only peer can try one after the other within the bound. */
 const STOPPED_MAX = 10;
 
+const CURED = 'with one more write, the cluster recovers';
+const NO_OP_ASSUMED =
+  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`';
+
 /** `impossible`: a fault took away what a convergence needs, so it is not checked. */
 export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible';
 
 /** How far a cluster has come when its time is over. */
 export interface Stall {
   readonly leader: RunningServer | undefined;
+  /** The members that did not catch up before the new write. */
+  readonly idleBehind: readonly NodeId[];
   /** Whether the new write has succeeded. */
   readonly hasWritten: boolean;
   /** Learners that have the whole log and were to be promoted. */
@@ -67,13 +69,14 @@ export class Convergence {
   private readonly among: readonly NodeId[] | null;
   /** The tick in which the check began. */
   readonly startedAt: number;
-  /** The tick in which it must have converged. Extended when the settings require it. */
-  deadline: number;
-  /** Ticks of work that were left at the last deadline. */
-  private remaining = Infinity;
-  /** The last tick in which the members had much left to copy, and what was committed then. */
-  private backlogAt = 0;
-  private committedIndex = 0;
+  /** The time for the present step. */
+  private limit: Deadline;
+  /** The step before the new write, while it lasts or if it has failed. */
+  private catchUp: CatchUp | null = null;
+  /** Whether that step has yet to begin. A majority that recovers alone does not have it. */
+  private mustCatchUp: boolean;
+  /** Whether a write would have ended the stall of that step. */
+  private isCuredByWrite = false;
   private readonly longestTimeout: number;
   private state: ConvergenceState = 'running';
   /** Why it is impossible; empty otherwise. */
@@ -88,10 +91,6 @@ export class Convergence {
   /** The read that was not answered last time, and when reads are tried again. */
   private unread: MissingRead | undefined;
   private readAt = 0;
-  /** What was sent in the last `listenTicks` before the deadline. Most clusters recover before then. */
-  private readonly traffic = new Traffic();
-  private readonly listenTicks: number;
-  private isListening = false;
   /** Once the cluster has recovered: the tick by which nodes must give the answers that are overdue. */
   private answersDue: number | undefined;
 
@@ -99,13 +98,17 @@ export class Convergence {
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
    * caller must keep the others from sending anything.
    */
-  constructor(world: World, among: readonly NodeId[] | null = null) {
+  constructor(world: World, among?: readonly NodeId[] | null);
+  /** @internal For a copy of a world whose check has come to the new write. */
+  constructor(world: World, among: null, from: 'write');
+  constructor(world: World, among: readonly NodeId[] | null = null, from?: 'write') {
     this.world = world;
     this.among = among;
     this.startedAt = world.now;
     this.longestTimeout = longestTimeout(this.servers);
-    this.deadline = world.now + pendingTicks(world, this.servers) + usualTicks(world, this.servers);
-    this.listenTicks = usualTicks(world, this.servers) >> 1;
+    this.limit = new Deadline(world, among);
+    this.mustCatchUp = among === null && from !== 'write';
+    if (from === 'write') return;
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
     // The newest configuration on a running node may differ from the newest committed one, for
@@ -124,11 +127,17 @@ export class Convergence {
     return convergence;
   }
 
+  /** The tick in which it must have converged. Extended when the settings require it. */
+  get deadline(): number {
+    return this.limit.at;
+  }
+
+  set deadline(tick: number) {
+    this.limit.at = tick;
+  }
+
   private get servers(): readonly Server[] {
-    const { world, among } = this;
-    return world.nodes.filter(
-      ({ id, generation }) => generation === world.generation && (among?.includes(id) ?? true),
-    );
+    return recoveringServers(this.world, this.among);
   }
 
   private get leadersTakeTurns(): boolean {
@@ -166,14 +175,11 @@ export class Convergence {
   /** Moves the world by one tick and checks it. */
   advance(): ConvergenceState {
     if (this.state !== 'running') return this.state;
-    if (this.world.now === this.deadline - this.listenTicks) this.listen();
-    this.world.tick();
+    if (this.catchUp === null) this.limit.tick();
+    else if (this.catchUp.advance()) this.endCatchUp(this.catchUp);
     // A violation halts the world, so it can no longer converge. The report is about the violation.
     if (this.world.halted) this.state = 'stalled';
-    else if (this.answersDue !== undefined || (this.hasConverged() && this.servesReads()))
-      this.awaitAnswers();
-    else if (this.world.now >= this.deadline) this.checkStall();
-    else if (this.world.now % this.longestTimeout === 0) this.noteBacklog();
+    else if (this.catchUp === null) this.checkProgress();
     return this.state;
   }
 
@@ -184,44 +190,70 @@ export class Convergence {
     return state;
   }
 
-  private listen(): void {
-    if (!this.isListening) this.world.listen(this.traffic);
-    this.isListening = true;
-    this.traffic.clear();
+  private checkProgress(): void {
+    if (this.answersDue !== undefined || (this.hasConverged() && this.servesReads()))
+      this.awaitAnswers();
+    else if (this.limit.hasPassed()) this.checkStall();
   }
 
-  /** Notes whether the members have much left to copy, and whether clients are adding to it. */
-  private noteBacklog(): void {
+  /**
+   * Whether the new write must wait, because the members have to catch up first. Older editions
+   * write at once, unless that would hide a failure: such a run then fails as in the newest edition.
+   */
+  private beginsCatchUp(): boolean {
     const { world } = this;
-    if (catchUpTicks(world, this.servers) === 0) return;
-    this.backlogAt = world.now;
-    const { committedIndex } = world.checker;
-    const isLoaded = [...world.clients.values()].some(
-      ({ number, outstanding }) =>
-        !isProbe(number) && outstanding?.operation.ask.kind === 'command',
-    );
-    // Under load, the backlog of a healthy cluster may grow.
-    if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
-    this.committedIndex = committedIndex;
+    if (!this.mustCatchUp) return false;
+    this.mustCatchUp = false;
+    const catchUp = new CatchUp(world);
+    if (!world.checker.checks('convergence') || catchUp.isDone()) return false;
+    if (
+      !world.edition.catchesUpFirst &&
+      !(this.failsWhileIdle() && this.tryWrite() === 'converged')
+    )
+      return false;
+    this.catchUp = catchUp;
+    this.limit = catchUp.deadline;
+    return true;
+  }
+
+  /** Tries the catch-up in a copy. */
+  private failsWhileIdle(): boolean {
+    const copy = this.world.copy();
+    const catchUp = new CatchUp(copy);
+    return unlessCrashed(true, () => {
+      while (!catchUp.advance()) continue;
+      if (catchUp.gap !== undefined) this.world.noteGap(catchUp.gap);
+      return copy.halted || catchUp.behind.length > 0;
+    });
+  }
+
+  /** How the check ends if it writes now. Tried in a copy. Any other failure counts as a stall. */
+  private tryWrite(): ConvergenceState {
+    const copy = this.world.copy();
+    const rest = new Convergence(copy, null, 'write');
+    return unlessCrashed('stalled', () => {
+      rest.checkProgress();
+      const state = rest.finish();
+      if (!copy.halted) checkClientHistory(copy);
+      return copy.halted ? 'stalled' : state;
+    });
+  }
+
+  /** If a write would not end the stall either, the check goes on, and reports the worse failure. */
+  private endCatchUp({ behind, gap }: CatchUp): void {
+    if (gap !== undefined) this.world.noteGap(gap);
+    const withWrite = behind.length > 0 ? this.tryWrite() : undefined;
+    if (withWrite === undefined || withWrite === 'stalled') {
+      this.catchUp = null;
+      this.limit = new Deadline(this.world);
+      return;
+    }
+    this.isCuredByWrite = withWrite === 'converged';
+    this.state = 'stalled';
   }
 
   private checkStall(): void {
-    const { world, servers } = this;
-    const usual = usualTicks(world, servers);
-    // Until its damage is discovered, a node takes part and may disturb the others, which then need
-    // the whole time without it.
-    const damaged = servers.filter(({ condition }) => condition === 'corrupt');
-    let from = Math.max(0, ...damaged.map(({ since }) => since));
-    const remaining = remainingTicks(world, servers, world.now - this.startedAt);
-    // A cluster that makes progress needs less time at each deadline.
-    if (from + usual <= world.now && remaining < this.remaining) {
-      this.remaining = remaining;
-      from = remaining > 0 ? world.now + remaining : this.backlogAt;
-    }
-    if (from + usual > world.now) {
-      this.deadline = from + usual;
-      return;
-    }
+    const { world } = this;
     const excuse = unrecoverable(world);
     if (excuse === undefined || this.stallsWithout(excuse.culprit)) this.state = 'stalled';
     else this.endAsImpossible(excuse);
@@ -245,7 +277,7 @@ export class Convergence {
     readonly facts: readonly string[];
     readonly evidence?: 'outcome';
   } {
-    const facts = stallFacts(this.world, this.target, this.traffic);
+    const facts = stallFacts(this.world, this.catchUp?.owed ?? this.target, this.limit.traffic);
     // Users see a stall, even if its rule is only a convention before the recovery.
     return { rule: this.lack().rule, facts, evidence: 'outcome' };
   }
@@ -254,6 +286,7 @@ export class Convergence {
     const leader = this.world.currentLeader();
     return this.world.checks.rules.firstFailure('stalled', {
       leader,
+      idleBehind: this.catchUp?.behind ?? [],
       hasWritten: this.target > 0 || isOutside(this.world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : this.stagedMembers(leader),
       arePeersUpToDate: this.arePeersUpToDate(),
@@ -270,6 +303,10 @@ export class Convergence {
   /** The same as data, where they are. */
   reasons(): readonly (Reason | string)[] {
     const why = whyStalled(this.world);
+    if (this.isCuredByWrite) {
+      const isBlackBox = !isReported(this.world.raft.about, 'status');
+      return [...why, CURED, ...(isBlackBox ? [NO_OP_ASSUMED] : [])];
+    }
     return this.unread !== undefined && this.hasEqualLogs() ? [this.unread.why, ...why] : why;
   }
 
@@ -278,7 +315,7 @@ export class Convergence {
     if (isOutside(world.raft.about, 'clients')) return this.hasEqualLogs();
     if (world.checks.commands !== null) return this.hasAppliedAll();
     const leader = world.currentLeader();
-    if (leader === undefined) return false;
+    if (leader === undefined || this.beginsCatchUp()) return false;
     if (this.needsOtherWrite(leader.core)) this.writeAgain(leader.id);
     // By following redirects alone, the probe might reach every leader too late.
     if (this.leadersTakeTurns && leader.roleSince === world.now) {
@@ -294,7 +331,7 @@ export class Convergence {
     const { world } = this;
     const live = this.servers.filter(({ isLive }) => isLive);
     const to = (live.find((server) => server === presumedLeader(world)) ?? live.at(0))?.id;
-    if (to === undefined) return false;
+    if (to === undefined || this.beginsCatchUp()) return false;
     if (this.target === 0) this.write(to);
     if (this.target > 0 && this.hasEqualLogs()) return true;
     // Without a no-op, a later leader may need a write of its own, and nothing shows when.
@@ -410,6 +447,16 @@ export class Convergence {
       role = insideOf(server.core)?.role;
     }
     return false;
+  }
+}
+
+/** The result of a trial in a copy, or `otherwise` if the library crashes or hangs there. */
+function unlessCrashed<Result>(otherwise: Result, trial: () => Result): Result {
+  try {
+    return trial();
+  } catch (error) {
+    if (error instanceof ImplementationFailure) return otherwise;
+    throw error;
   }
 }
 

@@ -66,6 +66,13 @@ export function misreads<One extends Kind>(kind: One, fields: Taking<One, Partia
   );
 }
 
+/** A follower that is behind takes no entries and no commit index until the log has a third entry. */
+export const WAKES_ONLY_FOR_WRITES: Bug = instead('append-request', (node, request, out) => {
+  const isAsleep = node.log.lastIndex < 2 && request.prevLogIndex + request.entries.length === 2;
+  const heartbeat = { ...request, entries: [], prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 };
+  core.step(node, isAsleep ? heartbeat : request, out);
+});
+
 /** Surrounds the calls that drive a node. */
 export function around(wrap: (node: Node, out: Output, call: () => void) => void): Bug {
   return {

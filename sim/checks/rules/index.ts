@@ -63,6 +63,7 @@ export * from './transfer-fails.ts';
 export * from './leads-without-quorum.ts';
 export * from './commit-progress.ts';
 export * from './unanswered.ts';
+export * from './idle-member-behind.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';

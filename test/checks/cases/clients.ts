@@ -12,6 +12,7 @@ import {
   LED,
   misreads,
   PLAIN,
+  WAKES_ONLY_FOR_WRITES,
   WRITTEN,
 } from '../bugs.ts';
 import { type Bug, type Case, UNCHANGED } from '../case.ts';
@@ -107,6 +108,10 @@ export const CLIENTS = {
           void Object.assign(request, { from: clientEndpoint(1) }),
         copy: () => null,
       }),
+  },
+  'idle-member-behind': {
+    given: `${LED}; isolate 2; client 1 sends a to 0; tick 9`,
+    bug: WAKES_ONLY_FOR_WRITES,
   },
   'no-leader': { given: 'cluster of 3', bug: { tick: () => undefined } },
   'no-write': {

@@ -1,0 +1,107 @@
+// The first step of the final check: without a new write, every running member must apply what the
+// leader has committed. A write would wake a leader that has stopped replicating, and so hide that.
+// Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
+
+import type { LogIndex, NodeId } from '../../core/index.ts';
+import { checkGap, type Gap } from '../common/gaps.ts';
+import { isMember } from '../common/majority.ts';
+import { isReported } from '../common/model.ts';
+import type { NodeView } from '../common/node-view.ts';
+import type { World } from '../world.ts';
+import { Deadline } from './deadline.ts';
+import { liveServers } from './electable.ts';
+import { unrecoverable } from './unrecoverable.ts';
+
+/** Lets an idle world catch up. Unless it `isDone` already, call `advance` until it returns true. */
+export class CatchUp {
+  readonly deadline: Deadline;
+  /** After the end: the members that have not applied the log up to `owed`. */
+  behind: readonly NodeId[] = [];
+  owed: LogIndex = 0;
+  /** After the end: why members that are behind do not count. */
+  gap: Gap | undefined;
+  private readonly world: World;
+  /** The end of the log at the start. Clients may still add to it, and members never reach a moving end. */
+  private readonly end: LogIndex;
+
+  constructor(world: World) {
+    const { checks, checker } = world;
+    this.world = world;
+    this.deadline = new Deadline(world);
+    this.end =
+      checks.commands?.all.length ??
+      Math.max(checker.committedIndex, world.currentLeader()?.core.log.lastIndex ?? 0);
+  }
+
+  /** Moves the world by one tick. Returns whether the step has ended. */
+  advance(): boolean {
+    const { world, deadline } = this;
+    deadline.tick();
+    if (world.halted || this.isDone()) return true;
+    if (!deadline.hasPassed()) return false;
+    this.judge();
+    return true;
+  }
+
+  /** Whether all members have applied all that their leader can commit without a new write. */
+  isDone(): boolean {
+    const { world, end } = this;
+    const members = membersOf(world);
+    if (!isReported(world.raft.about, 'status')) return members.every((one) => has(one, end));
+    const leader = world.currentLeader()?.core;
+    if (leader === undefined) return false;
+    const index = Math.min(end, committable(world, leader));
+    return members.every((one) => one.currentTerm === leader.currentTerm && has(one, index));
+  }
+
+  private judge(): void {
+    const { world } = this;
+    const members = membersOf(world);
+    this.owed = Math.min(this.end, committed(world, members));
+    const behind = members.filter((member) => !has(member, this.owed));
+    if (behind.length === 0) return;
+    const isUnknown =
+      !isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp);
+    const excuse = unrecoverable(world);
+    if (isUnknown) this.gap = checkGap('catch-up', 'unknown-leader');
+    else if (excuse !== undefined) this.gap = checkGap('catch-up', excuse.code, excuse.detail);
+    else this.behind = behind.map(({ id }) => id);
+  }
+}
+
+/** The running voters and learners of the leader's configuration. Without logs, it never changes. */
+function membersOf(world: World): readonly NodeView[] {
+  const configuration = world.currentLeader()?.core.configuration;
+  return liveServers(world).flatMap(({ id, core }) =>
+    core !== null && (configuration === undefined || isMember(configuration, id)) ? core : [],
+  );
+}
+
+/** A leader commits entries of earlier terms only with one of its own (5.4.2). */
+function committable({ checks }: World, leader: NodeView): LogIndex {
+  const { options, log, currentTerm, commitIndex, lastApplied } = leader;
+  if (checks.commands !== null) return options.noOp ? checks.commands.all.length : lastApplied;
+  return options.noOp || log.lastTerm === currentTerm ? log.lastIndex : commitIndex;
+}
+
+/** What the leader has committed. One with an entry of its term also owes what earlier leaders have. */
+function committed(world: World, members: readonly NodeView[]): LogIndex {
+  if (!isReported(world.raft.about, 'status'))
+    return Math.max(0, ...members.map(({ lastApplied }) => lastApplied));
+  const leader = world.currentLeader()?.core;
+  if (leader === undefined) return 0;
+  const { log, currentTerm, commitIndex, lastApplied } = leader;
+  if (world.checks.commands !== null) return lastApplied;
+  if (log.lastTerm < currentTerm) return commitIndex;
+  return Math.max(commitIndex, Math.min(world.checker.committedIndex, log.lastIndex));
+}
+
+/** A library may show its state machine only commands, and its adapter the other entries with the next one. */
+function has({ lastApplied, commitIndex, log }: NodeView, index: LogIndex): boolean {
+  if (lastApplied >= index) return true;
+  if (commitIndex < index) return false;
+  for (let next = lastApplied + 1; next <= index; next++) {
+    if ((log.entryAt(next)?.kind ?? 'command') === 'command') return false;
+  }
+  return true;
+}

@@ -1,0 +1,108 @@
+// The time that a cluster without faults gets for a step of its recovery. It grows while the settings
+// or a backlog require that.
+
+import type { NodeId } from '../../core/index.ts';
+import { isProbe } from '../common/endpoint.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import {
+  catchUpTicks,
+  longestTimeout,
+  pendingTicks,
+  remainingTicks,
+  usualTicks,
+} from './recovery-time.ts';
+import { Traffic } from './traffic.ts';
+
+/** The nodes of the newest generation; with `among`, only these. */
+export function recoveringServers(
+  world: World,
+  among: readonly NodeId[] | null = null,
+): readonly Server[] {
+  return world.nodes.filter(
+    ({ id, generation }) => generation === world.generation && (among?.includes(id) ?? true),
+  );
+}
+
+/** Move the world with `tick`, and while the step is not done, ask `hasPassed` after each. */
+export class Deadline {
+  /** The tick in which the step must be done. */
+  at: number;
+  /** What was sent in the last `listenTicks` before the deadline. Most clusters recover before then. */
+  readonly traffic = new Traffic();
+  private readonly world: World;
+  private readonly among: readonly NodeId[] | null;
+  private readonly startedAt: number;
+  private readonly longestTimeout: number;
+  private readonly listenTicks: number;
+  private isListening = false;
+  /** Ticks of work that were left at the last deadline. */
+  private remaining = Infinity;
+  /** The last tick in which the members had much left to copy, and what was committed then. */
+  private backlogAt = 0;
+  private committedIndex = 0;
+
+  constructor(world: World, among: readonly NodeId[] | null = null) {
+    const servers = recoveringServers(world, among);
+    const usual = usualTicks(world, servers);
+    this.world = world;
+    this.among = among;
+    this.startedAt = world.now;
+    this.longestTimeout = longestTimeout(servers);
+    this.at = world.now + pendingTicks(world, servers) + usual;
+    this.listenTicks = usual >> 1;
+  }
+
+  tick(): void {
+    if (this.world.now === this.at - this.listenTicks) this.listen();
+    this.world.tick();
+  }
+
+  /** Whether the time is over. Extends it instead, if a healthy cluster may need more. */
+  hasPassed(): boolean {
+    const { now } = this.world;
+    if (now >= this.at) return !this.extend();
+    if (now % this.longestTimeout === 0) this.noteBacklog();
+    return false;
+  }
+
+  private listen(): void {
+    if (!this.isListening) this.world.listen(this.traffic);
+    this.isListening = true;
+    this.traffic.clear();
+  }
+
+  /** Notes whether the members have much left to copy, and whether clients are adding to it. */
+  private noteBacklog(): void {
+    const { world } = this;
+    if (catchUpTicks(world, recoveringServers(world, this.among)) === 0) return;
+    this.backlogAt = world.now;
+    const { committedIndex } = world.checker;
+    const isLoaded = [...world.clients.values()].some(
+      ({ number, outstanding }) =>
+        !isProbe(number) && outstanding?.operation.ask.kind === 'command',
+    );
+    // Under load, the backlog of a healthy cluster may grow.
+    if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
+    this.committedIndex = committedIndex;
+  }
+
+  private extend(): boolean {
+    const { world } = this;
+    const servers = recoveringServers(world, this.among);
+    const usual = usualTicks(world, servers);
+    // Until its damage is discovered, a node takes part and may disturb the others, which then need
+    // the whole time without it.
+    const damaged = servers.filter(({ condition }) => condition === 'corrupt');
+    let from = Math.max(0, ...damaged.map(({ since }) => since));
+    const remaining = remainingTicks(world, servers, world.now - this.startedAt);
+    // A cluster that makes progress needs less time at each deadline.
+    if (from + usual <= world.now && remaining < this.remaining) {
+      this.remaining = remaining;
+      from = remaining > 0 ? world.now + remaining : this.backlogAt;
+    }
+    if (from + usual <= world.now) return false;
+    this.at = from + usual;
+    return true;
+  }
+}

@@ -1,0 +1,65 @@
+// The final check demands that an idle cluster catches up, before a write can hide that it does not.
+
+import { describe, expect, it } from 'vitest';
+import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import type { Report } from '../../sim/index.ts';
+import { LED, misreads } from '../checks/bugs.ts';
+import { type Case, outcomeOf, runCase } from '../checks/case.ts';
+import { CASES } from '../checks/cases/index.ts';
+
+const STALL = CASES['idle-member-behind'];
+
+const hasProbe = ({ trace = [] }: TestResult): boolean =>
+  trace.some(({ text }) => text.includes('converged'));
+
+describe('a stall that one write would end', () => {
+  it.each(['0.5', '0.7'] as const)(
+    'fails in edition %s, with a trace that has no write',
+    (edition) => {
+      const result = runCase(STALL, 'fast', { edition, trace: true });
+      expect([result.verdict, outcomeOf(result)]).toEqual(['stalled', 'idle-member-behind']);
+      expect(result.failure?.observed).toMatch(/^n2 /);
+      expect(hasProbe(result)).toBe(false);
+    },
+  );
+
+  it.each<[Report[]]>([[[]], [['status']]])('fails if an adapter reports only %j', (reports) => {
+    const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';
+    expect(outcomeOf(runCase({ ...STALL, given, reports }))).toBe('idle-member-behind');
+  });
+});
+
+it('a stall that no write ends keeps its rule, and in older editions its length', () => {
+  const deaf: Case = { ...STALL, bug: misreads('append-request', () => ({ leaderCommit: 0 })) };
+  const [old, newest] = (['0.6', '0.7'] as const).map((edition) =>
+    runCase(deaf, 'fast', { edition }),
+  );
+  expect([old, newest].map(outcomeOf)).toEqual(['member-behind', 'member-behind']);
+  expect(old.ticks).toBeLessThan(500);
+  expect(newest.ticks).toBeGreaterThan(800);
+});
+
+it('only the newest edition delays the write until a healthy member has caught up', () => {
+  const order = (edition: '0.6' | '0.7'): readonly string[] => {
+    const { trace = [] } = runCase({ given: STALL.given }, 'fast', { edition, trace: true });
+    const write = trace.findIndex(({ text }) => text.includes('converged'));
+    const applied = trace.findIndex(({ node, text }) => node === 2 && text === 'applies 2@1 a');
+    expect(Math.min(write, applied)).toBeGreaterThan(0);
+    return write < applied ? ['write', 'applied'] : ['applied', 'write'];
+  };
+  expect([order('0.6'), order('0.7')]).toEqual([
+    ['write', 'applied'],
+    ['applied', 'write'],
+  ]);
+});
+
+it.each([
+  ['a leader without a no-op', `cluster of 3 with noOp off; elect 0; client a; tick 9; crash all`],
+  ['a removed node', `${LED}; isolate 2; remove 2; tick 9; client a; tick 9`],
+  ['a wiped node', `${LED}; wipe 2; client a; tick 9`],
+])('%s is not expected to apply old entries, and causes no wait', (_name, lines) => {
+  const [test] = parseFile('legal.raft', lines.replaceAll('; ', '\n')).tests;
+  const { verdict, ticks } = runTest(test, { edition: '0.7' });
+  expect(verdict).toBe('passed');
+  expect(ticks).toBeLessThan(100);
+});
