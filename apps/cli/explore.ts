@@ -50,7 +50,7 @@ interface Job {
 
 const OUT_FOLDER = 'whitewater-out';
 const COVERAGE =
-  'That covers sequences of lines, not every order of messages. Timers, reads and liveness are left to random runs';
+  '`explore` tries sequences of lines, not every order of messages. Timers, reads and liveness are left to fuzzing';
 
 /** Explores from each test of a file, or from a new cluster, up to the first finding. */
 export async function exploreCommand(
@@ -203,20 +203,17 @@ function report(search: Exploration, since: number, job: Job, more: object = {})
   const milliseconds = job.host.now() - since;
   say(job, `${search.summary} (${costOf(search, milliseconds)})`, ...search.caveats);
   if (job.typed.json !== true) return;
-  const [seconds, exhausted] = [
-    Math.round(milliseconds) / 1000,
-    status === 'exhausted' && abandoned === 0,
-  ];
   writeJson(job.host.out, {
     type: 'exploration',
     scope,
     over,
     states,
-    seconds,
+    seconds: Math.round(milliseconds) / 1000,
     depth,
-    exhausted,
+    exhausted: search.isComplete,
     found: status === 'found',
     abandoned,
+    summary: search.summary,
     caveats: search.caveats,
     bytes,
     megabytes,

@@ -6,7 +6,7 @@ import {
   refusalOf,
   type Scope,
 } from '../../sim/explore/index.ts';
-import { type Capability, REPORTS } from '../../sim/index.ts';
+import { type Capability, checkGap, REPORTS } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
 import type { RandomStream } from '../run/random-port.ts';
 import type { Run } from '../run/run.ts';
@@ -126,10 +126,11 @@ function streamOf(search: Exploration, run: Run, note: number, taken = 0): Rando
       const rest =
         status === 'found'
           ? `It is \`${finding.join('`, `')}\`. \`whitewater explore FILE\` saves it as a scenario.`
-          : 'That covers sequences of lines, not every order of messages.';
+          : '`explore` tries sequences of lines, not every order of messages.';
       const sentences = [summary, ...search.caveats, rest];
       world.notes[note] = sentences.join(' ');
-      // The prompt shows no notes.
+      if (search.abandoned > 0) world.noteGap(checkGap('explore', 'abandoned'));
+      // The REPL shows no notes.
       if (hasEnded && taken === 0 && run.state.options.open === true)
         run.outcome.show(sentences, [], run.place);
       if (status === 'full')

@@ -58,6 +58,7 @@ export const OMISSIONS = {
   'not-promised': 'the implementation does not promise it',
   'unknown-leader':
     'a leader without a no-op may need a new write, and the adapter does not report which node leads',
+  abandoned: 'the search abandoned lines that never settled, or whose failure did not repeat',
   'left-to-host': 'the library leaves that to its host',
 } as const;
 
@@ -67,6 +68,7 @@ export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
 const PARTS = {
   'recover-alone': 'recovery of a majority alone',
   'catch-up': 'catching up in an idle cluster',
+  explore: 'a part of the scope of `explore`',
   'final-reads': 'reads after the recovery',
   'read-only-peers': 'recovery of read-only peers',
   'lease-reads': 'some lease reads',

@@ -45,7 +45,7 @@ const SETTLED = 1023;
 export class Exploration {
   /** `full`: it has reached its memory limit. */
   status: 'running' | 'exhausted' | 'found' | 'full' = 'running';
-  /** Every sequence of up to so many lines has been tried. For a finding, its length. */
+  /** Every sequence of up to so many lines has been tried, unless some were `abandoned`. For a finding, its length. */
   depth = 0;
   /** The statements that fail, including `settle` and `deliver`, which do not count as lines. */
   finding: readonly string[] = [];
@@ -54,6 +54,8 @@ export class Exploration {
   readonly scope: string;
   readonly megabytes: number;
   readonly over: 'the core' | 'whole worlds';
+  /** Those of the abandoned lines whose failure did not repeat. */
+  private unrepeated = 0;
   private readonly start: WorldCluster;
   private readonly moves: readonly Move[];
   /** By move: its place in `NAMES`; -1 if it is free. */
@@ -101,6 +103,8 @@ export class Exploration {
     this.path = [{ state: 0, cluster, used: new Usage(NAMES.map(() => 0)) }];
     this.add(cluster, this.path[0].used, 0);
     if (trial.hasFailed) [this.status, this.finding] = ['found', this.start.lines];
+    // From a start that never settles, only races and interruptions can follow.
+    else if (cluster.queue.length > 0) this.abandoned += 1;
   }
 
   /** The distinct states so far. */
@@ -121,20 +125,27 @@ export class Exploration {
 
   /** The result so far, in a sentence. */
   get summary(): string {
-    const counted = (count: number, what: string): string =>
-      `${grouped(count)} ${what}${count === 1 ? '' : 's'}`;
     const [states, lines] = [counted(this.states, 'state'), counted(this.depth, 'line')];
-    const gaps =
-      this.abandoned === 0
-        ? ''
-        : `, except after ${counted(this.abandoned, 'line')} that never settled or failed only once`;
-    if (this.status === 'found')
-      return `The shortest failure takes ${lines}, found among ${states}${gaps}.`;
-    if (this.status === 'exhausted')
-      return `Nothing breaks within this scope: ${states}, up to ${lines}${gaps}.`;
+    const isWhole = this.abandoned === 0;
+    if (this.status === 'found') {
+      return isWhole
+        ? `The shortest failure takes ${lines}, found among ${states}.`
+        : `A failure takes ${lines}, found among ${states}.`;
+    }
     const why =
       this.status === 'full' ? `reached its limit of ${grouped(this.megabytes)} MB` : 'stopped';
-    return `The search ${why} after ${states}. Nothing breaks in up to ${lines}${gaps}; longer scenarios are not covered.`;
+    if (!isWhole) {
+      const start = this.status === 'exhausted' ? 'is incomplete' : `${why}, and is incomplete`;
+      return `The search ${start}: it found no failure in ${states}, but did not cover its scope.`;
+    }
+    if (this.status === 'exhausted')
+      return `Nothing breaks within this scope: ${states}, up to ${lines}.`;
+    return `The search ${why} after ${states}. Nothing breaks in up to ${lines}; longer scenarios are not covered.`;
+  }
+
+  /** Whether every sequence within the scope was tried. */
+  get isComplete(): boolean {
+    return this.status === 'exhausted' && this.abandoned === 0;
   }
 
   /** Why an end without a finding says less than it seems to, in sentences. */
@@ -146,12 +157,31 @@ export class Exploration {
     const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
     const passed = [...this.passedRules].sort().join(', ');
     return [
+      ...this.abandonments,
       ...(passed === ''
         ? []
         : [`The search went on past rules that only warn or are waived: ${passed}.`]),
-      ...(this.status === 'exhausted' && unused.length > 0 ? [idle] : []),
+      ...(this.isComplete && unused.length > 0 ? [idle] : []),
       ...(this.status !== 'found' && this.isOpaque
         ? ['States that the adapter reports alike count as one.']
+        : []),
+    ];
+  }
+
+  private get abandonments(): readonly string[] {
+    const { abandoned, unrepeated } = this;
+    const unsettled = abandoned - unrepeated;
+    const sequences = (count: number): string => `${counted(count, 'sequence')} of lines`;
+    return [
+      ...(unsettled > 0
+        ? [
+            `The search abandoned ${sequences(unsettled)} after which the nodes never stopped sending messages.`,
+          ]
+        : []),
+      ...(unrepeated > 0
+        ? [
+            `The search abandoned ${sequences(unrepeated)} that failed, but passed when tried again.`,
+          ]
         : []),
     ];
   }
@@ -264,7 +294,7 @@ export class Exploration {
       this.play(replay, choice);
       return replay.hasFailed;
     });
-    if (failsAt < 0) this.abandoned += 1;
+    if (failsAt < 0) [this.abandoned, this.unrepeated] = [this.abandoned + 1, this.unrepeated + 1];
     else
       [this.status, this.depth, this.finding] = [
         'found',
@@ -272,6 +302,10 @@ export class Exploration {
         [...this.start.lines, ...replay.lines],
       ];
   }
+}
+
+function counted(count: number, what: string): string {
+  return `${grouped(count)} ${what}${count === 1 ? '' : 's'}`;
 }
 
 /** The limit that a line also counts towards if it comes while messages are in flight. */

@@ -58,7 +58,7 @@ describe('a search', () => {
     const { hash, notes } = around('explore 1 campaign, 1 crash');
     expect(hash).toBe(around('# nothing').hash);
     expect(notes.join()).toMatchInlineSnapshot(
-      `"Nothing breaks within this scope: 236 states, up to 12 lines. That covers sequences of lines, not every order of messages."`,
+      `"Nothing breaks within this scope: 236 states, up to 12 lines. \`explore\` tries sequences of lines, not every order of messages."`,
     );
   });
 
