@@ -18,7 +18,7 @@ import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
 import { Checks } from './checks/checks.ts';
 import type { ClientHistory } from './checks/facts/client-history.ts';
-import { unreportedRules } from './checks/unreported.ts';
+import { uncheckedRules } from './checks/unreported.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
@@ -209,8 +209,7 @@ export class World implements WorldView {
     formatDisks(this.nodes, this.setup.logs ?? [], designOf(this.raft.about));
     for (const { disk } of this.nodes) this.entriesAsked += disk.lastIndex;
     for (const { id } of uncheckedOn(this.raft.about)) this.checker.suspend(id);
-    const unreported = unreportedRules(this.raft.about);
-    if (unreported !== undefined) this.noteGap(unreported);
+    for (const gap of uncheckedRules(this.raft.about)) this.noteGap(gap);
     for (const [name, value] of this.setup.ownSettings ?? []) noteSetting(this, name, value);
     for (const id of this.setup.off ?? []) this.noteGap(checkGap(id, 'turned-off'));
     if (isOutside(this.raft.about, 'reordering')) this.network.order = new LinkOrder();

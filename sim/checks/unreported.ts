@@ -1,4 +1,4 @@
-// The rules that are off because an adapter does not report what they read, and the report that would help most.
+// The rules that are off although a library could break them, and the report that would help most.
 
 import { type Gap, uncheckedOn } from '../common/gaps.ts';
 import type { Implementation } from '../common/implementation.ts';
@@ -12,6 +12,7 @@ import {
 } from '../common/model.ts';
 import { PROPERTIES, type Property } from '../common/properties.ts';
 import { reportsOf, RULES, whyOff } from './catalogue.ts';
+import { DESIGNS, lackOfNeeds, type Need } from './design.ts';
 
 /** What an adapter would gain by one more report. */
 export interface NextStep {
@@ -21,8 +22,39 @@ export interface NextStep {
   readonly tests?: number;
 }
 
+/** A library without one of these cannot break the rules that need it. Any other lack leaves a rule unchecked. */
+const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
+  ...(Object.keys(DESIGNS) as (keyof typeof DESIGNS)[]),
+  'pre-vote',
+  'check-quorum',
+  'changes',
+  'transfer',
+  'explicit-joint',
+  'automatic-promotion',
+  'reads',
+  'read-only-peers',
+  'recovery',
+]);
+
+/** Each rule that needs more than its subject, with that need. */
+const CONDITIONAL = RULES.flatMap((rule) =>
+  (rule.needs ?? []).flatMap((need) => (SUBJECTS.has(need) ? [] : { rule, need })),
+);
+
+/** The rules that are not checked on an implementation, apart from whole properties. */
+export function uncheckedRules(about: Implementation): readonly Gap[] {
+  const single = CONDITIONAL.flatMap(({ rule, need }): Gap[] => {
+    const reason = lackOfNeeds([need], about);
+    if (reason === undefined || reportsOf(rule).some((one) => !isReported(about, one))) return [];
+    const text = `the rule \`${rule.code}\`: ${reason}`;
+    return [{ kind: 'unchecked', code: `${rule.code}/needs-${need}`, text }];
+  });
+  const unreported = unreportedRules(about);
+  return unreported === undefined ? single : [unreported, ...single];
+}
+
 /** Undefined if everything is reported. */
-export function unreportedRules(about: Implementation): Gap | undefined {
+function unreportedRules(about: Implementation): Gap | undefined {
   if (!reportsLess(about)) return undefined;
   const { length } = RULES.filter((rule) => reportsOf(rule).some((one) => !isReported(about, one)));
   const missing = missingReports(about);
