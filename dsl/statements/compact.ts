@@ -1,6 +1,7 @@
+import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
 import { eachMember, refusal } from '../run/members.ts';
-import { numberOf } from '../run/scope.ts';
+import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, made, node, optional, statement } from '../syntax/index.ts';
@@ -30,10 +31,20 @@ export const compact = statement({
   act: ({ node, to }, run) =>
     eachMember(node, run, (id) => {
       const { core, state } = run.world.node(id);
-      const index = isApplied(to) ? Math.max(1, core?.lastApplied ?? 0) : numberOf(to, run);
+      const index = lastToDrop(id, to, run);
       if (faults.compact(run.world, id, index)) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;
       return refusal(id, `to have applied entry ${index}`, observed);
     }),
 });
+
+function lastToDrop(id: NodeId, to: Operand, scope: Scope): number {
+  const applied = scope.world.node(id).core?.lastApplied ?? 0;
+  return isApplied(to) ? Math.max(1, applied) : numberOf(to, scope);
+}
+
+/** Whether a node has already dropped all that `compact` would ask it to. */
+export function isCompacted(id: NodeId, to: Operand, scope: Scope): boolean {
+  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= lastToDrop(id, to, scope);
+}

@@ -2,7 +2,8 @@
 
 import type { Server, World } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
-import { numberOf, type Scope } from '../run/scope.ts';
+import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
+import { isCompacted } from '../statements/compact.ts';
 import type { Action } from '../syntax/ast.ts';
 
 /** A part of the world as plain data, and why a statement would leave it unchanged. */
@@ -22,7 +23,6 @@ const settings = (world: World): unknown => [
   world.nodes.map(({ options }) => options),
 ];
 const progress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];
-const logs = (world: World): unknown => world.nodes.map(({ core }) => core?.log.baseIndex);
 const nothing = (): null => null;
 
 const CUT: Target = [network, 'no link was left to cut'];
@@ -52,7 +52,6 @@ const TARGETS: Partial<Record<Action['kind'], Target>> = {
   release: [network, 'no `hold` was in effect'],
   calm: [(world) => [network(world), nodes(world), world.chaos], 'there was no fault to end'],
   wipe: [nodes, 'the disk was already wiped'],
-  compact: [logs, 'these entries were already dropped'],
   settle: [progress, 'there was nothing to deliver or to write'],
   reseed: [({ seed }) => seed, 'that was already the seed'],
 };
@@ -69,6 +68,11 @@ export function targetOf(action: Action, scope: Scope): Target | undefined {
     case 'tickTo':
       return numberOf(action.time, scope) === scope.world.now
         ? [nothing, 'that tick was already reached']
+        : undefined;
+    case 'compact':
+      // A library may drop its log later, such as after a write, so only the log before the line counts.
+      return nodesOf(action.node, scope).every((id) => isCompacted(id, action.to, scope))
+        ? [nothing, 'these entries were already dropped']
         : undefined;
     case 'set':
       // The timer may have drawn the same value by chance.
