@@ -1,13 +1,6 @@
 // `event stepped-down on 2`
 
-import {
-  clause,
-  endpointNames,
-  isReported,
-  type Reason,
-  type Server,
-  type World,
-} from '../../sim/index.ts';
+import { endpointNames, type Server, whyNoSnapshot, type World } from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
@@ -40,22 +33,16 @@ export const event = predicate({
         : `at ${operandText(resolved(predicate.on, scope.variables))}`;
     return [`no ${name} ${where}`];
   },
-  explain: ({ name, on }, scope, value) => ({
-    facts:
-      !value && name.text.toLowerCase() === 'snapshot-installed' ? whyNoSnapshot(on, scope) : [],
-    cause: 'elections',
-  }),
+  explain({ name, on }, scope, value) {
+    if (value || name.text.toLowerCase() !== 'snapshot-installed')
+      return { facts: [], cause: 'elections' };
+    const followers = scope.world.nodes.filter(({ state }) => state !== 'leader');
+    const ids = on === null ? followers.map(({ id }) => id) : nodesOf(on, scope);
+    const facts = ids.map((id) => whyNoSnapshot(scope.world, id));
+    const isNeeded = facts.some((reasons) => reasons.length === 0);
+    return { facts: facts.flat(), cause: isNeeded ? 'replication' : null };
+  },
 });
-
-/** Empty if the leader has compacted its log, or does not show it. */
-function whyNoSnapshot(on: Operand | null, scope: Scope): readonly Reason[] {
-  const { world } = scope;
-  const leader = world.leader();
-  if (leader?.core.log.baseIndex !== 0 || !isReported(world.raft.about, 'writes')) return [];
-  const ids = on === null ? world.nodes.map(({ id }) => id) : nodesOf(on, scope);
-  const peers = ids.filter((id) => id !== leader.id).slice(-1);
-  return peers.map((peer) => [clause('keeps-log', [leader.id, peer])]);
-}
 
 /** The nodes at which an event has happened since its marks were set, or ever. */
 function happenedAt(

@@ -36,6 +36,7 @@ import { Contacts } from './facts/contacts.ts';
 import { Evidence } from './facts/evidence.ts';
 import { Leaderships } from './facts/leaderships.ts';
 import { Leases } from './facts/leases.ts';
+import { Offers } from './facts/offers.ts';
 import { Reads } from './facts/reads.ts';
 import { Receivers } from './facts/receivers.ts';
 import { Requests } from './facts/requests.ts';
@@ -58,6 +59,7 @@ export class Checks implements Partial<Events> {
   readonly staleReads: StaleReads;
   readonly receivers: Receivers;
   readonly reads: Reads;
+  readonly offers: Offers;
   /** Null if the log is reported. */
   readonly commands: AppliedCommands | null;
   private readonly world: World;
@@ -78,6 +80,7 @@ export class Checks implements Partial<Events> {
     this.staleReads = other?.staleReads.copy(world) ?? new StaleReads(world);
     this.receivers = other?.receivers.copy(world, rules) ?? new Receivers(world, rules);
     this.reads = other?.reads.copy(world, rules) ?? new Reads(world, rules);
+    this.offers = other?.offers.copy() ?? new Offers();
     this.commands = isReported(world.raft.about, 'writes')
       ? null
       : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
@@ -157,6 +160,7 @@ export class Checks implements Partial<Events> {
       this.staleReads.sent(packet);
       this.receivers.sent(packet);
       this.reads.sent(packet);
+      if (kind === 'snapshot-request') this.offers.sent(packet, this.world.now);
     }
     this.rules.sent(packet);
   }
@@ -164,6 +168,7 @@ export class Checks implements Partial<Events> {
   /** `sent`, for the two most frequent kinds. */
   sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
     if (this.contacts.hasRpcs) this.contacts.sent(message);
+    if (message.kind === 'append-request') this.offers.sent(message, this.world.now);
     this.checker.sentAppend(sender, message);
     this.rules.sent(message);
   }

@@ -107,12 +107,26 @@ function campaignClause(
 }
 
 function whyRole(world: World, server: Seen): readonly Reason[] {
-  if (server.core.role.kind === 'leader') return [whyLeading(world, server)];
+  const revival = separately(revivalOf(world, server));
+  if (server.core.role.kind === 'leader') return [...revival, whyLeading(world, server)];
   return [
+    ...(isCampaigning(server) ? revival : []),
     ...whyNotLeading(world, server),
     ...separately(lateStepDown(world, server)),
     ...whyNotFollowing(world, server),
   ];
+}
+
+/** That a node acts as a voter again only because its host has restarted it. */
+function revivalOf({ edition }: World, { id, revival, incarnation }: Seen): Clause | undefined {
+  if (revival?.incarnation !== incarnation) return undefined;
+  const { tick, index } = revival;
+  return clause(
+    'revived',
+    [id],
+    { tick, index, isOfEdition: !edition.storesCommitOnRemoval },
+    { kind: 'fault', node: id, tick, verbs: ['crash'] },
+  );
 }
 
 function whyNotLeading(world: World, server: Seen): readonly Reason[] {

@@ -4,6 +4,7 @@ export { whyMembers, whyWaiting } from './clients.ts';
 export { whereIsCommand, whyValue } from './data.ts';
 export { whyNoLeader } from './elections.ts';
 export { whyLeading, whyNode } from './facts.ts';
+export { whyNoSnapshot } from './lag.ts';
 export {
   clause,
   distinct,

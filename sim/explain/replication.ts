@@ -6,6 +6,7 @@ import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { lateStepDown } from './elections.ts';
+import { whoIsIdle } from './lag.ts';
 import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
 import { halvesOf, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
@@ -24,7 +25,7 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
     own && [leading('leads', leader), own],
     whyPowerless(world, leader),
     whyUncommitted(world, leader),
-    ...peers.map((id) => whyBehind(world, core, id)),
+    ...peers.map((id) => whyBehind(world, leader, id)),
     ...separately(...running.map((server) => lateStepDown(world, server))),
     ...running
       .filter((rival) => rival !== leader && rival.core.role.kind === 'leader')
@@ -122,7 +123,8 @@ export function followerObstacle(world: World, leader: NodeView, id: NodeId): Cl
   );
 }
 
-function whyBehind(world: World, leader: NodeView, id: NodeId): Reason | undefined {
+function whyBehind(world: World, leading: Seen, id: NodeId): Reason | undefined {
+  const leader = leading.core;
   const server = world.nodes.at(id);
   if (server === undefined) return [clause('absent', [id])];
   const node: NodeView | null = server.core;
@@ -131,7 +133,10 @@ function whyBehind(world: World, leader: NodeView, id: NodeId): Reason | undefin
     node.log.lastTerm === leader.log.lastTerm &&
     node.commitIndex === leader.commitIndex &&
     node.currentTerm === leader.currentTerm;
-  if (isEqual) return undefined;
+  if (isEqual) {
+    const { lastApplied: applied, commitIndex: index } = node;
+    return applied < index ? [clause('apply-lags', [id], { applied, index })] : undefined;
+  }
   const last = node?.log.lastIndex ?? server.disk.readableIndex;
   const head = clause('behind', [id, leader.id], {
     last,
@@ -139,13 +144,16 @@ function whyBehind(world: World, leader: NodeView, id: NodeId): Reason | undefin
     leaderLast: leader.log.lastIndex,
     leaderCommit: leader.commitIndex,
   });
-  const obstacle = followerObstacle(world, leader, id) ?? clause('reachable', [id]);
+  const obstacle = followerObstacle(world, leader, id);
   const next = (leader.role.kind === 'leader' ? leader.role.nextIndex[id] : undefined) ?? 0;
-  const isSkipped = obstacle.code === 'lost-entries' && next > last + 1;
+  if (obstacle?.code === 'lost-entries' && next > last + 1)
+    return [head, obstacle, clause('not-sent-again', [], { next })];
+  const isUpToThem = obstacle === undefined || obstacle.code === 'append-refused';
   return [
     head,
-    obstacle,
-    ...(isSkipped ? [clause('not-sent-again', [], { next })] : flowTo(leader, id)),
+    ...(obstacle === undefined ? [] : [obstacle]),
+    ...(isUpToThem && node !== null ? whoIsIdle(world, leading, node) : []),
+    ...flowTo(leader, id),
   ];
 }
 

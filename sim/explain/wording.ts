@@ -22,6 +22,7 @@ type Numbers<Name extends string> = Readonly<Record<Name, number>>;
 type Tick = Numbers<'tick'>;
 type Place = Numbers<'index' | 'term'>;
 type Asking = Numbers<'tick' | 'term'> & { readonly pre: boolean };
+type Lack = Tick & { readonly lack: 'snapshot' | 'entries' };
 type Stop = Tick & { readonly reason: string };
 
 /** Voters that need a quorum of their own. `half` says which ones, in a joint configuration. */
@@ -53,6 +54,11 @@ const NODES = {
   'clock-waits': ([node]: Names, { until }: Numbers<'until'>) =>
     `${node} has a clock that is stopped until tick ${until}`,
   'left-out': ([node]: Names) => `${node} belongs to a cluster that was recovered without it`,
+  revived: (
+    [node]: Names,
+    { tick, index, isOfEdition }: Tick & { index: number; isOfEdition: boolean },
+  ) =>
+    `the simulated host stopped ${node} in tick ${tick}, because it led after its removal, and restarted it from a disk whose commit index is before that removal in entry ${index}${isOfEdition ? ' (with `edition 0.7`, the host stores the commit index first)' : ''}`,
   'no-time': () => 'no tick has passed yet',
 };
 
@@ -186,7 +192,31 @@ const REPLICATION = {
       : `${node} has entries up to ${last} and commitIndex ${commit}, and the leader ${leader} has ${leaderLast} and ${leaderCommit}`,
   'fewer-commands': ([node, by]: Names, { count, all, tick }: Numbers<'count' | 'all' | 'tick'>) =>
     `${node} has applied ${count} of ${all} commands, and ${by} applied the next one in tick ${tick}`,
-  reachable: ([node]: Names) => `${node} is reachable`,
+  'apply-lags': ([node]: Names, { applied, index }: Numbers<'applied' | 'index'>) =>
+    `${node} knows that entries up to ${index} are committed, but has applied only those up to ${applied}`,
+  dropped: ([leader, node]: Names, { index }: Numbers<'index'>) =>
+    `${leader} has dropped its log up to entry ${index}, so ${node} needs a snapshot`,
+  'last-sent': ([leader, node]: Names, { lack, tick }: Lack) =>
+    `${leader} last sent ${node} ${lack === 'snapshot' ? 'a snapshot' : 'entries'} in tick ${tick}`,
+  withholds: ([leader, node]: Names, { lack, sent, tick }: Lack & { sent: string }) =>
+    `${leader} sends ${node} ${sent}, but has sent it no ${lack} since tick ${tick}`,
+  'sends-nothing': ([leader, node]: Names, { tick }: Tick) =>
+    `${leader} has sent ${node} no AppendEntries and no snapshot since tick ${tick}`,
+  'told-commit': ([leader, node]: Names, { index }: Numbers<'index'>) =>
+    `the highest commit index that ${leader} has sent ${node} in its term is ${index}`,
+  'no-response': ([node, leader]: Names, { tick }: Tick) =>
+    `no AppendEntries or snapshot response from ${node} has reached ${leader} since tick ${tick}`,
+  'caught-up-by-log': ([node]: Names, { index }: Numbers<'index'>) =>
+    `${node} got the entries up to ${index} from the log, so it needed no snapshot`,
+  'needs-no-snapshot': ([node]: Names) => `${node} needs no snapshot now`,
+  'keeps-log': ([leader, node]: Names, { base, covered }: Numbers<'base' | 'covered'>) => {
+    const kept = base === 0 ? 'its whole log' : `its log after entry ${base}`;
+    const fact =
+      covered > base
+        ? `has a snapshot up to entry ${covered}, but keeps ${kept}: \`snapshot\` drops no entries`
+        : `keeps ${kept}: a follower needs a snapshot only for dropped entries`;
+    return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind`;
+  },
   'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
     `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,
   'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
@@ -202,8 +232,6 @@ const REPLICATION = {
   'in-flight': (_: Names, { count }: Numbers<'count'>) => `${countIs(count, 'request')} unanswered`,
   'log-end': ([node]: Names, entry: Entry) =>
     `${node}’s log ends with ${entryText(entry)}${entry.request.sequence > 0 ? `, of ${requestName(entry.request)}` : ''}`,
-  'keeps-log': ([leader, peer]: Names) =>
-    `${peer} can catch up without a snapshot, because the leader ${leader} still has its log from entry 1 (\`snapshot\` keeps the log, \`compact ${leader.slice(1)}\` drops it)`,
   'log-empty': ([node]: Names, { index }: Numbers<'index'>) =>
     `${node}’s log is empty${index > 0 ? ` after a snapshot up to entry ${index}` : ''}`,
   'no-commit': ([node]: Names) => `${node} does not know of any committed entry`,

@@ -37,13 +37,20 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
-  noteHelp(world, server, 'stops it, because it leads although it was removed');
+  noteHelp(
+    world,
+    server,
+    'stops it, because it leads although it was removed, and restarts it one tick later',
+  );
   crashNode(world, server, 'it led, and applied its own removal');
   server.removalStops = [...server.removalStops, core.configurationIndex];
   const stops = server.removalStops.filter((index) => index === core.configurationIndex).length;
   if (world.edition.storesCommitOnRemoval || stops >= STOPS_OF_A_CIRCLE)
     storeCommitIndex(server, core);
   server.restartAt = world.now + 1;
+  const { configurationIndex: index } = core;
+  if (server.disk.commitIndex < index)
+    server.revival = { tick: world.now, index, incarnation: server.incarnation + 1 };
 }
 
 /** With an older commit index, the node would start as a voter, and could be elected and stopped for ever. */

@@ -100,6 +100,13 @@ export interface Campaigned {
   readonly isOrdered: boolean;
 }
 
+/** When a host stopped a removed leader, the index of the removal, and the node's next incarnation. */
+interface Revival {
+  readonly tick: number;
+  readonly index: LogIndex;
+  readonly incarnation: number;
+}
+
 /** A node's clock: how many of its ticks a world tick is worth. */
 export interface Clock {
   ratePercent: number;
@@ -132,6 +139,8 @@ export class Server {
   knownTo: ReadonlyMap<NodeId, number> = KNOWN_TO_NOBODY;
   /** @internal For each time that its host stopped it as a removed leader: the index of the removal. Replaced, never changed. */
   removalStops: readonly LogIndex[] = [];
+  /** @internal The last of these stops, if its disk did not show the removal as committed. For diagnosis. */
+  revival: Revival | null = null;
   /** Tick in which it starts again by itself; 0 for never. */
   restartAt = 0;
   /** Tick in which it was paused; -1 when it runs. What arrives meanwhile waits in `backlog`. */

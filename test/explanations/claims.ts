@@ -58,6 +58,14 @@ const writesAt = (w: Witness, id: number | undefined, key: string) =>
         new RegExp(`^applies \\S+ ${key} = `).test(text),
     );
 
+/** The requests of a leader to a peer that are heartbeats, or have entries or a snapshot. */
+function offers(w: Witness, leader: number, id: number, what: string): readonly { tick: number }[] {
+  if (what.includes('snapshot')) return w.messages('send', ['snapshot-request'], leader, id);
+  return w
+    .messages('send', ['append-request'], leader, id)
+    .filter(({ entries }) => entries.length > 0 === (what === 'entries'));
+}
+
 /** The last request of a candidate's campaign to a voter, and the responses since. */
 function canvass(w: Witness, candidate: number, voter: number, fate: 'send' | 'deliver') {
   const { role, roleAt, term } = w.node(candidate);
@@ -133,6 +141,10 @@ const FAULTS: readonly Claim[] = [
   [
     'n# waits for its disk: # writes? (?:is|are) not durable yet, the first until tick #',
     (w, [id, count]) => w.node(id).writes === count,
+  ],
+  [
+    'the simulated host stopped n# in tick #, because it led after its removal, .*',
+    (w, [id, tick]) => w.faults(/^crash$/, id).some((each) => each.tick === tick),
   ],
   ['n# has a stopped clock', (w, [id]) => w.faults(/^clock \d/, id).at(-1)?.code === 'clock 0'],
   [
@@ -433,10 +445,54 @@ const ENTRIES: readonly Claim[] = [
         w.faults(/^(corrupt|disk-)/, id).length > 0),
   ],
   [
-    'n# is reachable',
-    (w, [id], _, [, , , leader]) =>
-      runs(w, id) && w.cutSince(id, leader) < 0 && w.cutSince(leader, id) < 0,
+    'n# knows that entries up to # are committed, but has applied only those up to #',
+    (w, [id, index, applied]) =>
+      w.node(id).commit === index && [-1, applied].includes(w.node(id).applied),
   ],
+  ['n# has dropped its log up to entry #, so n# needs a snapshot'],
+  [
+    'n# last sent n# (a snapshot|entries) in tick #',
+    (w, [leader, id, , tick], words) => offers(w, leader, id, words[2]).at(-1)?.tick === tick,
+  ],
+  [
+    'n# sends n# (\\S+), but has sent it no (\\S+) since tick #',
+    (w, [leader, id, , , tick], words) =>
+      offers(w, leader, id, words[2]).some((each) => each.tick > tick) &&
+      offers(w, leader, id, words[3]).every((each) => each.tick <= tick),
+  ],
+  [
+    'n# has sent n# no AppendEntries and no snapshot since tick #',
+    (w, [leader, id, tick]) =>
+      w
+        .messages('send', ['append-request', 'snapshot-request'], leader, id)
+        .every((each) => each.tick <= tick),
+  ],
+  [
+    'the highest commit index that n# has sent n# in its term is #',
+    (w, [leader, id, index]) =>
+      index ===
+      Math.max(
+        ...w
+          .messages('send', ['append-request'], leader, id)
+          .filter(({ term }) => term === w.node(leader).term)
+          .map(({ leaderCommit }) => leaderCommit),
+      ),
+  ],
+  [
+    'no AppendEntries or snapshot response from n# has reached n# since tick #',
+    (w, [id, leader, tick]) =>
+      w
+        .messages('deliver', ['append-response', 'snapshot-response'], id, leader)
+        .every((each) => each.tick <= tick),
+  ],
+  [
+    'n# got the entries up to # from the log, so it needed no snapshot',
+    (w, [id, index]) =>
+      w.node(id).last === index &&
+      w.changes('core', id).every(({ event }) => event.kind !== 'snapshot-installed'),
+  ],
+  ['n# needs no snapshot now'],
+  ['the leader n# .*, so write `compact #` while n# is behind'],
   [
     'n# has lost entries, after it acknowledged those up to # to n#',
     (w, [id, index, leader]) => w.node(id).last < index && w.confirmed(leader, id) >= index,
@@ -464,10 +520,6 @@ const ENTRIES: readonly Claim[] = [
   [
     'n#’s log is empty(?: after a snapshot up to entry #)?',
     (w, [id, index]) => w.node(id).last === (index || 0),
-  ],
-  [
-    'n# can catch up without a snapshot, because the leader n# still has its log from entry 1 .*',
-    (w, [, id]) => w.node(id).role === 'leader' && w.changes('install', id).length === 0,
   ],
   ['n# does not know of any committed entry', (w, [id]) => w.node(id).commit === 0],
   [

@@ -1,0 +1,101 @@
+// What a leader and a member that is behind do about that, as far as their messages show it.
+
+import type { NodeId } from '../../core/index.ts';
+import { insideOf, type NodeView } from '../common/node-view.ts';
+import { isRunning } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { type Clause, clause, type Reason, separately } from './reason.ts';
+import type { Seen } from './seen.ts';
+
+/** What a member needs from its leader, what it is sent, and whether it answers. */
+export function whoIsIdle(world: World, leader: Seen, member: NodeView): Reason {
+  const { log } = leader.core;
+  const needsSnapshot = isBeforeLog(member, leader.core);
+  const nodes = [leader.id, member.id];
+  const lack = needsSnapshot ? 'snapshot' : 'entries';
+  const hasLog = member.log.holds(log.lastIndex, log.lastTerm);
+  return [
+    needsSnapshot ? clause('dropped', nodes, { index: log.baseIndex }) : undefined,
+    hasLog ? toldCommit(world, leader, member) : sentFor(world, leader, member.id, lack),
+    silenceOf(world, leader, member.id),
+  ].filter((each) => each !== undefined);
+}
+
+function isBeforeLog(member: NodeView, { log: { baseIndex, baseTerm } }: NodeView): boolean {
+  return member.commitIndex < baseIndex && !member.log.holds(baseIndex, baseTerm);
+}
+
+/** Whether a whole election timeout has passed since a tick. A shorter pause is usual. */
+function isLongAgo({ now }: World, { options }: Seen, tick: number): boolean {
+  return now - tick > options.electionTimeoutTicksMin;
+}
+
+function sentFor(
+  world: World,
+  leader: Seen,
+  id: NodeId,
+  lack: 'snapshot' | 'entries',
+): Clause | undefined {
+  const offer = world.checks.offers.of(leader.core, id);
+  const nodes = [leader.id, id];
+  const sentAt = lack === 'snapshot' ? offer.snapshotAt : offer.entriesAt;
+  if (sentAt >= 0 && !isLongAgo(world, leader, sentAt)) {
+    // The flow of the built-in Raft says more.
+    if (insideOf(leader.core) !== undefined) return undefined;
+    return clause('last-sent', nodes, { lack, tick: sentAt });
+  }
+  const since = Math.max(sentAt, leader.roleSince);
+  if (!isLongAgo(world, leader, since)) return undefined;
+  const isRecent = (tick: number): boolean => !isLongAgo(world, leader, tick);
+  const other = isRecent(offer.snapshotAt) ? 'snapshots' : 'heartbeats';
+  const sent = isRecent(offer.entriesAt) ? 'entries' : other;
+  return nothingSent(world, leader, id) ?? clause('withholds', nodes, { lack, sent, tick: since });
+}
+
+function nothingSent(world: World, leader: Seen, id: NodeId): Clause | undefined {
+  const { appendAt, snapshotAt } = world.checks.offers.of(leader.core, id);
+  const tick = Math.max(appendAt, snapshotAt, leader.roleSince);
+  return isLongAgo(world, leader, tick)
+    ? clause('sends-nothing', [leader.id, id], { tick })
+    : undefined;
+}
+
+function toldCommit(world: World, leader: Seen, member: NodeView): Clause | undefined {
+  if (member.commitIndex >= leader.core.commitIndex) return undefined;
+  const { commitIndex: index, commitAt } = world.checks.offers.of(leader.core, member.id);
+  const dueAt = index > member.commitIndex ? commitAt : world.checker.commitOf(index + 1)?.tick;
+  const isOverdue = index > 0 && isLongAgo(world, leader, dueAt ?? world.now);
+  return (
+    nothingSent(world, leader, member.id) ??
+    (isOverdue ? clause('told-commit', [leader.id, member.id], { index }) : undefined)
+  );
+}
+
+function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {
+  const tick = Math.max(leader.answeredAt[id] ?? 0, leader.roleSince);
+  const isSilent = isLongAgo(world, leader, tick) && nothingSent(world, leader, id) === undefined;
+  return isSilent ? clause('no-response', [id, leader.id], { tick }) : undefined;
+}
+
+/** That a member has not installed a snapshot because it needs none. Empty if it does, or may. */
+export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
+  const leader = world.leader();
+  const server = world.node(id);
+  if (leader === undefined || !isRunning(server) || server.hasOpaqueDisk) return [];
+  if (leader === server)
+    return separately(clause('leads', [id], { term: leader.core.currentTerm }));
+  if (isBeforeLog(server.core, leader.core)) return [];
+  const { log, snapshot } = leader.core;
+  const isFromLog =
+    !server.eventCounts.has('snapshot-installed') &&
+    server.core.log.lastIndex > 0 &&
+    log.holds(server.core.log.lastIndex, server.core.log.lastTerm);
+  return [
+    [
+      isFromLog
+        ? clause('caught-up-by-log', [id], { index: server.core.log.lastIndex })
+        : clause('needs-no-snapshot', [id]),
+      clause('keeps-log', [leader.id, id], { base: log.baseIndex, covered: snapshot?.index ?? 0 }),
+    ],
+  ];
+}
