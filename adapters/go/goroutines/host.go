@@ -34,6 +34,11 @@ func (h *Host) open(call *protocol.Call) {
 	}
 }
 
+// Jitter is for a library that relies on the imprecision of real machines. Call it first in Start.
+// The node's clock then differs from the others, each sleep seems to end a nanosecond late, and every
+// generator of math/rand draws from the node's seed, whatever its own seed is and whoever shares it.
+func (h *Host) Jitter() { sim.jitter() }
+
 // Store waits until the disk is free, asks begin what to write, and blocks until that is durable.
 // The next write does not begin before the caller blocks again.
 func (h *Host) Store(begin func() protocol.Write) {

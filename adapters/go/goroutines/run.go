@@ -55,6 +55,7 @@ var sim struct {
 	start      func(spentMax int64, memoryMax uint64)
 	run        func(seed uint64, panicked func(any), f func())
 	begin, end func()
+	jitter     func()
 	wait       func() int
 	isStuck    func() bool
 	heap       func() uint64

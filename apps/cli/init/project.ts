@@ -8,7 +8,7 @@ import { type Language, languageOn, type Program } from './languages.ts';
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
 const LEFT_OUT =
-  /^(\.(?!cargo$).*|target|bin|dist|node_modules|__pycache__|tests?|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
+  /^(\.(?!cargo$).*|target|bin|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 export const FIRST_TEST = 'scenarios/first.raft';
 const WORKFLOW = '.github/workflows/whitewater.yml';

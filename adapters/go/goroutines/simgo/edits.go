@@ -36,6 +36,15 @@ var edits = []edit{
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "simChoice(getg().bubble) % uint32(norder+1)"},
 	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = simChoice(getg().bubble)"},
 
+	// After SimJitter, the clock runs ahead of the timers, and generators ignore their seeds.
+	{"runtime/synctest.go", "bubble.now = next", "$; if bubble.sim.ahead > 0 { bubble.sim.ahead++ }"},
+	{"runtime/time.go", "sec = bubble.now / (1000 * 1000 * 1000)", "now := bubble.now + bubble.sim.ahead; sec = now / 1e9"},
+	{"runtime/time.go", "nsec = int32(bubble.now % (1000 * 1000 * 1000))", "nsec = int32(now % 1e9)"},
+	{"math/rand/rng.go", "\npackage rand", `$; import "runtime"`},
+	{"math/rand/rng.go", "func (rng *rngSource) Uint64() uint64 {", "$ if runtime.SimHasJitter() { return runtime_rand() }"},
+	{"math/rand/v2/pcg.go", "\npackage rand", `$; import "runtime"`},
+	{"math/rand/v2/pcg.go", "func (p *PCG) Uint64() uint64 {", "$ if runtime.SimHasJitter() { return runtime_rand() }"},
+
 	// The order of maps. All keys probe from the first slot, so that their places do not depend on
 	// their hashes, which differ by address and by processor.
 	{"runtime/rand.go", "func rand() uint64 {", "$ if b := getg().bubble; b != nil { return b.sim.salt }"},

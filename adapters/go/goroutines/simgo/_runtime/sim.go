@@ -32,6 +32,8 @@ type simState struct {
 	salt       uint64
 	panicked   func(any)
 	hasCrashed bool
+	ahead      int64 // by how many nanoseconds time.Now is ahead of the timers
+	local      any
 }
 
 // SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
@@ -48,6 +50,36 @@ func SimRun(f func()) { synctestRun(f) }
 func SimSeed(seed uint64, panicked func(any)) {
 	getg().bubble.sim = simState{user: simNext(&seed), calls: simNext(&seed), panicked: panicked}
 }
+
+// SimJitter sets the node's clock ahead by up to a second, and by another nanosecond with each timer.
+func SimJitter() {
+	s := &getg().bubble.sim
+	seed := s.calls ^ s.user // a copy, so that the streams stay as they are
+	s.ahead = 1 + int64(simNext(&seed)%1e9)
+}
+
+// SimHasJitter reports whether this is a node that has called SimJitter.
+func SimHasJitter() bool {
+	b := getg().bubble
+	return b != nil && b.sim.ahead > 0
+}
+
+// SimAdopt gives the node a value for SimLocal, and another function that takes its panics.
+func SimAdopt(local any, panicked func(any)) {
+	s := &getg().bubble.sim
+	s.local, s.panicked = local, panicked
+}
+
+// SimLocal returns the value of this node, or nil.
+func SimLocal() any {
+	if b := getg().bubble; b != nil {
+		return b.sim.local
+	}
+	return nil
+}
+
+// SimGoroutine returns the number by which stack traces name this goroutine.
+func SimGoroutine() uint64 { return getg().goid }
 
 // SimCrash ends the other goroutines of the node where they are.
 func SimCrash() {

@@ -1,0 +1,186 @@
+//go:build simgo
+
+package infer
+
+import (
+	"slices"
+
+	"whitewater/course/model"
+	"whitewater/protocol"
+)
+
+// A placed list has a command whose index is known, and so the index of its first row.
+type placed struct {
+	sample
+	list  model.List
+	first int64
+}
+
+// findLog is false unless each command is in the row that its index on applyCh says.
+func (in *inference) findLog() bool {
+	var candidates []candidate
+	for _, list := range in.listsOfSamples() {
+		holdsLast := func(s sample) bool {
+			return s.last == 0 || slices.ContainsFunc(listAt(s.Copy, list).Rows, func(row model.Values) bool {
+				known, _ := in.commandIn(row)
+				return known != nil && known.index == s.last
+			})
+		}
+		if len(in.place(list)) > 0 {
+			candidates = append(candidates, candidate{path: list, score: share(in.samples, holdsLast)})
+		}
+	}
+	log := &in.model.Log
+	if log.Path = in.choose(wanted{name: "log", owner: "rf.", like: `\w*(logs?|entries)`}, candidates).path; log.Path == "" {
+		if len(candidates) == 0 {
+			in.note("Whitewater finds no slice of entries with your commands in Raft, so it checks what you apply, but not your log or what you persist.")
+		}
+		return false
+	}
+	all := in.place(log.Path)
+	var rows []model.Values
+	for _, p := range all {
+		rows = append(rows, p.list.Rows...)
+	}
+	if log.Entry = in.findEntry("log", rows); log.Term.Path == "" || !in.findStart(all) {
+		return false
+	}
+	in.findEnd(all)
+	in.model.HasNoOp = slices.ContainsFunc(all, func(p placed) bool {
+		return p.snapshot == 0 && slices.ContainsFunc(in.entriesOf(p.state), func(e protocol.Entry) bool { return e.Index == 1 && e.Kind != "" })
+	})
+	return true
+}
+
+func (in *inference) listsOfSamples() (paths []string) {
+	for _, s := range in.samples {
+		for _, list := range s.Lists {
+			if !slices.Contains(paths, list.Path) {
+				paths = append(paths, list.Path)
+			}
+		}
+	}
+	return paths
+}
+
+func (in *inference) place(path string) (all []placed) {
+	for _, s := range in.samples {
+		list := listAt(s.Copy, path)
+		for at := len(list.Rows) - 1; at >= 0; at-- {
+			if known, _ := in.commandIn(list.Rows[at]); known != nil && known.isApplied {
+				all = append(all, placed{s, list, known.index - int64(at)})
+				break
+			}
+		}
+	}
+	return all
+}
+
+func (in *inference) findEntry(owner string, rows []model.Values) (entry model.Entry) {
+	var terms, indexes []example
+	for _, row := range rows {
+		if known, path := in.commandIn(row); known != nil {
+			entry.Command = path
+			terms, indexes = append(terms, example{row.(model.Leaves), known.term}), append(indexes, example{row.(model.Leaves), known.index})
+		}
+	}
+	entry.Term = in.number(wanted{name: owner + ".term", owner: "entry.", like: `\w*term\w*`}, terms, exactly)
+	for _, c := range rankNumbers(indexes, nearly, []string{entry.Term.Path}) {
+		if c.score >= scoreMin {
+			entry.Indexes = append(entry.Indexes, model.Field{Path: c.path, Offset: c.number})
+		}
+	}
+	return entry
+}
+
+// findStart tries every way to keep the index of the first row, the plainest first.
+func (in *inference) findStart(all []placed) bool {
+	log := &in.model.Log
+	var fields, rowFields []example
+	for _, p := range all {
+		fields, rowFields = append(fields, example{values: p.Leaves}), append(rowFields, example{values: p.list.Rows[0].(model.Leaves)})
+	}
+	isNumber := func(leaf model.Leaf) bool { return leaf.Kind == 0 }
+	ways := map[string]model.Log{}
+	var candidates []candidate
+	try := func(label string, origin model.Origin, path string) {
+		way := *log
+		way.Origin, way.Start = origin, model.Field{Path: path}
+		way.Fresh, way.FreshFirst = way.Anchor(all[0].Leaves, all[0].list, all[0].snapshot), all[0].first
+		var offsets []int64
+		for _, p := range all {
+			if anchor := way.Anchor(p.Leaves, p.list, p.snapshot); anchor != way.Fresh {
+				offsets = append(offsets, p.first-anchor)
+			}
+		}
+		way.Start.Offset = commonest(offsets)
+		fits := func(p placed) bool { return way.First(p.Leaves, p.list, p.snapshot) == p.first }
+		// Most samples are from before any snapshot, and every way explains those.
+		later := slices.DeleteFunc(slices.Clone(all), func(p placed) bool { return p.first == way.FreshFirst })
+		score := share(all, fits)
+		if len(later) > 0 {
+			score = min(score, share(later, fits))
+		}
+		way.HasPlaceholder = share(later, func(p placed) bool { return slices.Contains(in.snapshotIndexes, p.first) }) > 0.5
+		ways[label], candidates = way, append(candidates, candidate{path: label, score: score})
+	}
+	if try("fixed", model.Fixed, ""); candidates[0].score == 1 {
+		*log = ways["fixed"]
+		return true
+	}
+	try(log.Path+"[key]", model.InKey, "")
+	for _, path := range pathsIn(rowFields, isNumber) {
+		try(log.Path+"[0]."+path, model.InFirstRow, path)
+	}
+	for _, path := range pathsIn(fields, isNumber) {
+		try(path, model.InField, path)
+	}
+	for _, path := range pathsIn(fields, isNumber) {
+		try(path+"-len", model.FromEnd, path)
+	}
+	try("persister.snapshot", model.InSnapshot, "")
+	if !slices.ContainsFunc(candidates, func(c candidate) bool { return c.score > 0.5 }) {
+		in.note("The positions in your log do not follow from the indexes on applyCh, so Whitewater checks what you apply, but not your log or what you persist.")
+		return false
+	}
+	// A name must not win here: the wrong field would shift every entry.
+	way, ok := ways[in.choose(wanted{name: "lastIncludedIndex", owner: "rf."}, candidates).path]
+	if ok {
+		*log = way
+	}
+	return ok
+}
+
+// findEnd is for a log that is cut by lowering a number, and keeps its rows.
+func (in *inference) findEnd(all []placed) {
+	var ends []example
+	hasMore := false
+	for _, p := range all {
+		if p.last > 0 {
+			ends, hasMore = append(ends, example{p.Leaves, p.last}), hasMore || p.first+int64(len(p.list.Rows)) > p.last+1
+		} else if p.isLeader { // its log is longer than what is committed
+			ends = append(ends, example{p.Leaves, in.lastStarted(p)})
+		}
+	}
+	for _, c := range rankNumbers(ends, nearly, nil) {
+		if hasMore && c.score > 0.98 {
+			in.model.Log.End = model.Field{Path: c.path, Offset: c.number}
+			in.found("lastLogIndex", "rf."+c.path, "behaviour")
+			return
+		}
+	}
+}
+
+func (in *inference) lastStarted(p placed) int64 { return in.lastCommandOf(p.state) % (1 << 20) }
+
+func (in *inference) entriesOf(s state) []protocol.Entry {
+	entries, _ := in.model.Log.Entries(s.Leaves, listAt(s.Copy, in.model.Log.Path), uint64(s.snapshot))
+	return entries
+}
+
+func listAt(c model.Copy, path string) model.List {
+	if at := slices.IndexFunc(c.Lists, func(list model.List) bool { return list.Path == path }); at >= 0 {
+		return c.Lists[at]
+	}
+	return model.List{}
+}
