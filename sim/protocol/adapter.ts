@@ -72,6 +72,7 @@ export class Adapter implements RaftFactory {
       this.end();
     }
     this.nodes.clear();
+    this.budget.release();
     this.isFirstAttempt = true;
     return new AdapterRaft(this, root);
   }

@@ -9,6 +9,8 @@ const CALLS_PER_REPEAT = 4;
 export class GuessBudget {
   /** In new calls. */
   private credit = 0;
+  /** Repeats that are set aside for guesses whose fate is still open. */
+  private staked = 0;
 
   /** Whether a guess that seemed certain was wrong, and is not paid for yet. */
   get isInDebt(): boolean {
@@ -20,15 +22,20 @@ export class GuessBudget {
     this.credit += 1;
   }
 
-  covers(repeats: number): boolean {
-    return this.credit >= repeats * CALLS_PER_REPEAT;
+  /** Sets so many repeats aside. Returns false if the credit does not cover them. */
+  stake(repeats: number): boolean {
+    if (this.credit < (this.staked + repeats) * CALLS_PER_REPEAT) return false;
+    this.staked += repeats;
+    return true;
   }
 
-  take(repeats: number): void {
+  /** Without a number it frees all stakes, because a run can end while its nodes are ahead. */
+  release(repeats = this.staked): void {
+    this.staked = Math.max(0, this.staked - repeats);
+  }
+
+  /** A node has repeated so many calls after a wrong guess. */
+  pay(repeats: number): void {
     this.credit -= repeats * CALLS_PER_REPEAT;
-  }
-
-  giveBack(repeats: number): void {
-    this.credit += repeats * CALLS_PER_REPEAT;
   }
 }

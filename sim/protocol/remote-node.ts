@@ -78,7 +78,7 @@ export class RemoteNode {
   /** Another node in the same state. The adapter gets it once both are needed. */
   copy(): RemoteNode {
     this.agenda.reach(undefined);
-    this.goBack();
+    this.endGuesses();
     if (this.instance.owner === this) this.instance.owner = null;
     return Object.assign(new RemoteNode(this.adapter, this.name, this.past), {
       deliveries: this.deliveries.slice(),
@@ -122,7 +122,7 @@ export class RemoteNode {
 
   /** Makes a call. The answer is also among those to be handed out. */
   ask(call: NodeCall): AdapterOutput {
-    this.goBack();
+    this.endGuesses();
     if (call !== WRITTEN) this.habit = null;
     const known = this.past.find(call);
     if (known !== undefined) return this.advance(known, known.answer);
@@ -136,10 +136,8 @@ export class RemoteNode {
 
   /** Sets aside what a wrong guess would cost. Returns false if the budget does not have that. */
   stake(): boolean {
-    const { budget } = this.adapter;
     const more = CALLS_PER_GUESS + (this.staked > 0 ? 0 : this.age + CALLS_PER_GUESS);
-    if (!budget.covers(more)) return false;
-    budget.take(more);
+    if (!this.adapter.budget.stake(more)) return false;
     this.staked += more;
     return true;
   }
@@ -181,7 +179,7 @@ export class RemoteNode {
       guess.turn !== turn ||
       readNameOf(guess.past.asked) !== readNameOf(call)
     ) {
-      this.goBack();
+      this.endGuesses();
       return undefined;
     }
     this.firstGuess = guess.next;
@@ -211,13 +209,17 @@ export class RemoteNode {
   wake(connection: Connection): number {
     const { adapter, expected } = this;
     const { number: node, past, owner } = this.instance;
+    let hasGoneWrong = false;
     if (!adapter.nodes.has(node) || !leadsTo(past, expected)) {
-      if (owner === this && adapter.nodes.delete(node)) connection.repeat([{ call: 'stop', node }]);
+      hasGoneWrong = owner === this && adapter.nodes.delete(node);
+      if (hasGoneWrong) connection.repeat([{ call: 'stop', node }]);
       this.instance = { number: adapter.addNode(), past: UNBORN, owner: this };
     }
     const { instance } = this;
     if (instance.past !== expected) {
-      connection.repeat(callsBetween(instance.past, expected, instance.number));
+      const calls = callsBetween(instance.past, expected, instance.number);
+      if (hasGoneWrong) adapter.budget.pay(calls.filter(({ call }) => call !== 'tick').length);
+      connection.repeat(calls);
       instance.past = expected;
     }
     instance.owner = this;
@@ -235,17 +237,10 @@ export class RemoteNode {
     this.lastGuess = guess;
   }
 
-  /** Returns to the state before all guesses, because something else comes next. */
-  private goBack(): void {
-    const { lastGuess } = this;
-    if (lastGuess === null) return;
-    // Answers from memory have not moved the node in the adapter.
-    if (this.instance.past === lastGuess.past) this.adapter.budget.take(lastGuess.past.length);
-    this.endGuesses();
-  }
-
+  /** Returns to the state before all guesses that have not come true. */
   private endGuesses(): void {
-    this.adapter.budget.giveBack(this.staked);
+    if (this.lastGuess === null && this.staked === 0) return;
+    this.adapter.budget.release(this.staked);
     this.staked = 0;
     this.firstGuess = null;
     this.lastGuess = null;

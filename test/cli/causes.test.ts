@@ -6,7 +6,7 @@ import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 const TOP_LINES = 12;
-const RUN = ['run', '--adapter', 'odd', '--no-cause'];
+const RUN = ['run', '--adapter', 'odd'];
 
 /** `c.raft` is the smallest. */
 function testsWith(last: string): string {

@@ -23,6 +23,8 @@ export interface Case {
 export interface Circumstances extends Pick<CommonCause, 'total' | 'unit'> {
   readonly raft: RaftFactory | undefined;
   readonly tested: Tested;
+  /** False for `--no-cause`: failures are only grouped, and nothing more is run. */
+  readonly searches: boolean;
   /** The command that is running, with other options. */
   readonly commandWith: (tested: Tested) => string;
   readonly signal: AbortSignal;
@@ -39,7 +41,7 @@ export async function findCommonCause<One extends Case>(
   cases: readonly One[],
   circumstances: Circumstances,
 ): Promise<Found<One> | undefined> {
-  const { total, unit, raft, tested, signal } = circumstances;
+  const { total, unit, raft, tested, searches, signal } = circumstances;
   // A library has several causes at first, so a fifth is worth the first screen.
   const isMany = (some: readonly Case[]): boolean =>
     countOf(some) >= COUNT_MIN &&
@@ -47,7 +49,7 @@ export async function findCommonCause<One extends Case>(
   if (!isMany(cases)) return undefined;
   const { adapterOf, tryDeclarations } = await import('./declarations.ts');
   const adapter = adapterOf(raft);
-  const tried = adapter && (await tryDeclarations(adapter, cases, signal));
+  const tried = adapter && searches ? await tryDeclarations(adapter, cases, signal) : undefined;
   if (tried !== undefined && isMany(tried.cured)) {
     const { cured, ...facts } = tried;
     const { message } = cured[0];

@@ -27,5 +27,6 @@ export function commonCauseOfRuns(totals: Totals, tools: Tools) {
     });
   const [total, tested] = [totals.runs - totals.skipped, testedIn(options)];
   const { raft } = examiner;
-  return findCommonCause(cases, { total, unit: 'run', raft, tested, commandWith, signal });
+  const circumstances = { total, raft, tested, commandWith, signal };
+  return findCommonCause(cases, { ...circumstances, unit: 'run', searches: options.cause !== false });
 }

@@ -211,6 +211,7 @@ class Run {
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [testedIn(this.options), host.interrupted];
     return this.causes.commonCause(this.settings, {
+      searches: this.tools.engine.findCause !== undefined,
       total,
       unit: 'test',
       raft,
