@@ -155,7 +155,7 @@ export { type LogShape, logsProblem } from './server/initial-logs.ts';
 export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
-export { recover } from './clients/recovery.ts';
+export { recover, recoverEach } from './clients/recovery.ts';
 export * as operators from './clients/operators.ts';
 export {
   defineStateMachine,

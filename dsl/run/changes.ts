@@ -98,6 +98,11 @@ export function rule(filter: PacketFilter): Change {
   return { key: filter, undo: (world) => faults.endRule(world, filter) };
 }
 
+/** The latency of some messages. */
+export function slowKind(filter: PacketFilter): Change {
+  return { key: filter, undo: ({ network }) => network.setDelayOf(filter, null), note: noteEnd };
+}
+
 /** Whether some links are cut. */
 export function cuts(links: readonly Direction[], { world }: Scope): readonly Change[] {
   return links.map(({ from, to }) => {

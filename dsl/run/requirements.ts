@@ -85,10 +85,12 @@ export function setupFor(test: TestCase, about: Implementation | undefined): Clu
   const setupWith = (options: typeof cluster.options): ClusterSetup =>
     clusterSetup({ cluster: { ...cluster, options }, variables });
   return setupWith(
-    cluster.options.filter(
-      (one) => one.kind !== 'setting' || !one.isOptional || !lackOfSetup(setupWith([one]), about),
-    ),
+    cluster.options.filter((one) => !isOptional(one) || !lackOfSetup(setupWith([one]), about)),
   );
+}
+
+function isOptional(option: TestCase['cluster']['options'][number]): boolean {
+  return 'isOptional' in option && option.isOptional === true;
 }
 
 /** A test without the options and statements that an implementation cannot carry out. */

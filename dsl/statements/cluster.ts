@@ -26,7 +26,12 @@ const option = either({
   logs: ['logs', { logs: list(listValue) }],
   unsafeRejoin: ['unsafe rejoin'],
   durable: ['durable state machine/machines'],
-  own: ['setting', { name: ownName }, { value: ownValue }],
+  own: [
+    'setting',
+    { name: ownName },
+    { value: ownValue },
+    { isOptional: laterFlag('if possible') },
+  ],
   setting: [
     { name: newName('OPTION') },
     { value: setting },
@@ -52,6 +57,8 @@ export const cluster = statement({
     'with unsafe rejoin': 'lets a wiped node rejoin as if it had lost nothing',
     'with durable state machine': 'lets nodes keep in a crash what they have applied',
     'with setting NAME VALUE': 'changes one of a library’s own settings, such as `asyncWrites on`',
+    'with setting NAME VALUE if possible':
+      'the same, unless the implementation has no such setting or value',
   },
   example: 'cluster of 3 with preVote on, checkQuorum off',
   also: {

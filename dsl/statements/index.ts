@@ -29,6 +29,7 @@ export { crash } from './crash.ts';
 export { cut } from './cut.ts';
 export { define } from './define.ts';
 export { delay } from './delay.ts';
+export { delayKind } from './delay-kind.ts';
 export { deliver } from './deliver.ts';
 export { demote } from './demote.ts';
 export {

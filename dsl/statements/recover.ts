@@ -1,18 +1,25 @@
-import { endpointNames, recover as recoverCluster } from '../../sim/index.ts';
+import { endpointNames, recover as recoverCluster, recoverEach } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
 import { namedNodes, refusal } from '../run/members.ts';
 import type { Problem } from '../run/result.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { after, nodes, oneOf, orNone, statement } from '../syntax/index.ts';
+import { after, laterFlag, nodes, oneOf, orNone, statement } from '../syntax/index.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import { writeInstead } from '../syntax/diagnostics.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
+import { cannot } from '../syntax/wordings/wording.ts';
 
 /** The comma may be left out, but is always printed. */
 const fencing: typeof nodes = {
   ...after(', fencing', nodes),
   compile: (by) => after(',? fencing', nodes).compile(by),
+};
+
+/** It takes the comma even if `fencing` follows, because the parser looks only one token ahead. */
+const isEach: ReturnType<typeof laterFlag> = {
+  ...laterFlag(', each from its own disk'),
+  compile: (by) => after(',?', laterFlag('each from its own disk')).compile(by),
 };
 
 export const recover = statement({
@@ -22,12 +29,24 @@ export const recover = statement({
     { nodes },
     'as',
     { role: oneOf('sole voter', 'voters') },
+    { isEach },
     { fencing: orNone(fencing) },
   ],
   help: 'Restarts survivors as a new cluster. Unsafe: writes may be lost, and old members keep running unless they are fenced.',
+  options: {
+    'as voters': 'for several survivors',
+    ', each from its own disk': 'as with a peers file; otherwise all get a copy of the best disk',
+    ', fencing NODE …': 'stops these old members for good',
+  },
   example: 'recover 1 as sole voter, fencing 0 2',
   also: {
     'recover NODES as sole voter [,] fencing NODES2': 'recover NODES as sole voter, fencing NODES2',
+    '(start/restart/create/init/add | bootstrap) [new] ID as [a] [new/second/separate/own/single-node] cluster [of its own] | ID (bootstrap~/start~/form~) (itself | [a] [its] [own/new/second/separate] cluster [of its own]) | bootstrap ID [alone/again]':
+      cannot(
+        'Whitewater cannot simulate a node that bootstraps a cluster of its own',
+        'a test has one cluster; the nearest is `recover NODE as sole voter`, which splits a member off with its data',
+        'add ID',
+      ),
   },
   needs: () => ['recovery'],
   check: ({ nodes, role, fencing }, by, { span }) => {
@@ -52,7 +71,7 @@ export const recover = statement({
       by.accept('duplicate', node.span, `n${id} cannot be both recovered and fenced`, hint);
     }
   },
-  act: ({ nodes, role, fencing }, run) => {
+  act: ({ nodes, role, isEach = false, fencing }, run) => {
     const { world, variables } = run;
     const unmatched = [...nodes, ...fencing].find((node) => namedNodes(node, run).length === 0);
     if (unmatched !== undefined) return noMatch(unmatched, run);
@@ -69,6 +88,12 @@ export const recover = statement({
         'to be either recovered or fenced',
         'it would be both recovered and fenced',
       );
+    if (isEach) {
+      const damaged = voters.find((id) => world.node(id).disk.damagedRecord !== undefined);
+      if (damaged !== undefined)
+        return refusal(damaged, 'to have an intact disk', 'its disk is damaged; `wipe` it first');
+      return recoverEach(world, voters, fenced);
+    }
     if (recoverCluster(world, voters, fenced)) return undefined;
     return refusal(
       voters[0],

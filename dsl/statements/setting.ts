@@ -1,16 +1,27 @@
-import { faults } from '../../sim/index.ts';
+import { faults, lackOfSetting } from '../../sim/index.ts';
 import { always } from '../run/each-node.ts';
 import { ownValueOf } from '../run/setup.ts';
-import { nodes, ownName, ownValue, statement } from '../syntax/index.ts';
+import { laterFlag, nodes, ownName, ownValue, statement } from '../syntax/index.ts';
 
 export const setting = statement({
   family: 'nodes',
-  syntax: ['setting', { name: ownName }, 'is', { value: ownValue }, 'on', { nodes }],
+  syntax: [
+    'setting',
+    { name: ownName },
+    'is',
+    { value: ownValue },
+    'on',
+    { nodes },
+    { isOptional: laterFlag('if possible') },
+  ],
   help: 'Changes one of a library’s own settings, from the next start of these nodes on.',
+  options: { 'if possible': 'does nothing if the implementation has no such setting or value' },
   example: 'setting asyncWrites is 1 on 2',
-  act: ({ name, value, nodes }, run) => {
+  act: ({ name, value, nodes, isOptional }, run) => {
+    const chosen = ownValueOf(value, run);
+    if (isOptional === true && lackOfSetting(run.world.raft.about, name.text, chosen)) return;
     const problem = always(nodes, run, (id) =>
-      faults.chooseSetting(run.world, id, name.text, ownValueOf(value, run)),
+      faults.chooseSetting(run.world, id, name.text, chosen),
     );
     faults.noteMixedOptions(run.world);
     return problem;

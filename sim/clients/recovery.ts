@@ -1,7 +1,7 @@
 // An operator's last resort after a majority is lost: survivors continue as a new generation of the
 // cluster. See docs/decisions/0012-the-host-excludes-old-members.md.
 
-import { type NodeId, recoveredState } from '../../core/index.ts';
+import { type DurableState, type NodeId, recoveredState } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import type { PropertyId } from '../common/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
@@ -27,17 +27,88 @@ export function recover(
   const survivors = voters.map((id) => world.node(id));
   const intact = survivors.filter(({ disk }) => disk.damagedRecord === undefined);
   if (intact.length === 0) return false;
+  stopAll(world, voters, fencing);
+  const [source] = intact.sort(newestFirst);
+  const state = recoveredState(voters, { ...source.disk.read(), term: newestTerm(survivors) });
+  const how = voters.length === 1 ? '' : `, with the data of ${source.name}`;
+  const facts = logFacts(world, source);
+  restartAll(world, { survivors, source, stateOf: () => state, how, facts, fencing });
+  return true;
+}
+
+/**
+ * The same as with a peers file: each voter keeps its own log, which must be intact, and appends the new
+ * configuration. An election then decides which log counts.
+ */
+export function recoverEach(
+  world: World,
+  voters: readonly NodeId[],
+  fencing: readonly NodeId[],
+): void {
+  stopAll(world, voters, fencing);
+  const survivors = voters.map((id) => world.node(id));
+  const behind = (server: Server): number =>
+    survivors.filter((other) => newestFirst(server, other) < 0).length;
+  // Logs that differ get configurations of different terms, in their order, or log matching would not hold.
+  const first = newestTerm(survivors);
+  const term = first + 1 + Math.max(...survivors.map(behind));
+  const states = new Map(
+    survivors.map((server) => {
+      const own = { ...server.disk.read(), term: first + behind(server) };
+      return [server, { ...recoveredState(voters, own), term }];
+    }),
+  );
+  const stateOf = (server: Server): DurableState => states.get(server) ?? server.disk.read();
+  const source = surestOf(world, survivors);
+  const how = ', each with its own disk';
+  restartAll(world, { survivors, source, stateOf, how, fencing });
+}
+
+/**
+ * The survivor whose committed entries the new cluster must keep: of those that can win an election, the one with
+ * the fewest. What a snapshot or a durable state machine holds cannot be taken back, so it must have that, too.
+ */
+function surestOf({ checker }: World, survivors: readonly Server[]): Server {
+  const held = (server: Server): number => checker.heldBy(server) ?? 0;
+  const canWin = (server: Server): boolean =>
+    2 * survivors.filter((other) => newestFirst(server, other) <= 0).length > survivors.length;
+  const applied = survivors.map(({ disk }) => disk.read().applied ?? disk.snapshot?.index ?? 0);
+  const winners = survivors.filter(canWin).sort(newestFirst);
+  const enough = winners.filter((server) => held(server) >= Math.max(...applied));
+  return enough.sort((one, other) => held(one) - held(other)).at(0) ?? winners[0];
+}
+
+function newestTerm(survivors: readonly Server[]): number {
+  return Math.max(...survivors.map(({ disk }) => disk.term));
+}
+
+function stopAll(world: World, voters: readonly NodeId[], fencing: readonly NodeId[]): void {
   for (const id of fencing) fence(world, world.node(id));
-  for (const server of survivors) stop(world, server);
+  for (const id of voters) stop(world, world.node(id));
   // These messages belong to the old generation, although both ends are about to join the new one.
   if (voters.length > 1) dropInFlight(world, { from: voters, to: voters });
-  const [source] = intact.sort(newestFirst);
+}
+
+interface Recovery {
+  readonly survivors: readonly Server[];
+  /** The committed entries on its disk stay committed. */
+  readonly source: Server;
+  readonly stateOf: (survivor: Server) => DurableState;
+  /** Ends the sentence of the note. */
+  readonly how: string;
+  /** What is lost, if that is known already. */
+  readonly facts?: readonly string[];
+  readonly fencing: readonly NodeId[];
+}
+
+function restartAll(world: World, recovery: Recovery): void {
+  const { survivors, source, how, fencing } = recovery;
+  const voters = survivors.map(({ id }) => id);
   const role = voters.length === 1 ? 'the sole voter' : 'the only voters';
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
-  const copied = voters.length === 1 ? '' : `, with the data of ${source.name}`;
-  const facts = [...logFacts(world, source), ...unfencedFacts(world, voters)];
-  world.notes.push([`unsafe: ${what}${copied}`, ...facts].join('; '));
-  beginGeneration(world, survivors, source);
+  const facts = [...(recovery.facts ?? []), ...unfencedFacts(world, voters)];
+  world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
+  beginGeneration(world, recovery);
   // Where old members stop only on contact, the line asks for two clusters until then.
   const split: PropertyId[] =
     world.edition.fencesOnContact && fencing.length === 0 ? ['no-split-brain'] : [];
@@ -48,7 +119,6 @@ export function recover(
     world.noteFault(server.id, 'recover', 'is made a voter of a new generation');
     world.guarded(() => startNode(world, server));
   }
-  return true;
 }
 
 function stop(world: World, { id, disk }: Server): void {
@@ -68,16 +138,14 @@ function newestFirst(one: Server, other: Server): number {
   return other.generation - one.generation || b.term - a.term || b.index - a.index;
 }
 
-function beginGeneration(world: World, survivors: readonly Server[], source: Server): void {
+function beginGeneration(world: World, { survivors, source, stateOf }: Recovery): void {
   // This listener joins only now, so that runs without a recovery do not pay for it.
   if (world.generation === 0) world.listen(new LostWrites(world));
   world.generation += 1;
   const voters = survivors.map(({ id }) => id);
-  const term = Math.max(...survivors.map(({ disk }) => disk.term));
-  const state = recoveredState(voters, { ...source.disk.read(), term });
-  for (const { disk } of survivors) {
-    disk.wiped = false;
-    disk.format(state);
+  for (const server of survivors) {
+    server.disk.wiped = false;
+    server.disk.format(stateOf(server));
   }
   for (const listener of world.on.recovered) listener.recovered(source, voters);
   for (const { options } of world.nodes) options.memberAfterIndex = 0;

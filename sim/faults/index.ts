@@ -52,6 +52,7 @@ export {
 export { noteDeparture, noteMixedOptions } from './outside-model.ts';
 export {
   addRule,
+  delayKind,
   deliverByHand,
   deliverInTurn,
   dropInFlight,

@@ -10,6 +10,7 @@ import {
   type PacketFilter,
   type Rule,
 } from '../network/network.ts';
+import type { Range } from '../common/latency.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 import type { World } from '../world.ts';
 
@@ -29,6 +30,16 @@ export function addRule(
   for (const range of [filter.term, filter.entries]) {
     if (range !== undefined) world.hash.addText(`${range.min}..${range.max}`);
   }
+}
+
+/** Gives the packets that match another latency, until all faults end. Others on their link overtake them. */
+export function delayKind(world: World, filter: PacketFilter, latency: Range): void {
+  world.network.setDelayOf(filter, latency);
+  const text = `${filterText(filter, Infinity)} take ${latency.min}..${latency.max} ticks`;
+  const { kind = 'message', from = [], to = [], term, entries } = filter;
+  const ranges = [latency, term, entries].map((range) => range && `${range.min}..${range.max}`);
+  const code = `delay ${kind} ${endpointCodes(from)} -> ${endpointCodes(to)} ${ranges.join()}`;
+  world.noteFault(WORLD, code, text);
 }
 
 /** Ends the rule that was added with this very filter, if it still applies. What it held arrives in the next tick. */

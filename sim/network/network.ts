@@ -45,6 +45,12 @@ export interface Rule {
   readonly isOfElection?: boolean;
 }
 
+/** A latency for some packets, whatever that of their link is. */
+interface SlowKind {
+  readonly filter: PacketFilter;
+  readonly latency: Latency;
+}
+
 /** Why a packet did not arrive. `overflow`: too many were under way on its link. */
 export type LossReason = 'cut' | 'lost' | 'overflow' | 'dropped' | 'down' | 'refused';
 
@@ -187,6 +193,8 @@ export class Network {
   order: LinkOrder | null = null;
   /** Latency of single links, by key. */
   private delays = new Map<number, Latency>();
+  /** The last that matches a packet counts. */
+  private slowKinds: readonly SlowKind[] = [];
   /** Chances of single links, by key. */
   private ownChances = new Map<number, Partial<Chances>>();
   /** Tick in which a link was cut, by key. */
@@ -215,7 +223,7 @@ export class Network {
   }
 
   private get hasDelays(): boolean {
-    return this.delay !== null || this.delays.size > 0;
+    return this.delay !== null || this.delays.size > 0 || this.slowKinds.length > 0;
   }
 
   private get isWithoutChances(): boolean {
@@ -225,16 +233,20 @@ export class Network {
     );
   }
 
+  private get latencies(): readonly Latency[] {
+    const latencies = [this.latency, this.delay ?? this.latency, ...this.delays.values()];
+    for (const { latency } of this.slowKinds) latencies.push(latency);
+    return latencies;
+  }
+
   /** The fewest ticks that a packet takes on any link. */
   get latencyMin(): number {
-    const latencies = [this.latency, this.delay ?? this.latency, ...this.delays.values()];
-    return Math.min(...latencies.map(({ min }) => min));
+    return Math.min(...this.latencies.map(({ min }) => min));
   }
 
   /** The most ticks that a packet takes on any link, unless it is reordered or held. */
   get latencyMax(): number {
-    const latencies = [this.latency, this.delay ?? this.latency, ...this.delays.values()];
-    return Math.max(...latencies.map(({ max }) => max));
+    return Math.max(...this.latencies.map(({ max }) => max));
   }
 
   /** Whether every message that is sent now arrives once, within `latencyMax`. */
@@ -260,7 +272,9 @@ export class Network {
 
   private sendByChance(packet: Packet, key: number, cause: number, now: number): Sending {
     const link = this.linkState(key, now);
-    const { salt, latency, lose, duplicate, reorder, replay } = link;
+    const { salt, lose, duplicate, reorder, replay } = link;
+    const own = this.slowKinds.length > 0 ? this.latencyOfKind(packet) : undefined;
+    const latency = own ?? link.latency;
     const base = link.ordinal++ * DRAWS_PER_PACKET;
     if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
     let due = now + drawLatency(salt, now, base, latency);
@@ -268,7 +282,8 @@ export class Network {
     if (drawChance(salt, now, base + 2, reorder)) {
       due += drawReordering(salt, now, base + 3);
       this.order?.loosen(packet);
-    } else due = this.inTurn(packet, due, now);
+    } else if (own !== undefined) this.order?.loosen(packet);
+    else due = this.inTurn(packet, due, now);
     if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, key, 'overflow', now);
     let sending: Sending = 'once';
     if (drawChance(salt, now, base + 4, duplicate)) {
@@ -280,6 +295,10 @@ export class Network {
     if (later > 0 && this.enqueue(packet, cause, due + later, now)) sending = 'replayed';
     if (sending === 'replayed') this.order?.loosen(packet);
     return sending;
+  }
+
+  private latencyOfKind(packet: Packet): Latency | undefined {
+    return this.slowKinds.findLast(({ filter }) => matches(filter, packet))?.latency;
   }
 
   /** On a link that keeps its order, a packet is due no earlier than the one before it. */
@@ -395,6 +414,7 @@ export class Network {
       links,
       this.rules.length,
       this.held.length,
+      this.slowKinds.length,
     ];
   }
 
@@ -497,6 +517,13 @@ export class Network {
     this.update();
   }
 
+  /** @internal Gives the packets that match another latency. Null ends that for this very filter. */
+  setDelayOf(filter: PacketFilter, latency: Latency | null): void {
+    const others = this.slowKinds.filter((slow) => slow.filter !== filter);
+    this.slowKinds = latency === null ? others : [...others, { filter, latency }];
+    this.update();
+  }
+
   /** Gives some links another chance, in percent; null means all links between nodes. */
   setChance(links: readonly Link[] | null, chance: Chance, percent: number): void {
     if (links === null) this.chances = { ...this.chances, [chance]: percent };
@@ -524,6 +551,7 @@ export class Network {
   clearFaults(now: number): void {
     this.mend(() => true, now);
     this.delays.clear();
+    this.slowKinds = [];
     this.ownChances.clear();
     this.delay = null;
     this.rules = [];
@@ -541,6 +569,7 @@ export class Network {
     copy.clogs = this.clogs.copy();
     copy.order = this.order?.copy() ?? null;
     copy.delays = new Map(this.delays);
+    copy.slowKinds = this.slowKinds;
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);
     copy.pastCuts = new Map(this.pastCuts);

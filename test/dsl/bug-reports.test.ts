@@ -29,6 +29,18 @@ describe.each([
       'hold append-request with entries\nclient b\ntick until 0 has b\ntick\ndrop pending to 1\ndeliver all\ncheck 2 has b and 1 has not b\nrelease\neventually 1 has b',
     ],
     [
+      'one kind of message is slow, and others overtake it',
+      'delay append-request to 2 with entries by 8\nclient b\ntick until 0 has b\ntick 6\ncheck 1 has b and 2 has not b and 2.state is follower\neventually 2 has b within 3',
+    ],
+    [
+      'that ends with its time, and with all faults',
+      'delay append-request by 50 for 1\ndelay append-response by 50 for 1\ntick 2\nclient b\neventually all has applied b within 9\ndelay append-request by 50\ncalm\nclient c\neventually all has applied c within 9',
+    ],
+    [
+      'a setting that it lacks is left out on request',
+      'setting maxLogToKeep is 0 on 2 if possible\ncrash 2\nrestart 2',
+    ],
+    [
       'a full disk completes one write, and no other',
       'disk {1 2} full\nclient 1 sends b\ntick 3\nclient 2 sends c\ntick 3\ndisk 1 completes 1 write\ntick 3\ncheck 0 has committed b and not 0 has committed c',
     ],
@@ -56,6 +68,34 @@ test.each([
 ])('`%s` says why it cannot be done', (lines) => {
   const { failure } = run(LED + lines);
   expect([failure?.message, ...(failure?.why ?? [])].join()).toMatchSnapshot();
+});
+
+describe('survivors that recover each from its own disk', () => {
+  const AHEAD = `${LED}isolate 2\nclient b\ntick until {0 1} has applied b\nisolate 1\nclient 1 sends c to 0\ntick 3\ncrash all\nheal\n`;
+  const RECOVER = 'recover {0 1 2} as voters, each from its own disk';
+
+  test.each([
+    ['keep their logs', `${RECOVER}\ncheck 0 has c and 1 has b and 1 has not c and 2 has not b`],
+    ['keep what the winner has', `${RECOVER}\nelect 0\neventually all has committed c`],
+    ['can elect one with a shorter log', `${RECOVER}\nisolate 0\nelect 1\nheal\neventually all follow 1`],
+    ['fence the rest', 'recover {1 2} as voters, each from its own disk, fencing all\nelect 1'],
+  ])('%s', (_name, lines) => {
+    expect(outcomeOf(run(AHEAD + lines))).toBe('passed');
+  });
+
+  test('lose a committed write if a majority lacks it, and the note says so', () => {
+    const { verdict, notes } = run(
+      'cluster of 5\nelect 0\nisolate 3 4\nclient b\ntick until 0 has applied b\ntick 3\ncrash all\nheal\nrecover {0 3 4} as voters, each from its own disk, fencing all\nisolate 0\nelect 3',
+    );
+    expect(verdict).toBe('passed');
+    expect(notes.join()).toContain('1 write was acknowledged and lost');
+  });
+});
+
+test('a second cluster cannot be simulated, and the error says so', () => {
+  expect(problems('cluster of 1\nstart 1 as a cluster of its own\nadd 2 through 1')).toEqual([
+    'Whitewater cannot simulate a node that bootstraps a cluster of its own',
+  ]);
 });
 
 test('a request through a node that is added only later gets no answer', () => {

@@ -155,6 +155,14 @@ describe('settings', () => {
         : [],
     );
 
+  test('are left out `if possible`, one by one', () => {
+    const { raft, calls } = twisted({ settings });
+    const text = 'cluster of 1 with setting trailing 7 if possible, setting other 1 if possible';
+    expect(outcomeOf(run(text, { raft }))).toBe('passed');
+    expect([...new Set(valuesIn(calls, 0))]).toEqual(['0,7']);
+    expect(outcomeOf(run(text))).toBe('passed');
+  });
+
   test('reach a library as it starts', () => {
     const { raft, calls } = twisted({ settings });
     const text =

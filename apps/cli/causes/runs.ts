@@ -28,5 +28,9 @@ export function commonCauseOfRuns(totals: Totals, tools: Tools) {
   const [total, tested] = [totals.runs - totals.skipped, testedIn(options)];
   const { raft } = examiner;
   const circumstances = { total, raft, tested, commandWith, signal };
-  return findCommonCause(cases, { ...circumstances, unit: 'run', searches: options.cause !== false });
+  return findCommonCause(cases, {
+    ...circumstances,
+    unit: 'run',
+    searches: options.cause !== false,
+  });
 }

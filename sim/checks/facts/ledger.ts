@@ -308,7 +308,10 @@ export class Ledger {
       const { configuration, configurationIndex: index } = snapshot;
       this.configurations.push({ index, configuration });
     }
-    this.survivor = { index: disk.lastIndex, configuration: configurationOf(voters) };
+    // Each voter's log ends in the new configuration, and the logs may differ.
+    const ends = voters.map((voter) => this.world.node(voter).disk.lastIndex);
+    const index = Math.min(disk.lastIndex, ...ends.filter((end) => end > last));
+    this.survivor = { index, configuration: configurationOf(voters) };
     this.generation = this.world.generation;
     this.leaders = new Map();
     this.rivals = [];

@@ -1,0 +1,37 @@
+import { faults } from '../../sim/index.ts';
+import { slowKind } from '../run/changes.ts';
+import { anyUnmatched } from '../run/each-node.ts';
+import { packetFilter } from '../run/links.ts';
+import { rangeOf } from '../run/scope.ts';
+import { duration, filter, range, statement } from '../syntax/index.ts';
+import { unclear } from '../syntax/wordings/wording.ts';
+import { FOR, MESSAGES } from './shared-options.ts';
+
+export const delayKind = statement({
+  family: 'network',
+  syntax: ['delay', { filter }, 'by', { ticks: range('the delay') }, 'ticks?', { duration }],
+  help: 'Sets how many ticks one kind of message takes. Other messages overtake it.',
+  options: { ...MESSAGES, ...FOR },
+  example: 'delay snapshot-request to 2 by 40',
+  also: {
+    'delay/slow KIND [TRAFFIC] [TRAITS] [by] SPAN [FOR]': unclear(
+      'a kind of message is delayed `by` some ticks',
+      {
+        'delay KIND TRAITS by SPAN FOR': '',
+      },
+    ),
+  },
+  check: ({ filter }, by, { span }) => {
+    if (filter.message !== null || filter.contents.length > 0) return;
+    const hint =
+      'name one, such as `snapshot-request`, or delay whole links: `delay A..B on 0 -> 2`';
+    by.accept('wrong-kind', span, 'this names no kind of message', hint);
+  },
+  act: ({ filter, ticks, duration }, run) => {
+    const problem = anyUnmatched([filter.from, filter.to], run);
+    if (problem !== undefined) return problem;
+    const packets = packetFilter(filter, run);
+    run.watcher.schedule.note(() => [slowKind(packets)], duration, run);
+    return faults.delayKind(run.world, packets, rangeOf(ticks, run));
+  },
+});
