@@ -309,7 +309,7 @@ export class Ledger {
       this.configurations.push({ index, configuration });
     }
     // Each voter's log ends in the new configuration, and the logs may differ.
-    const ends = voters.map((voter) => this.world.node(voter).disk.lastIndex);
+    const ends = voters.map((voter) => this.world.nodes[voter].disk.lastIndex);
     const index = Math.min(disk.lastIndex, ...ends.filter((end) => end > last));
     this.survivor = { index, configuration: configurationOf(voters) };
     this.generation = this.world.generation;
