@@ -3,6 +3,7 @@
 
 import {
   describesTest,
+  type Diagnostic,
   type Failure,
   type Limits,
   Session,
@@ -72,6 +73,8 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
 export class Cluster extends Verbs {
   /** What failed, in order. Empty unless the cluster collects failures. */
   readonly failures: RaftFailure[] = [];
+  /** Warnings about statements with several meanings. From edition 0.7 on, these are errors. */
+  readonly diagnostics: Diagnostic[] = [];
   private readonly session: Session;
   private readonly collects: boolean;
   /** What stopped it for good. */
@@ -179,6 +182,7 @@ export class Cluster extends Verbs {
     const offer = this.session.offer(text);
     if (offer.kind === 'wrong') throw new ScenarioError(offer, { name: GIVEN, text });
     if (offer.kind === 'ended') return;
+    this.diagnostics.push(...offer.warnings);
     try {
       mayFollow(offer.statements);
     } catch (error) {

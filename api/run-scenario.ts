@@ -100,7 +100,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   ];
   if (problems.length > 0) throw new RangeError(problems.join('; '));
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
-  const parsed = parseFile(name, text, portOf(files), limits);
+  const parsed = parseFile(name, text, portOf(files), limits, undefined, options.edition);
   const raft = implementationOf(options.adapter);
   const results = parsed.tests.map((test) => {
     const run = {

@@ -19,6 +19,7 @@ export type {
   Path,
   Statement,
 } from './syntax/ast.ts';
+export { isAmbiguity } from './syntax/ambiguity.ts';
 export type { Family } from './syntax/statement-kind.ts';
 export { type CommandHelp, commands } from './statements/kinds.ts';
 export {

@@ -1,8 +1,10 @@
 // `whitewater fmt`: lays files out, in place.
 
+import { isAmbiguity } from '../../dsl/index.ts';
 import { type Engine, loadEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../system/exit.ts';
 import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
+import { portFor } from '../system/files/port.ts';
 import { readText } from '../system/files/read.ts';
 import { replaceFile } from '../system/files/replace.ts';
 import { breathe, type Host } from '../system/host.ts';
@@ -59,6 +61,12 @@ function formatFile(
     reporterOn(host.err, 'text', engine).diagnosed(parsed, []);
     return 'bad';
   }
+  // Such lines stay as they are. Other mistakes are none of the formatter's business.
+  const parsed = engine.parseFile(shown, read.text, portFor(file, host.folder));
+  const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
+  if (diagnostics.length > 0)
+    reporterOn(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
+  if (diagnostics.some(({ severity }) => severity === 'error')) return 'bad';
   // Git may check a file out with CRLF, so the first line decides how all of them end.
   const ending = /\r?\n/.exec(read.text)?.[0] ?? '\n';
   const laidOut = formatted.text.replace(/\r?\n/g, ending);

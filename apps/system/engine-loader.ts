@@ -146,16 +146,11 @@ export async function loadModules(
   modules = await knowing(modules, options, folder);
   // Only now, because a known finding is not fixed by a waiver.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
-  const parseFile: Modules['parseFile'] = (...given) => {
-    const file = modules.parseFile(...given);
+  const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
+    const file = modules.parseFile(path, text, files, limits, above, options.edition);
     // A failure that was saved without `fail on` was found with `convention`.
     const saved = isSealed(file.text) && ({ failOn: 'convention' } as const);
-    const tests = file.tests.map((test) => ({
-      ...saved,
-      ...test,
-      edition: test.edition ?? options.edition,
-    }));
-    return { ...file, tests };
+    return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test })) };
   };
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }

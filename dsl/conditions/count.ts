@@ -75,7 +75,9 @@ export const count = predicate({
       { 'COUNT nodes has applied "STORED = ITEM"': 'if no later write has changed it' },
     ),
 
-    '[there is | cluster has | we have] [a/an/any/some | [exactly/only] one | a single] [stable] leader [exists | [is | has been] elected | emerges] | [an/leader] election [complete~/finish~] | state/role is leader':
+    '[there is | cluster has | we have] (exactly/only one | [a] single) [stable] leader [exists | [is | has been] elected | emerges]':
+      'exactly one leader',
+    '[there is | cluster has | we have] [a/an/any/some | one] [stable] leader [exists | [is | has been] elected | emerges] | [an/leader] election [complete~/finish~] | state/role is leader':
       'one leader',
     '([there is | cluster has] no leader [exists | [is] elected] | leader is/== none/nobody/null | nobody is leader | nobody leads | leaderless | no node is leader)':
       'no leader',
@@ -91,10 +93,11 @@ export const count = predicate({
       WORD,
       COUNT,
     }) => (/^leader$/i.test(WORD) ? undefined : `${COUNT} ${WORD}`),
-    'COUNT MACHINES BE [a] STATE': ({ COUNT, BE, STATE }) =>
-      `${COUNT} nodes are ${BE === 'is' ? '' : 'not'} ${STATE}`,
-    'COUNT MACHINES [is/are] up/alive/running': 'COUNT nodes are up',
-    'COUNT MACHINES has/have [STAGE] COMMAND': 'COUNT nodes have STAGE COMMAND',
+    'COUNT COUNTED BE [a] STATE': ({ COUNT, COUNTED, BE, STATE }) =>
+      `${COUNT} ${COUNTED} are ${BE === 'is' ? '' : 'not'} ${STATE}`,
+    'COUNT COUNTED [is/are] up/alive': 'COUNT COUNTED are up',
+    'COUNT COUNTED [is/are] running': 'COUNT COUNTED are running',
+    'COUNT COUNTED has/have [STAGE] COMMAND': 'COUNT COUNTED have STAGE COMMAND',
     'COMMAND [is/was/gets | has been] STAGE': 'at least 1 node has STAGE COMMAND',
     'COMMAND (is/was not | is never) STAGE': 'no node has STAGE COMMAND',
     '(one | a [new]) leader in/among/from/of SET': 'one leader in SET',

@@ -15,9 +15,9 @@ import type { EventMarks, Question } from './predicate-kind.ts';
 
 /**
  * The statement that asks. A condition on a set must hold for every member; for `never`, one is enough. If no node matches, a
- * comparison is false, but `always` and `never` are satisfied.
+ * comparison is false, but `always` and `never` are satisfied. With `not`, `check` then passes, while a wait goes on.
  */
-export type Asker = 'check' | 'always' | 'never';
+export type Asker = 'check' | 'eventually' | 'always' | 'never';
 
 /** Whether a condition is true now. */
 export function holds(
@@ -32,6 +32,7 @@ export function holds(
     every: asker !== 'never',
     withoutNodes: asker === 'always',
     flips: asker === 'never',
+    deniesAbsence: asker === 'check',
   });
 }
 
@@ -81,9 +82,9 @@ function ask(condition: Condition, question: Question): boolean {
     case 'or':
       return condition.terms.some((predicate) => ask(predicate, question));
     case 'not': {
-      // If no node matches, the result must be the same with and without `not`.
-      const { every, flips, withoutNodes } = question;
-      const inner = { ...question, withoutNodes: !withoutNodes, every: flips ? !every : every };
+      const { every, flips, deniesAbsence } = question;
+      const withoutNodes = deniesAbsence ? question.withoutNodes : !question.withoutNodes;
+      const inner = { ...question, withoutNodes, every: flips ? !every : every };
       return !ask(condition.term, inner);
     }
     default:

@@ -35,9 +35,8 @@ const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;
 export function evidenceOfClaim(condition: Condition, claim: FailedClaim): EvidenceKind {
   const { kind, scope, marks } = claim;
   const isWanted = kind !== 'never';
-  const asker = kind === 'eventually' ? 'check' : kind;
   const parts = condition.kind === (isWanted ? 'and' : 'or') ? condition.terms : [condition];
-  const failed = parts.filter((part) => holds(part, scope, asker, marks) !== isWanted);
+  const failed = parts.filter((part) => holds(part, scope, kind, marks) !== isWanted);
   if (kind === 'eventually' && isStillCommitting(scope, claim.since ?? 0)) return 'convention';
   return strongest(failed.map((part) => ofCondition(part, isWanted, claim)));
 }

@@ -19,6 +19,8 @@ export interface Question {
   readonly withoutNodes: boolean;
   /** For `never`, `not` changes whether one member is enough. */
   readonly flips: boolean;
+  /** Whether `not` changes the result if no node matches. */
+  readonly deniesAbsence: boolean;
 }
 
 /** Why a predicate is true or false. */

@@ -24,7 +24,9 @@ import { kinds, leavesOf } from '../statements/kinds.ts';
 import type { Action, Predicate } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { reachable } from '../syntax/each-statement.ts';
+import { operandText } from '../syntax/operands.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { nodeIndex } from '../syntax/vocabulary.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
@@ -67,11 +69,20 @@ export function* lacksFor(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
-      ...missing(needs),
+      ...missing(needs).map((lack) => withAdvice(lack, action)),
       lackOfTerms(action, about),
       ...missing(assumptions[offset]),
     ]);
   }
+}
+
+/** Most tests set a timer only to choose their leader. */
+function withAdvice(lack: Lack | undefined, action: Action): Lack | undefined {
+  if (lack?.code !== 'needs-timeouts' || action.kind !== 'set') return lack;
+  const named = operandText(action.target.selector);
+  const node = nodeIndex(named) === undefined ? 'NODE' : named;
+  const reason = `${lack.reason}; \`elect ${node}\` chooses the leader with any implementation`;
+  return { ...lack, reason, general: lack.reason };
 }
 
 function isOutcome(property: string): boolean {

@@ -41,7 +41,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
   const since = run.world.now;
   return (world) => {
     const scope = { world, variables: place.variables };
-    if (holds(condition, scope, 'check', marks)) return 'over';
+    if (holds(condition, scope, 'eventually', marks)) return 'over';
     if (world.now - since < most) return 'waiting';
     const expected = outcome.textOf(condition.span, place);
     const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;

@@ -87,7 +87,7 @@ export class Watcher {
     marks: EventMarks,
   ): Watch {
     const scope = { world: this.state.world, variables: place.variables };
-    const asker: Asker = kind === 'always' || kind === 'never' ? kind : 'check';
+    const asker: Asker = kind === 'always' || kind === 'never' ? kind : 'eventually';
     return { kind, condition, place, marks, holds: question(condition, scope, asker, marks) };
   }
 

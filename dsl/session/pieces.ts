@@ -1,12 +1,14 @@
 // A text that grows piece by piece: each piece is parsed by itself, knowing only what it can refer to above it. So a
 // line costs the same, however many there are already.
 
+import type { EditionName } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { kinds } from '../statements/kinds.ts';
 import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
 import type { FilePort, TextAbove } from '../syntax/source.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { clientOf } from '../syntax/each-statement.ts';
 import { linesOf } from '../syntax/tokens.ts';
 import { calledBy, Defined } from './defined.ts';
 
@@ -60,6 +62,7 @@ export interface Reading {
   readonly name: string;
   readonly files?: FilePort;
   readonly limits?: Partial<Limits>;
+  readonly edition?: EditionName | undefined;
 }
 
 export const NOTHING_ABOVE: Above = { text: '', lines: 0, statements: [], defined: new Defined() };
@@ -82,11 +85,11 @@ export function readBelow(above: Above, text: string, reading: Reading): ParsedF
 
 /** Header lines at the end of the text may wait for their `cluster of`. */
 function readWithHeaders(above: TextAbove, text: string, reading: Reading): ParsedFile {
-  const { name, files, limits } = reading;
-  const file = parseFile(name, text, files, limits, above);
+  const { name, files, limits, edition } = reading;
+  const file = parseFile(name, text, files, limits, above, edition);
   const errors = file.diagnostics.filter(({ severity }) => severity === 'error');
   if (errors.length === 0 || errors.some(({ code }) => code !== 'lost-header')) return file;
-  return parseFile(name, `${text}\ncluster of 3`, files, limits, above);
+  return parseFile(name, `${text}\ncluster of 3`, files, limits, above, edition);
 }
 
 /**
@@ -128,6 +131,7 @@ export function below({ text, statements, above }: Omit<Piece, 'test' | 'begins'
     text: `${above.text}${text}\n`,
     lines: above.lines + text.split('\n').length,
     statements: statements.reduce(withStatement, above.statements),
+    requests: statements.reduce(withRequest, above.requests ?? []),
     defined: statements.reduce((defined, statement) => {
       const { action } = statement;
       return action.kind === 'define'
@@ -150,6 +154,13 @@ function withStatement(
   const isFirst =
     kept !== undefined && statements.find((one) => rememberedBy(one) === kept) === last;
   return [...(isCovered && !isFirst ? statements.slice(0, -1) : statements), statement];
+}
+
+function withRequest(requests: readonly Statement[], statement: Statement): readonly Statement[] {
+  if (statement.action.kind === 'cluster') return [];
+  const client = clientOf(statement);
+  if (client === undefined) return requests;
+  return [...requests.filter((other) => clientOf(other) !== client), statement];
 }
 
 /** What a statement lets the lines below it name. */

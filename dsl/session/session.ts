@@ -348,8 +348,11 @@ export class Session {
       return entry.begins > 0 ? [...this.headerLines(entry, at, last), text] : [text];
     });
     const { edition } = this.settings;
-    const first = entries.find(({ begins }) => begins > 0)?.test;
-    if (edition !== undefined && first?.edition === undefined) lines.unshift(`edition ${edition}`);
+    const first = entries.findIndex(({ begins }) => begins > 0);
+    const isNamed = entries
+      .slice(0, first + 1)
+      .some(({ statements }) => statements.some(({ action }) => action.kind === 'edition'));
+    if (edition !== undefined && !isNamed) lines.unshift(`edition ${edition}`);
     return `${lines.join('\n')}\n`;
   }
 

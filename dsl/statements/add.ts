@@ -1,5 +1,6 @@
 import { changeMembers } from '../run/members.ts';
 import { flag, one, statement, through } from '../syntax/index.ts';
+import { AMBIGUOUS } from '../syntax/operand-checker.ts';
 import { THROUGH } from './shared-options.ts';
 import { forEachNode, unclear } from '../syntax/wordings/wording.ts';
 
@@ -27,11 +28,29 @@ export const add = statement({
     'add [a] [new] learner NEXT': unclear('a new node needs a number', {
       'add NEXT as learner': '',
     }),
+    'add NUMBER [more/new] (MACHINES | learner~)': ({ NUMBER }, { words, nodes }) => {
+      const [how, role] = words.includes('learner')
+        ? [' as learner', 'learners']
+        : ['', 'settledConfig'];
+      const ids = Array.from({ length: Math.min(Number(NUMBER), 9) }, (_, at) => nodes + at);
+      const lines = ids.flatMap((id) => [`add ${id}${how}`, `tick until ${id} in leader.${role}`]);
+      return unclear('each new node needs a number', { [lines.slice(0, -1).join('\n')]: '' });
+    },
 
     'add/join [a] [new] learner/non-voter/nonvoter ID | add/join [new] ID as [a] learner/non-voter/nonvoter':
       'add ID as learner',
     'add/join [a] [new] [voter] NODES [(to/into) cluster] [as [a] voter~/member~/follower~] | [new] NODES join~ [cluster]':
       forEachNode('add', 'in leader.settledConfig'),
+  },
+  check: ({ node }, by) => {
+    if (node.kind !== 'word' || !/^(?:a )?(?:follower|learner|voter)$/i.test(node.text)) return;
+    const message = `\`${node.text}\` names a node that is in the cluster already`;
+    by.warn(
+      AMBIGUOUS,
+      node.span,
+      message,
+      'give a new node the next number, as in `add 3` or `add 3 as learner`',
+    );
   },
   needs: ({ learner, promote }) =>
     promote

@@ -3,8 +3,9 @@ import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { textOf } from '../run/scope.ts';
 import { list, statement, valueCalled } from '../syntax/index.ts';
-import type { OperandChecker } from '../syntax/operand-checker.ts';
+import { AMBIGUOUS, type OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText, quoted } from '../syntax/operands.ts';
+import { clientIndex } from '../syntax/vocabulary.ts';
 
 export const client = statement({
   family: 'clients',
@@ -14,7 +15,9 @@ export const client = statement({
   also: {
     'client STRING [ITEMS]': 'client STRING ITEMS',
   },
-  check: ({ commands }, by) => checkVerb(commands, by),
+  check: ({ commands }, by) => {
+    if (!checkVerb(commands, by)) checkSentence(commands, by);
+  },
   act: ({ commands }, run) => {
     for (const command of commands) {
       const ask = commandAsk({ kind: 'value', value: textOf(command, run) });
@@ -54,10 +57,10 @@ const OTHER_VERBS = new Map(
   }),
 );
 
-/** Refuses commands that were probably meant as a request of a client with a number, and warns of others. */
-function checkVerb(commands: readonly Operand[], by: OperandChecker): void {
+/** Refuses commands that were probably meant as a request of a client with a number, and warns of others. Returns whether it did. */
+function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
   const [name, verb] = commands;
-  if (name === undefined || verb === undefined) return;
+  if (name === undefined || verb === undefined) return false;
   const written = verb.kind === 'word' ? verb.text.toLowerCase() : '';
   const isVerb = VERBS.includes(written);
   if (name.kind === 'number') {
@@ -73,7 +76,7 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): void {
         `client "${name.text}" …`,
         by,
       );
-    if (meant === undefined) return;
+    if (meant === undefined) return request !== undefined || isVerbLike;
     const message =
       meant === written
         ? `this is not how a client \`${meant}\``
@@ -96,7 +99,30 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): void {
   } else if (name.kind === 'variable' && isVerb) {
     const literal = `client $${name.name} "${operandText(verb)}" …`;
     warnOfCommands(name, verb, `client 1 ${operandText(verb)} …`, literal, by);
-  }
+  } else return false;
+  return true;
+}
+
+/** What clients do or are. Other verbs are known by their `s`. */
+const OF_CLIENTS =
+  /^(?:is|has|was|got|did|should|must|will|can|cannot|(?:dis|re)?connect(?:ed)?|crash(?:ed)?|restart(?:ed)?|wait|retry|timeout|timed|[a-z]+[^aiosu\W\d]s|goes|does)$/i;
+
+/** Warns of commands that read like a sentence about a client: `client 1 disconnects`, `client crashes`. */
+function checkSentence(commands: readonly Operand[], by: OperandChecker): void {
+  const [first, second] = commands.map((one) => (one.kind === 'word' ? one.text : ''));
+  const isNamed = commands[0].kind === 'number' || clientIndex(first) !== undefined;
+  const isRequest = FORMS_OF_VERBS.has(first) || OTHER_VERBS.has(first);
+  const isSentence =
+    (isNamed && /^[a-z]{2,}/i.test(second ?? '')) ||
+    (isRequest && commands.length > 1) ||
+    OF_CLIENTS.test(first) ||
+    (first.length === 1 && OF_CLIENTS.test(second ?? ''));
+  if (!isSentence) return;
+  const words = commands.slice(0, 3).map((one) => `\`${operandText(one)}\``);
+  const what = words.length === 1 ? 'a command' : 'commands';
+  const message = `this sends ${words.join(', ')}${commands.length > 3 ? ', …' : ''} as ${what} of the default client`;
+  const hint = `a client only makes requests, such as \`client 1 sends foo\`; \`cut c1 <-> all\` cuts it off, and \`check client 1 is answered\` asks about it. ${howToQuote(commands)}`;
+  by.warn(AMBIGUOUS, commands[0].span, message, hint.trimEnd());
 }
 
 /** The verb that a word is a form of, or misspells by one letter. */

@@ -5,6 +5,7 @@ import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, made, node, optional, statement } from '../syntax/index.ts';
+import { unclear } from '../syntax/wordings/wording.ts';
 
 /** Stands for all that the node has applied. Programs rely on `to` being an operand, so it is not null. */
 const APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
@@ -26,6 +27,13 @@ export const compact = statement({
     'compact [log~ [of/on]] GROUP [[OF] log~] | GROUP compact~ [its/their] [log~]': 'compact GROUP',
     'compact [log~ [of/on]] GROUP [[OF] log~] [up] to/at/through [index/entry] NUMBER':
       'compact GROUP to NUMBER',
+    'purge/trim/prune [log~ [of/on]] GROUP [[OF] log~] [[up] to/through [index/entry] NUMBER]': ({
+      GROUP,
+      NUMBER,
+    }) =>
+      unclear('dropping the beginning of a log is called `compact`', {
+        [`compact ${GROUP}${NUMBER && ` to ${NUMBER}`}`]: '',
+      }),
   },
   needs: () => ['snapshots'],
   act: ({ node, to }, run) =>

@@ -38,6 +38,10 @@ export const delay = statement({
       'a delay is drawn evenly unless it is `exponential` or `bimodal`',
       { 'delay SPAN ON': 'to draw it evenly' },
     ),
+    'slow [down] LINK | (slow | slow down | delay) [TRAFFIC] on LINK': unclear(
+      'say how many ticks a message takes',
+      { 'delay 10..20 on LINK': '' },
+    ),
     'slow [down] NODE [by SPAN]': ({ NODE, SPAN }) =>
       unclear('a node can be slow in several ways', {
         [`delay ${SPAN || 10} on ${NODE} <-> all`]: 'for its links',

@@ -10,8 +10,11 @@ export const transfer = statement({
   options: THROUGH,
   example: 'transfer leadership to 2',
   also: {
-    '(transfer | hand over) [leadership/leader/lead] [to] NODE | transfer leadership/leader [from] NODE2 to/-> NODE | NODE2 transfer~ leadership to NODE':
-      'transfer leadership to NODE',
+    '(transfer | hand over) [leadership/leader/lead] [to] NODE': 'transfer leadership to NODE',
+    'transfer leadership/leader [from] NODE2 to/-> NODE | NODE2 transfer~ leadership to NODE': ({
+      NODE,
+      NODE2,
+    }) => `transfer leadership to ${NODE}${NODE2 === 'leader' ? '' : ` through ${NODE2}`}`,
   },
   needs: () => ['transfer'],
   ask: ({ to, through }, run) => {

@@ -51,6 +51,7 @@ export class DiagnosticSink {
   private readonly found: Diagnostic[] = [];
   private readonly seen = new Set<string>();
   private readonly limit: number;
+  private readonly counts = { error: 0, warning: 0 };
 
   constructor(limit: number) {
     this.limit = limit;
@@ -58,19 +59,20 @@ export class DiagnosticSink {
 
   /** Whether anything that forbids running was reported. */
   get failed(): boolean {
-    return this.found.some((diagnostic) => diagnostic.severity === 'error');
+    return this.counts.error > 0;
   }
 
-  /** Whether what is reported from here on is not kept. */
+  /** Whether what is reported from here on is not kept. No number of warnings stops a file. */
   get isFull(): boolean {
-    return this.found.length >= this.limit;
+    return this.counts.error >= this.limit;
   }
 
   add(diagnostic: Diagnostic): void {
-    const { file, span, code, message } = diagnostic;
-    const key = `${file}:${span.line}:${span.column}:${code}:${message}`;
+    const { file, span, code, message, severity } = diagnostic;
+    const key = `${severity}:${file}:${span.line}:${span.column}:${code}:${message}`;
     if (this.seen.has(key)) return;
-    if (this.isFull) return;
+    if (this.isFull || this.counts[severity] >= this.limit) return;
+    this.counts[severity] += 1;
     this.seen.add(key);
     this.found.push(diagnostic);
   }
@@ -79,12 +81,6 @@ export class DiagnosticSink {
   errorsIn(file: string): Accept {
     return (code, span, message, hint) =>
       this.add(makeDiagnostic('error', file, code, span, message, hint));
-  }
-
-  /** A reporter of warnings in `file`. */
-  warningsIn(file: string): Accept {
-    return (code, span, message, hint) =>
-      this.add(makeDiagnostic('warning', file, code, span, message, hint));
   }
 
   /** Everything reported, by file in the order of their first diagnostic, then by place. */
@@ -103,7 +99,7 @@ export class DiagnosticSink {
   }
 }
 
-function makeDiagnostic(
+export function makeDiagnostic(
   severity: 'error' | 'warning',
   file: string,
   code: string,

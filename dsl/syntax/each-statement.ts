@@ -32,3 +32,8 @@ export function reachable(
   eachStatement(statements, visit);
   return found;
 }
+
+/** The number of the client whose request a statement is. */
+export function clientOf({ action }: Statement): string | undefined {
+  return 'client' in action ? action.client.text : action.kind === 'client' ? '0' : undefined;
+}

@@ -1,14 +1,17 @@
 // A line that is right as it is written means that. Only a line that would be an error is read again, with the wordings
-// in `wordings/`. So no wording can change what a valid file means.
+// in `wordings/`. So no wording can change what a valid file means. Either way, the line is then reviewed for words with
+// a second meaning.
 
 import type { IToken } from 'chevrotain';
 import { kinds } from '../statements/kinds.ts';
+import type { Ambiguity } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { checkStatement } from './check-statement.ts';
 import { type Accept, didYouMean, type Hint, SILENT, type Span } from './diagnostics.ts';
+import { clientOf } from './each-statement.ts';
 import { writeItLike } from './forms.ts';
 import type { Limits } from './limits.ts';
-import { OperandChecker } from './operand-checker.ts';
+import { AMBIGUOUS, OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
 import { type KnownNames, lineText, type ParsedLine, parseLine } from './parser.ts';
 import { printStatements } from './printer.ts';
@@ -17,7 +20,15 @@ import { inPlaceOf, unnamed } from './unread-line.ts';
 import { nodeIndex } from './vocabulary.ts';
 import type { Context, Reading } from './wordings/matcher.ts';
 import { takePlaces } from './wordings/places.ts';
-import { correctionsOf, formsBeginning, readingsOf, strangeWordsOf } from './wordings/readings.ts';
+import {
+  correctionsOf,
+  formsBeginning,
+  type LineReading,
+  readingsOf,
+  strangeWordsOf,
+} from './wordings/readings.ts';
+import { review } from './review/review.ts';
+import { Surroundings } from './review/surroundings.ts';
 
 /** A statement of a line, or another thing that a line can be. */
 export interface Understood {
@@ -32,6 +43,8 @@ export interface LineRead {
   readonly parts: readonly Understood[];
   /** The comment that the line is meant as. */
   readonly comment?: string | undefined;
+  /** Present if it has another meaning, too. */
+  readonly ambiguity?: Omit<Ambiguity, 'file'> | undefined;
 }
 
 /** Errors that are about a value or the test around it, and not about the wording. */
@@ -41,7 +54,7 @@ const LENGTH_MAX = 400;
 /** Reading a line again takes milliseconds, so after so many different ones, only the usual form is read. */
 const REREAD_MAX = 2_000;
 /** Readings by their line and all that they depend on, because an editor reads the same lines after every key. */
-const known = new Map<string, readonly Reading[]>();
+const known = new Map<string, readonly LineReading[]>();
 /** With more definitions, keys and clients than these, readings are not kept. */
 const WORDS_MAX = 500;
 const CHOICES_MAX = 3;
@@ -61,7 +74,10 @@ export class LineReader {
   private found: 'nothing' | 'warning' | 'error' = 'nothing';
   /** The variables of the `let` lines of this test. People leave out their `$`. */
   private readonly remembered = new Set<string>();
-  private readonly clients = new Set<string>();
+  private readonly clients = new Map<string, Statement>();
+  /** Whether the last statement was one of a test, or its `cluster of`. */
+  private isInTest = false;
+  private readonly surroundings: Surroundings;
   private readonly text: () => string;
   private readonly reread = new Set<string>();
   private keys: ReadonlySet<string> | undefined;
@@ -78,11 +94,13 @@ export class LineReader {
       nodes: 0,
       clients: this.clients,
     };
+    this.surroundings = new Surroundings(text);
     const onError: Accept = (code) => {
       if (!OF_VALUES.includes(code)) this.found = 'error';
     };
-    this.checker = new OperandChecker(onError, limits, 0, NO_VARIABLES, () => {
-      if (this.found === 'nothing') this.found = 'warning';
+    this.checker = new OperandChecker(onError, limits, 0, NO_VARIABLES, (code) => {
+      // These are reported with their test, whatever the wording is.
+      if (code !== AMBIGUOUS && this.found === 'nothing') this.found = 'warning';
     });
   }
 
@@ -95,13 +113,16 @@ export class LineReader {
   }
 
   /** Notes the nodes, clients and variables that a statement brings. */
-  count({ action }: Statement): void {
+  count(statement: Statement): void {
     const { context } = this;
+    const { action } = statement;
+    this.isInTest = action.kind === 'cluster' || kinds.get(action.kind)?.describe === undefined;
     if (action.kind === 'let') this.remembered.add(action.name.text);
     if (action.kind === 'cluster') [this.remembered, this.clients].forEach((set) => set.clear());
-    if ('client' in action) {
-      this.clients.delete(action.client.text);
-      this.clients.add(action.client.text);
+    const client = clientOf(statement);
+    if (client !== undefined) {
+      this.clients.delete(client);
+      this.clients.set(client, statement);
     }
     if (action.kind === 'cluster')
       context.nodes =
@@ -115,10 +136,11 @@ export class LineReader {
   private understand(tokens: IToken[], accept: Accept): LineRead {
     const [meant, other] = this.readingsWithVariables(tokens);
     if (meant !== undefined && meant.doubt === undefined && other === undefined)
-      return this.placed(meant.text, tokens);
+      return this.reviewed(meant, tokens);
     const parsed = parseLine(tokens, this.names, this.limits, SILENT);
     const asWritten = { parts: parsed === undefined ? [] : [{ parsed, tokens }] };
-    if (parsed !== undefined && this.findingIn(parsed) !== 'error') return asWritten;
+    if (parsed !== undefined && this.findingIn(parsed) !== 'error')
+      return { ...asWritten, ambiguity: this.ambiguityIn(asWritten, tokens) };
     const text = lineText(tokens);
     const isOwn = this.names.has(tokens[0].image.toLowerCase());
     const isOpen =
@@ -132,7 +154,7 @@ export class LineReader {
         : this.readings(text)
       : [];
     const [first] = readings;
-    if (readings.length === 1 && first.doubt === undefined) return this.placed(first.text, tokens);
+    if (readings.length === 1 && first.doubt === undefined) return this.reviewed(first, tokens);
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     if (readings.length > 0) {
       const message = first.doubt?.question.because ?? 'this line can mean several things';
@@ -151,13 +173,47 @@ export class LineReader {
     return { parts: parts.map((part) => ({ ...part, parsed: unnamed(part.parsed) })) };
   }
 
-  private readings(text: string): readonly Reading[] {
+  private reviewed(reading: LineReading, tokens: readonly IToken[]): LineRead {
+    const read = this.placed(reading.text, tokens);
+    return { ...read, ambiguity: this.ambiguityIn(read, tokens, reading) };
+  }
+
+  /** `reading` is absent for a line in its usual form. */
+  private ambiguityIn(
+    { parts }: LineRead,
+    tokens: readonly IToken[],
+    reading?: LineReading,
+  ): LineRead['ambiguity'] {
+    const { context, isInTest, surroundings } = this;
+    const statements = parts.flatMap(({ parsed }) =>
+      parsed.kind === 'statement' ? parsed.statement : [],
+    );
+    const found = review(
+      { tokens, statements, reading, context, isInTest, surroundings },
+      (text) => {
+        const [first, second] = this.readings(text);
+        return second === undefined && first?.doubt === undefined ? first?.text : undefined;
+      },
+    );
+    if (found === undefined) return undefined;
+    const { because: message, choices, readAs } = found;
+    const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
+    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs };
+  }
+
+  private readings(text: string): readonly LineReading[] {
     const { context, names } = this;
     const keys = (this.keys ??= keysIn(this.text()));
     if (this.reread.size === REREAD_MAX && !this.reread.has(text)) return [];
     this.reread.add(text);
     if (names.size + keys.size + this.clients.size > WORDS_MAX) return readingsOf(text, context);
-    const all = JSON.stringify([text, context.nodes, [...this.clients], [...names], [...keys]]);
+    const all = JSON.stringify([
+      text,
+      context.nodes,
+      [...this.clients.keys()],
+      [...names],
+      [...keys],
+    ]);
     const readings = known.get(all) ?? readingsOf(text, context);
     if (known.size === REREAD_MAX) known.clear();
     known.set(all, readings);
@@ -165,7 +221,7 @@ export class LineReader {
   }
 
   /** The readings of a line with a `$` before each remembered name; none if it has no such name. */
-  private readingsWithVariables(tokens: readonly IToken[]): readonly Reading[] {
+  private readingsWithVariables(tokens: readonly IToken[]): readonly LineReading[] {
     const isBare = ({ image }: IToken, at: number): boolean =>
       at > 0 &&
       this.remembered.has(image) &&

@@ -1,5 +1,6 @@
 // The formatter. It works on tokens, so that nothing that was written can get lost: spacing, indentation,
-// the case of keywords and blank lines between tests change, and nothing else. Only a line in other words becomes its usual form.
+// the case of keywords and blank lines between tests change, and nothing else. Only a line in other words becomes its usual form,
+// unless it has several meanings.
 
 import type { IToken } from 'chevrotain';
 import type { Action } from './ast.ts';
@@ -8,8 +9,8 @@ import { isReserved, kinds } from '../statements/kinds.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { AUTHORED } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
-import { LineReader } from './forgiving.ts';
-import { type ParsedLine, parseLine } from './parser.ts';
+import { type LineRead, LineReader } from './forgiving.ts';
+import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import { HEADS, isReadable } from './source.ts';
 import * as t from './tokens.ts';
@@ -46,8 +47,14 @@ export function formatSource(path: string, text: string): Formatted {
     const call = possible.has(tokens[0].image.toLowerCase())
       ? parseLine(tokens, possible, DEFAULT_LIMITS, () => undefined)
       : undefined;
-    const { parts, comment } =
+    const { parts, comment, ambiguity }: LineRead =
       call === undefined ? reader.read(tokens, accept) : { parts: [{ parsed: call, tokens }] };
+    if (ambiguity !== undefined) {
+      // Its statements are whole blocks, so the first one can stand for all.
+      const parsed = parts.find(({ parsed }) => !isOfBlock(parsed))?.parsed;
+      codes.set(line, [{ parsed, code: lineText(tokens) }]);
+      continue;
+    }
     codes.set(
       line,
       parts.map(({ parsed, tokens }) => ({ parsed, code: codeOf(tokens) })),
@@ -55,7 +62,7 @@ export function formatSource(path: string, text: string): Formatted {
     if (comment !== undefined)
       comments.set(line, `${comment} ${comments.get(line) ?? ''}`.trimEnd());
   }
-  const parsed = [...codes.values()].flat().map((code) => code.parsed);
+  const parsed = [...codes.values()].flat().flatMap((code) => code.parsed ?? []);
   nestBlocks(parsed, DEFAULT_LIMITS, accept);
   if (sink.failed) return { ok: false, diagnostics: sink.list() };
   return { ok: true, text: print(withSeedsAbove(layOut(codes, comments))) };
@@ -63,8 +70,13 @@ export function formatSource(path: string, text: string): Formatted {
 
 /** A line as it was understood, and as it is to be written. */
 interface ParsedCode {
-  readonly parsed: ParsedLine;
+  /** Absent for a line that means no statement. */
+  readonly parsed: ParsedLine | undefined;
   readonly code: string;
+}
+
+function isOfBlock(line: ParsedLine): boolean {
+  return line.kind !== 'statement' || 'body' in line.statement.action;
 }
 
 /** Names that may begin a line: what is defined here, and what the files that it uses may define. */
@@ -97,8 +109,8 @@ function layOut(
     const parts = codes.get(number) ?? [];
     if (parts.length === 0) result.push({ ...BLANK, comment, indent });
     parts.forEach(({ parsed, code }, at) => {
-      if (parsed.kind === 'end') indent = Math.max(0, indent - 1);
-      const action = parsed.kind === 'statement' ? parsed.statement.action : null;
+      if (parsed?.kind === 'end') indent = Math.max(0, indent - 1);
+      const action = parsed?.kind === 'statement' ? parsed.statement.action : null;
       result.push({ code, comment: at === 0 ? comment : '', indent, action });
       if (action !== null && 'body' in action) indent += 1;
     });

@@ -18,6 +18,7 @@ export type Candidates = ReadonlyMap<string, readonly Operand[]>;
  */
 export class OperandChecker {
   readonly accept: Accept;
+  /** Reports a line with several meanings. The edition decides whether that is an error. */
   readonly warn: Accept;
   readonly limits: Limits;
   /** Nodes in the smallest cluster that the test can have; 0 while that is unknown. */
@@ -259,6 +260,9 @@ export class OperandChecker {
 
 /** The code of the warning about `crash follower`. */
 export const SINGULAR = 'singular';
+
+/** The code of other lines with several meanings. */
+export const AMBIGUOUS = 'ambiguous';
 
 /** Numbers of clients are below this. */
 export const CLIENTS_MAX = 1_000;

@@ -1,5 +1,7 @@
 // The front end as one function: a file's text to its tests and everything that is wrong with it.
 
+import type { EditionName } from '../../sim/index.ts';
+import { AmbiguousLines } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from './limits.ts';
@@ -25,8 +27,8 @@ export interface ParsedFile {
 }
 
 /**
- * Parses and checks a file. `files` is what `use` reads from. `above` is for a text that continues another one. Never
- * throws, whatever the text is.
+ * Parses and checks a file. `files` is what `use` reads from. `above` is for a text that continues another one. `edition` is
+ * that of tests without an `edition` line. Never throws, whatever the text is.
  */
 export function parseFile(
   path: string,
@@ -34,6 +36,7 @@ export function parseFile(
   files?: FilePort,
   limits: Partial<Limits> = {},
   above?: TextAbove,
+  edition?: EditionName,
 ): ParsedFile {
   const all: Limits = { ...DEFAULT_LIMITS, ...limits };
   const sink = new DiagnosticSink(all.diagnostics);
@@ -42,17 +45,23 @@ export function parseFile(
   prepareToRead(text);
   const source = loader.load(path, text);
   const grouper = new TestGrouper(source, accept);
+  grouper.edition = edition;
   grouper.run();
   for (const definition of loader.definitions()) {
     // Those above were checked when they were typed.
     if (definition.file === path && definition.name.span.line <= (above?.lines ?? 0)) continue;
     checkDefinition(definition, sink.errorsIn(definition.file), all);
   }
+  const ambiguous = new AmbiguousLines(loader, grouper, sink);
   for (const template of grouper.templates) {
     if (sink.isFull) break;
-    new TestValidator(template, path, grouper.definitions, all, sink).run();
+    const found = new TestValidator(template, path, grouper.definitions, all, sink, above).run();
+    ambiguous.reportFor(template, found.ambiguities, found.called);
   }
-  const tests = sink.failed ? [] : expandTests(source, grouper, loader.texts, all, accept);
+  ambiguous.reportRest();
+  const tests = sink.failed
+    ? []
+    : expandTests(source, grouper, loader.texts, all, accept).map((test) => ambiguous.addTo(test));
   const failed = sink.failed;
   return {
     path,

@@ -89,7 +89,9 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
   }
   const own = nearest(first.image, names);
   // With a statement of the language, more than this word is wrong, or the line would have been corrected.
-  const forms = candidatesFor(nearest(first.image, firstWords) ?? '-').map(({ form }) => form);
+  // Any word of two letters is near another one.
+  const near = first.image.length > 2 ? nearest(first.image, firstWords) : undefined;
+  const forms = candidatesFor(near ?? '-').map(({ form }) => form);
   const general = /^(cancel|abort)$/i.test(first.image)
     ? NO_CANCELLING
     : 'see `docs/reference.md` for all commands';

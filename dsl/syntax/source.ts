@@ -1,6 +1,7 @@
 // A file and what it uses: reading, size and sanity of the text, and the definitions that `use` brings.
 
 import type { IToken } from 'chevrotain';
+import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Definition, Statement } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
 import type { Accept, DiagnosticSink, Span } from './diagnostics.ts';
@@ -26,6 +27,8 @@ export interface TextAbove {
   readonly lines: number;
   /** The statements among them that the text can refer to. */
   readonly statements: readonly Statement[];
+  /** The last request of each client in the last test, the latest last. */
+  readonly requests?: readonly Statement[];
 }
 
 /** One parsed file. */
@@ -44,6 +47,8 @@ export interface Source {
 export class SourceLoader {
   /** The text of every file that was read. */
   readonly texts = new Map<string, string>();
+  /** The lines whose words have several meanings. */
+  readonly ambiguities: Ambiguity[] = [];
   private readonly loaded = new Map<string, Source>();
   private readonly loading: string[] = [];
   private readonly root: string;
@@ -110,8 +115,12 @@ export class SourceLoader {
     above?.statements.forEach(learn);
     const reader = new LineReader(names, this.limits, () => this.texts.get(path) ?? text);
     above?.statements.forEach((statement) => reader.count(statement));
-    const read = (tokens: IToken[]): readonly ParsedLine[] =>
-      reader.read(tokens, accept).parts.map(({ parsed }) => parsed);
+    above?.requests?.forEach((statement) => reader.count(statement));
+    const read = (tokens: IToken[]): readonly ParsedLine[] => {
+      const { parts, ambiguity } = reader.read(tokens, accept);
+      if (ambiguity !== undefined) this.ambiguities.push({ ...ambiguity, file: path });
+      return parts.map(({ parsed }) => parsed);
+    };
     const early = new Map<number, readonly ParsedLine[]>();
     for (const { line, tokens } of HEADS.test(text) ? linesOf(text, undefined, above?.lines) : []) {
       const word = tokens[0]?.image.toLowerCase();

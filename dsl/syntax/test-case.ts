@@ -3,7 +3,7 @@
 import { kinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
-import { type Accept, type Hint, lineAbove, type Span } from './diagnostics.ts';
+import { type Accept, type Diagnostic, type Hint, lineAbove, type Span } from './diagnostics.ts';
 import {
   type EditionName,
   type EvidenceKind,
@@ -63,6 +63,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   /** The text of this file and of all it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly limits: Limits;
+  /** The warnings about its lines with several meanings, if it has any. A strict run fails on them. */
+  readonly ambiguities?: readonly Diagnostic[] | undefined;
   /** Present if it runs as a test of the suite. `knownLines` are its failed lines in a list of known findings. */
   readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
 }

@@ -16,7 +16,9 @@ import { isReserved, kinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { type Candidates, OperandChecker, SINGULAR } from './operand-checker.ts';
 import { checkStatement } from './check-statement.ts';
-import { addSpoken, warnOf } from './warnings.ts';
+import type { Ambiguity } from './ambiguity.ts';
+import type { TextAbove } from './source.ts';
+import { addSpoken, addSpokenIn, warnOf } from './warnings.ts';
 import { eachStatement, reachable } from './each-statement.ts';
 import type { DefinitionTable } from './definitions.ts';
 import { type Accept, type DiagnosticSink, type Span, nearestHint } from './diagnostics.ts';
@@ -42,6 +44,8 @@ export class TestValidator {
   private readonly reached = new Map<Definition, Reached>();
   /** The files in which the values of variables are written. */
   private readonly files = new Map<Span, string>();
+  private readonly above: TextAbove | undefined;
+  private readonly ambiguities: Ambiguity[] = [];
   private nodes = 0;
 
   constructor(
@@ -50,7 +54,9 @@ export class TestValidator {
     definitions: DefinitionTable,
     limits: Limits,
     sink: DiagnosticSink,
+    above?: TextAbove,
   ) {
+    this.above = above;
     this.template = template;
     this.file = file;
     this.definitions = definitions;
@@ -58,7 +64,8 @@ export class TestValidator {
     this.sink = sink;
   }
 
-  run(): void {
+  /** Reports errors. Returns the lines with several meanings, and the definitions that the test calls. */
+  run(): { ambiguities: readonly Ambiguity[]; called: readonly Definition[] } {
     const { template, file, sink, limits } = this;
     const accept = sink.errorsIn(file);
     const variables = this.loopCandidates(accept);
@@ -95,14 +102,15 @@ export class TestValidator {
     this.checkGolden(accept);
     this.checkMarks(accept);
     this.warn();
+    return { ambiguities: this.ambiguities, called: [...this.reached.keys()] };
   }
 
   /** A test that names an edition in which `follower` is one node needs no warning of that. */
   private warningsIn(file: string): Accept {
-    const warn = this.sink.warningsIn(file);
     const { singularsPickOne } = EDITIONS[this.template.edition ?? DEFAULT_EDITION];
-    return (code, ...rest) => {
-      if (code !== SINGULAR || !singularsPickOne) warn(code, ...rest);
+    return (code, span, message, hint) => {
+      if (code !== SINGULAR || !singularsPickOne)
+        this.ambiguities.push({ file, code, span, message, hint });
     };
   }
 
@@ -125,11 +133,12 @@ export class TestValidator {
       for (const { values } of this.template.loops)
         for (const value of values) words.add(operandText(value).toLowerCase());
       for (const { body } of bodies) eachStatement(body, ({ action }) => addSpoken(action, words));
+      addSpokenIn(this.above?.text ?? '', words);
       known = words;
       return words;
     };
     for (const { body, file } of bodies) {
-      const warn = this.sink.warningsIn(file);
+      const warn = this.warningsIn(file);
       eachStatement(body, (statement) => warnOf(statement, spoken, warn));
     }
   }

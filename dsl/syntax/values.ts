@@ -18,7 +18,8 @@ import type { Limits } from './limits.ts';
 import { CLIENTS_MAX, MAX_DELAY, type OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
 import { SETTING_MAX } from '../../sim/index.ts';
-import { clientIndex, FEW_WORDS, fewOf } from './vocabulary.ts';
+import { checkNeighbours, checkSingle } from './node-words.ts';
+import { clientIndex } from './vocabulary.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import {
   after,
@@ -87,13 +88,7 @@ export const range = (what: string, least = 0): Part<Operand> =>
 
 /** One or several nodes: `0`, `leader`, `{0 1}`. */
 export const node = valueOf('NODE', 'node', operandText, (one, by) => by.nodesIn(one));
-export const nodes = checked(list(node), ([count, role, more], by) => {
-  if (count?.kind !== 'number' || role?.kind !== 'word' || more !== undefined) return;
-  const few = `${FEW_WORDS[count.value - 1]} ${role.text}`;
-  if (!role.text.endsWith('s') || fewOf(few.toLowerCase()) === undefined) return;
-  const span = { ...count.span, endColumn: role.span.endColumn };
-  by.warn('count', span, `this names n${count.text} and all ${role.text}`, didYouMean(few));
-});
+export const nodes = checked(list(node), checkNeighbours);
 
 /** Nodes that are asked for together. */
 export const several = valueOf('NODES', 'node', operandText, (one, by) => by.nodesIn(one));
@@ -102,7 +97,10 @@ export const several = valueOf('NODES', 'node', operandText, (one, by) => by.nod
 export const set = valueOf('{NODE …}', 'node', operandText, (one, by) => by.nodesIn(one));
 
 /** Exactly one node, which may not exist yet. */
-export const one = valueOf('NODE', 'node', operandText, (operand, by) => by.node(operand));
+export const one = valueOf('NODE', 'node', operandText, (operand, by) => {
+  by.node(operand);
+  checkSingle(operand, by);
+});
 
 /** The node that is asked; null lets the operator find the leader. */
 export const through = shared(optional(after('through', one)));

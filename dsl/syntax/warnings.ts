@@ -1,12 +1,18 @@
 // Conditions that are legal and probably not what their author meant.
 
 import { predicatesOf } from '../conditions/condition.ts';
-import { leavesOf } from '../statements/kinds.ts';
 import type { Action, Operand, Statement, Predicate } from './ast.ts';
 import { type Accept, nearest } from './diagnostics.ts';
-import { operandText, quoted } from './operands.ts';
+import { operandText, quoted, valueText } from './operands.ts';
 
 const STAGES = ['committed', 'applied'] as const;
+
+/** What a node has done or has, as opposed to a command in its log. */
+const OF_NODES =
+  /^(?:[a-z]{2,}ed|won|lost|left|gone|been|quit|leader(?:ship)?|lease|log|snapshots?|entries|votes?|data|state|term)$/i;
+
+/** How the words of clients note a key. */
+const keyMark = (key: string): string => `key ${key.toLowerCase()}`;
 
 /** Warns of a statement. `spoken` returns the words that clients send, in lower case. */
 export function warnOf(
@@ -28,7 +34,7 @@ function warnOfCommand(
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return;
   const text = operandText(asked.command);
-  const meant = meantBy(asked.command);
+  const meant = meantBy(asked.command, spoken);
   if (meant === undefined || [text, quoted(text)].some((one) => spoken().has(one.toLowerCase())))
     return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
@@ -40,7 +46,7 @@ function warnOfCommand(
   );
 }
 
-function meantBy(command: Operand): string | undefined {
+function meantBy(command: Operand, spoken: () => ReadonlySet<string>): string | undefined {
   if (command.kind === 'list')
     return `for the terms of a log, use \`NODE.log is ${operandText(command)}\`.`;
   if (command.kind === 'number')
@@ -49,14 +55,35 @@ function meantBy(command: Operand): string | undefined {
   if (/^(?:quorum|majority)$/i.test(command.text))
     return 'for contact with the voters, use `NODE hears a quorum`.';
   const stage = nearest(command.text, STAGES);
-  return stage && `did you mean \`has ${stage} COMMAND\`?`;
+  if (stage !== undefined) return `did you mean \`has ${stage} COMMAND\`?`;
+  if (spoken().has(keyMark(command.text)))
+    return `for the key, compare \`NODE.stateMachine.${command.text}\`.`;
+  return OF_NODES.test(command.text)
+    ? 'to ask about the node, compare a property such as `NODE.state`, or name an `event`.'
+    : undefined;
 }
 
-/** Adds the words that a statement may bring into logs, in lower case: all but those of conditions. */
+/** Adds the words that a statement may send as commands, and its key, in lower case. */
 export function addSpoken(action: Action, spoken: Set<string>): void {
-  for (const leaf of leavesOf(action)) {
-    if ('write' in leaf && !('condition' in action))
-      spoken.add(leaf.write(leaf.value).toLowerCase());
-    else if ('statement' in leaf) addSpoken(leaf.statement.action, spoken);
+  if ('key' in action) spoken.add(keyMark(valueText(action.key)));
+  if ('statement' in action) addSpoken(action.statement.action, spoken);
+  const sent =
+    'command' in action
+      ? [action.command]
+      : 'commands' in action
+        ? action.commands
+        : 'arguments' in action
+          ? action.arguments
+          : [];
+  for (const command of sent) spoken.add(operandText(command).toLowerCase());
+}
+
+/** The same for lines that are only known as text. */
+export function addSpokenIn(text: string, spoken: Set<string>): void {
+  for (const line of text.toLowerCase().split('\n')) {
+    const key = /\b(?:writes|reads|cas|deletes) (\S+)/.exec(line)?.[1];
+    if (key !== undefined) spoken.add(keyMark(key));
+    else if (!/\b(?:check|eventually|always|never|tick|cluster|elect)\b/.test(line))
+      for (const word of line.match(/"[^"]*"|\[.*?]|[^\s:]+/g) ?? []) spoken.add(word);
   }
 }

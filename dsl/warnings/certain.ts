@@ -3,6 +3,7 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import { isWithin } from '../conditions/count.ts';
+import { holds } from '../conditions/evaluate.ts';
 import { compares, isOfCluster, kindOf, propertyText } from '../conditions/readings.ts';
 import { numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Condition, Path, Predicate } from '../syntax/ast.ts';
@@ -141,6 +142,8 @@ export function byCommands(
   scope: Scope,
   sent: () => string,
 ): Constant | undefined {
+  const unused = byKey(predicate, scope, sent);
+  if (unused !== undefined) return unused;
   const asked = valueAskedFor(predicate, scope);
   // `with logs` makes commands, and state machines can compose values.
   if (
@@ -150,6 +153,16 @@ export function byCommands(
   )
     return undefined;
   return { value: asked.isDenied, reason: `no client sends \`${asked.text}\`` };
+}
+
+/** The value of a comparison with a key that no request names. */
+function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+  if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
+  const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
+  if (key === undefined || scope.world.setup.machine !== undefined) return undefined;
+  if (predicate.kind === 'compare' && predicate.right.kind === 'path') return undefined;
+  if (sent().split(/\s/).includes(key)) return undefined;
+  return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
 }
 
 function valueAskedFor(

@@ -13,7 +13,15 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { pathText } from '../syntax/values.ts';
 import { Behaviour, CHECKPOINT_TICKS } from './behaviour.ts';
 import { whyCertain } from './certain.ts';
-import { cannotFail, type Warning, warningAt, isKept, noEffect, noteOf } from './warning.ts';
+import {
+  ambiguityOf,
+  cannotFail,
+  type Warning,
+  warningAt,
+  isKept,
+  noEffect,
+  noteOf,
+} from './warning.ts';
 import { Reach } from './reach.ts';
 
 /** Further seeds with which a line must have no effect either, because many lines only rule out bad luck. */
@@ -39,7 +47,10 @@ export function* strictResult(
   const siblings = all.filter((other) => other !== test && other.line === test.line);
   // What a line does to a search would show only in another whole search.
   const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).warnings(known);
-  const warnings = [...known, ...found].sort((one, other) => one.span.line - other.span.line);
+  const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityOf(one, test));
+  const warnings = [...ambiguous, ...known, ...found].sort(
+    (one, other) => one.span.line - other.span.line,
+  );
   const [first, ...others] = warnings;
   if (first === undefined) return result;
   const { kind, file, span, statement, message, hint } = first;

@@ -1,12 +1,12 @@
 // A line of a passing test that tested less than it appears to.
 
 import type { Place } from '../run/frames.ts';
-import { type Span, textAt } from '../syntax/diagnostics.ts';
+import { type Diagnostic, type Span, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
 /** A warning about a statement. */
 export interface Remark {
-  readonly kind: 'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail';
+  readonly kind: 'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous';
   /** The rest of a sentence that begins with the statement. */
   readonly message: string;
   /** What to do about it. */
@@ -28,6 +28,23 @@ export function warningAt(
   test: TestCase,
 ): Warning {
   return { ...remark, file, span, statement: textAt(test.sources.get(file) ?? '', span) };
+}
+
+/** The warning about a line with several meanings, for a strict run. No comment accepts it. */
+export function ambiguityOf(
+  { file, span, message, hint = '' }: Diagnostic,
+  test: TestCase,
+): Warning {
+  const line = textAt(test.sources.get(file) ?? '', { ...span, column: 1, endColumn: Infinity });
+  const statement = line.replace(/\s+#[^"]*$/, '').trim();
+  return {
+    kind: 'ambiguous',
+    message: `has several meanings: ${message}`,
+    hint,
+    file,
+    span,
+    statement,
+  };
 }
 
 /** A warning as a note in the report of a test. */

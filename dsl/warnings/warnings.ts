@@ -210,7 +210,7 @@ export class Warnings {
   private alreadyTrue({ variables }: Place, condition: Condition): Remark | undefined {
     const { world } = this.state;
     if (this.dependsOnSeed) return undefined;
-    if (!holds(condition, { world, variables }, 'check', markEvents(condition, world)))
+    if (!holds(condition, { world, variables }, 'eventually', markEvents(condition, world)))
       return undefined;
     const [check] = printStatements([
       { action: { kind: 'check', condition }, span: condition.span },

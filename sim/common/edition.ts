@@ -52,6 +52,8 @@ export interface Edition {
   readonly storesCommitOnRemoval: boolean;
   /** The final check waits for an idle cluster to catch up before it writes. Otherwise, it tries that in a copy. */
   readonly catchesUpFirst: boolean;
+  /** A line with several meanings is an error. Otherwise it gets a warning, and runs with one of them. */
+  readonly rejectsAmbiguity: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -76,6 +78,7 @@ const EDITION_0_5: Edition = {
   failsOnIdleTimeout: false,
   storesCommitOnRemoval: false,
   catchesUpFirst: false,
+  rejectsAmbiguity: false,
   spareEvents: 10_000_000,
 };
 
@@ -108,6 +111,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     failsOnIdleTimeout: true,
     storesCommitOnRemoval: true,
     catchesUpFirst: true,
+    rejectsAmbiguity: true,
   },
 };
 

@@ -112,7 +112,7 @@ describe('conditions', () => {
     ['1.prevote is on', true],
     ['0.heartbeat = 2', true],
     ['learners.term > 0', false],
-    ['not learners.term > 0', false],
+    ['not learners.term > 0', true],
   ];
 
   it.each(claims)('%s: %s', (condition, isTrue) => {

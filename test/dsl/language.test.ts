@@ -68,7 +68,7 @@ describe('every form of the language', () => {
   });
 
   it.each([
-    ...['1 2 3', '1 foo', 'foo bar', 'c1 foo', '1 cash', 'one write x', '"sends" foo', '$v foo'],
+    ...['1 2 3', 'foo bar', 'foo 1', 'status', 'one write x', '"sends" foo', '$v foo'],
     ...['"1" "send" "foo"', '1 "send" foo', '"one" sends x', 'one "sends" x', '1'],
   ])('reads `client %s` as commands', (rest) => {
     const { diagnostics, tests } = parse(`for $v in 1\ncluster of 3\nclient ${rest}\n`);
@@ -104,7 +104,7 @@ describe('every form of the language', () => {
   });
 
   it.each([
-    ...['check 0 has "commited"', 'client apples\ncheck 0 has apples', 'check 0 has foo'],
+    ...['check 0 has "commited"', 'client apple\ncheck 0 has apple', 'check 0 has foo'],
     ...['client 1 sends commited\ncheck 0 has committed commited\ncheck 0 has commited'],
     ...['when one leader: client commited\ncheck 0 has commited'],
     ...['define say $word\n  client $word\nend\ncluster of 3\nsay applied\ncheck 0 has applied'],

@@ -34,7 +34,7 @@ const statement: fc.Arbitrary<string[]> = fc.oneof(
     weight: 2,
     arbitrary: fc
       .array(word, { minLength: 1, maxLength: 4 })
-      .map((words) => [`client ${words.join(' ')}`]),
+      .map((words) => [`client foo ${words.join(' ')}`]),
   },
   {
     weight: 1,

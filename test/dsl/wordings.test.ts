@@ -113,7 +113,7 @@ describe('words for nodes', () => {
     'pause a follower; crash two followers; check {2 3}.state is down; check running in {0 4}',
     'crash 3 4; restart crashed; check 5 nodes',
     'isolate leader; check no new leader; wait for a new leader; check old-leader in {0} and leader is not 0',
-    'crash leader; wait for a new leader; isolate leader; check no new leader; wait for a new leader',
+    'crash leader; wait for a new leader; isolate leader; check leader hears no quorum; wait for a new leader',
     'check stateMachine.x is nothing; client 1 writes x = 1; eventually all.stateMachine.x is not nothing; check all.stateMachine.x is 1',
   ])('%s', (text) => passes(`${LED}; ${text}`));
 
@@ -129,7 +129,7 @@ describe('words for nodes', () => {
   it('`2 followers` are n2 and all followers, with a warning', () => {
     const text = lines(`${LED}; crash 2 followers`);
     const [{ fixes = [] }] = parse(text).diagnostics;
-    passes(`${fixed(text, fixes)}; check 3 nodes`);
+    passes(`${fixed(text, fixes.slice(0, 1))}; check 3 nodes`);
   });
 });
 

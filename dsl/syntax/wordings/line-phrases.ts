@@ -34,7 +34,11 @@ const REQUEST = /^client \d+ (?:sends|writes|reads|cas|deletes|appends|retries)\
 const HEAD = /^(?:at|after|every|when|whenever) [^:]*: /;
 
 /** Two statements on one line. It is open whether a time or a condition of one is meant for both. */
-const both: Meaning = ({ STEP, LINE }) => {
+const both: Meaning = ({ STEP, LINE: rest }, { words }) => {
+  // In `client 1 writes x = 5 and reads x`, the same client goes on.
+  const [client] = /^client \d+ /.exec(STEP) ?? [];
+  const isSame = client !== undefined && words.match(/\b(?:client|c\d)|;/g)?.length === 1;
+  const LINE = isSame ? rest.replace(/\bclient 0 /g, client) : rest;
   const [first, second] = [HEAD.exec(STEP)?.[0], HEAD.exec(LINE)?.[0]];
   if ((first === undefined) === (second === undefined)) return `${STEP}\n${LINE}`;
   const together =

@@ -1,7 +1,8 @@
 // Finds all readings of a line. Each phrase is looked for once at each word, so the work grows slowly with the length.
 
+import type { Statement } from '../ast.ts';
 import { leavesOfPattern, type Pattern, patternOf } from './pattern.ts';
-import type { Meaning, Phrases, Question, Wordings } from './wording.ts';
+import type { Meaning, Phrases, Written, Question, Wordings } from './wording.ts';
 
 /** A word, number, string or sign. */
 export interface Word {
@@ -20,6 +21,17 @@ export interface Reading {
   readonly text: string;
   /** Why the author must confirm it, and how the hint describes this choice. */
   readonly doubt?: { readonly question: Question; readonly remark: string } | undefined;
+  /** The last of the phrases that it is made of. */
+  readonly parts?: ReadPart | undefined;
+}
+
+/** A phrase within a reading. */
+export interface ReadPart {
+  readonly phrase: string;
+  /** Its first word. */
+  readonly at: number;
+  readonly reading: Reading;
+  readonly before: ReadPart | undefined;
 }
 
 /** What the file around a line knows. */
@@ -30,8 +42,8 @@ export interface Context {
   isKey(word: string): boolean;
   /** The nodes that the test has so far; 0 if that is not known. */
   readonly nodes: number;
-  /** The clients that have made requests so far, the latest last. */
-  readonly clients: ReadonlySet<string>;
+  /** The clients that have made requests so far, the latest last, each with its last request. */
+  readonly clients: ReadonlyMap<string, Statement>;
 }
 
 /** A line that is being read. */
@@ -91,12 +103,18 @@ export function wordsOf(text: string): readonly Word[] {
   return all.filter(({ lower }, at) => lower !== 'the' || at === all.length - 1);
 }
 
+/** Words in lower case, with a blank between any two. */
+export function textOfWords(words: readonly Word[]): string {
+  return words.map(({ lower }) => lower).join(' ');
+}
+
 /** How far a pattern has come. */
 interface State {
   readonly at: number;
   readonly phrases: Phrases;
   readonly usual: string;
   readonly doubt: Reading['doubt'];
+  readonly parts: Reading['parts'];
 }
 
 /** More readings than these of one phrase at one word are not followed. */
@@ -124,7 +142,7 @@ export class Matcher {
     // A rule that begins with its own phrase sees what the rules above it have found.
     this.known[at].set(name, found);
     const exact = found.map(({ end }) => end);
-    const start: State = { at, phrases: {}, usual: '', doubt: undefined };
+    const start: State = { at, phrases: {}, usual: '', doubt: undefined, parts: undefined };
     const states: State[] = [];
     for (const group of phrase.groups ?? []) {
       let taken = exact;
@@ -132,7 +150,7 @@ export class Matcher {
         this.match(rule.pattern, start, states);
         if (states.length === 0) continue;
         const open = states.splice(0).filter((state) => !taken.includes(state.at));
-        for (const reading of this.apply(rule, open, phrase)) {
+        for (const reading of this.apply(rule, at, open, phrase)) {
           taken = [...taken, reading.end];
           if (found.length < READINGS_MAX && !found.some((other) => isSame(other, reading)))
             found.push(reading);
@@ -142,9 +160,12 @@ export class Matcher {
     return found;
   }
 
-  private apply(rule: Rule, states: readonly State[], { check }: Phrase): Reading[] {
+  private apply(rule: Rule, at: number, states: readonly State[], { check }: Phrase): Reading[] {
+    const { words, nodes } = this.line;
     return states
-      .flatMap((state) => meaningsOf(rule, state))
+      .flatMap((state) =>
+        meaningsOf(rule, state, { words: textOfWords(words.slice(at, state.at)), nodes }),
+      )
       .flatMap((reading) => {
         const text = check === undefined ? reading.text : check(reading.text, this.line);
         return text === undefined ? [] : { ...reading, text };
@@ -153,14 +174,14 @@ export class Matcher {
 
   /** Adds every way in which a pattern can go on. Most attempts fail at once, and should not allocate. */
   private match(pattern: Pattern, state: State, found: State[]): void {
-    const { at, phrases, usual, doubt } = state;
+    const { at, phrases, usual, doubt, parts } = state;
     switch (pattern.kind) {
       case 'word':
         if (at < this.line.words.length && pattern.words.includes(this.line.words[at].lower))
-          found.push({ at: at + 1, phrases, usual: `${usual} ${pattern.usual}`, doubt });
+          found.push({ at: at + 1, phrases, usual: `${usual} ${pattern.usual}`, doubt, parts });
         return;
       case 'implied':
-        found.push({ at, phrases, usual: `${usual} ${pattern.usual}`, doubt });
+        found.push({ at, phrases, usual: `${usual} ${pattern.usual}`, doubt, parts });
         return;
       case 'phrase':
         for (const reading of this.read(pattern.phrase, at)) {
@@ -169,6 +190,7 @@ export class Matcher {
             phrases: { ...phrases, [pattern.name]: reading.text },
             usual: `${usual} ${reading.text}`,
             doubt: doubt ?? reading.doubt,
+            parts: { phrase: pattern.phrase, at, reading, before: parts },
           });
         }
         return;
@@ -194,18 +216,18 @@ function isSame(one: Reading, other: Reading): boolean {
   return one.end === other.end && one.text === other.text && isAsSure;
 }
 
-function meaningsOf({ pattern, meaning }: Rule, state: State): Reading[] {
-  const { at: end, doubt } = state;
-  if (meaning === undefined) return [{ end, text: state.usual, doubt }];
+function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written): Reading[] {
+  const { at: end, doubt, parts } = state;
+  if (meaning === undefined) return [{ end, text: state.usual, doubt, parts }];
   const phrases: Record<string, string> = {};
   for (const leaf of leavesOfPattern(pattern))
     if (leaf.kind === 'phrase') phrases[leaf.name] = state.phrases[leaf.name] ?? '';
   const isMade = typeof meaning === 'function';
-  const meant = isMade ? meaning(phrases) : meaning;
+  const meant = isMade ? meaning(phrases, written) : meaning;
   const filled = (text: string): string =>
     isMade ? text : text.replace(/\b[A-Z]{2,}\d?\b/g, (name) => phrases[name] ?? name).trim();
   if (meant === undefined) return [];
-  if (typeof meant === 'string') return [{ end, text: filled(meant), doubt }];
+  if (typeof meant === 'string') return [{ end, text: filled(meant), doubt, parts }];
   return Object.entries(meant.choices).map(([text, remark]) => ({
     end,
     text: filled(text),

@@ -1,8 +1,8 @@
 // How people name nodes, clients, links and messages.
 
-import { FEW_WORDS, MESSAGES } from '../vocabulary.ts';
+import { FEW_WORDS, MESSAGES, nodeIndex } from '../vocabulary.ts';
 import { anyName, namesIn, oneWord, type PhraseBook } from './matcher.ts';
-import { cannot, unclear } from './wording.ts';
+import { cannot, type Meaning, unclear } from './wording.ts';
 
 const NODE = 'node/server/replica/peer/member';
 const NODES = 'nodes/servers/replicas/peers/members';
@@ -16,6 +16,14 @@ const braced = (nodes: string): string =>
 const few = (count: string): string | undefined => {
   const word = FEW_WORDS.at(Number(count) - 1);
   return Number(count) >= 1 && word ? `${word} follower${count === '1' ? '' : 's'}` : undefined;
+};
+
+const allBut: Meaning = ({ IDS }, { nodes }) => {
+  const named = IDS.split(' ').map(nodeIndex);
+  const others = Array.from({ length: nodes }, (_, id) => id).filter((id) => !named.includes(id));
+  return unclear('nodes are named, and not left out', {
+    [IDS === '' ? 'followers' : others.join(' ')]: '',
+  });
 };
 
 const KINDS = namesIn({
@@ -87,6 +95,8 @@ export const NODE_PHRASES: PhraseBook = {
     BRACES: '{BRACES}',
     [`[a] PART [of ${NODES}]`]: unclear('this does not say which nodes', { PART: '' }),
     'NODE (, [and] | and/&) NODES': 'NODE NODES',
+    [`(all [${NODES}] | every/each ${NODE} | everyone/everybody) (but | except [for] | other than) (IDS | leader)`]:
+      allBut,
   },
   BRACES: {
     [`[${NODES}] ({ MEMBERS } | '[' MEMBERS ']' | '(' MEMBERS ')')`]: 'MEMBERS',
@@ -102,6 +112,10 @@ export const NODE_PHRASES: PhraseBook = {
   },
 
   MACHINES: { [`${NODES}/${NODE}/voter~`]: '' },
+  /** The same as the noun of a count. */
+  COUNTED: { 'voter~': 'voters', MACHINES: 'nodes' },
+  /** At least two numbers of nodes, with commas between them. */
+  COMMAS: { 'ID , (COMMAS | ID2)': 'ID COMMAS ID2' },
   /** Numbers of nodes with only blanks between them. */
   ROW: { 'ID [ROW]': 'ID ROW' },
   BAR: { "'|' | '/' | vs/versus/against": '' },
@@ -109,6 +123,14 @@ export const NODE_PHRASES: PhraseBook = {
   SIDES: {
     'BRACES [,/and/from | BAR] (BRACES2 | SIDES | ROW)': 'BRACES | BRACES2 SIDES ROW',
     'NODES (BAR | from) (SIDES | NODES2)': 'NODES | SIDES NODES2',
+    // In `0, 1 and 2`, the `and` may only end a list.
+    [`[${NODES}] (COMMAS | ID) and [${NODES}] (COMMAS2 | ID2)`]: (
+      { COMMAS, ID, COMMAS2, ID2 },
+      { nodes },
+    ) =>
+      COMMAS2 || (COMMAS && COMMAS.trim().split(/ +/).length + 1 === nodes)
+        ? `${COMMAS}${ID} | ${COMMAS2}${ID2}`
+        : undefined,
     // A comma separates groups only if blanks separate nodes.
     'ROW ,/and (ROW2 | BRACES)': ({ ROW, ROW2, BRACES }) =>
       BRACES || `${ROW}${ROW2}`.includes(' ') ? `${ROW} | ${ROW2}${BRACES}` : undefined,

@@ -45,24 +45,34 @@ const ADVERB =
 const DENIAL =
   /^([a-z ]+? )((?:client |node )?[cn]?\d+|leader)(\S* (?:write |read )?)(?:(?:did|does|should|must|will|can|could)(?: ?not|n't)|(is|was|has)(?: not|n't))(?: yet)? ((?:(?! and | or | within | for ).)+)$/i;
 
+/** What a whole line may mean. */
+export interface LineReading extends Reading {
+  /** The words that its parts refer to. */
+  readonly words: readonly Word[];
+  /** What was moved to the front before it could be read. */
+  readonly moved?: 'adverb' | 'denial' | undefined;
+}
+
 /** The readings of a whole line. If some are free of doubt, only those. */
-export function readingsOf(text: string, context: Context): readonly Reading[] {
+export function readingsOf(text: string, context: Context): readonly LineReading[] {
   let readings = readingsOfText(text, context);
-  for (const variant of [
-    text.replace(ADVERB, '$2 $1$3'),
-    text.replace(DENIAL, '$1not ($2$3$4 $5)'),
-  ])
-    if (readings.length === 0 && variant !== text) readings = readingsOfText(variant, context);
+  for (const [moved, variant] of [
+    ['adverb', text.replace(ADVERB, '$2 $1$3')],
+    ['denial', text.replace(DENIAL, '$1not ($2$3$4 $5)')],
+  ] as const)
+    if (readings.length === 0 && variant !== text)
+      readings = readingsOfText(variant, context).map((reading) => ({ ...reading, moved }));
   const sure = readings.filter(({ doubt }) => doubt === undefined);
   return sure.length > 0 ? sure : readings;
 }
 
-function readingsOfText(text: string, context: Context): readonly Reading[] {
+function readingsOfText(text: string, context: Context): readonly LineReading[] {
   const words = wordsOf(text);
   if (words.length > WORDS_MAX) return [];
   return new Matcher({ ...context, text, words }, allPhrases())
     .read('LINE', 0)
-    .filter(({ end, text }) => end === words.length && context.usual(text) !== undefined);
+    .filter(({ end, text }) => end === words.length && context.usual(text) !== undefined)
+    .map((reading) => ({ ...reading, words }));
 }
 
 /** The forms of the statements that can begin with a word in one of their other wordings. */
@@ -122,6 +132,11 @@ export function strangeWordsOf(text: string, context: Context): readonly Word[] 
     !context.isKey(text);
   const words = wordsOf(text);
   return words.length > WORDS_MAX ? [] : words.filter(isStrange).slice(0, CORRECTIONS_MAX);
+}
+
+/** Whether a word means something in some wording. */
+export function isKnownWord(word: string): boolean {
+  return (vocabulary ??= knownWords()).has(word);
 }
 
 function knownWords(): ReadonlyMap<string, string> {

@@ -66,10 +66,11 @@ export const REQUEST_PHRASES: PhraseBook = {
   },
   /** The client of the last request. It takes no word. */
   LATEST: () => ({
-    find: ({ clients }, end) => [...clients].slice(-1).map((text) => ({ end, text })),
+    find: ({ clients }, end) => [...clients.keys()].slice(-1).map((text) => ({ end, text })),
   }),
   EVERYONE: () => ({
-    find: ({ clients }, end) => (clients.size > 0 ? [{ end, text: [...clients].join(' ') }] : []),
+    find: ({ clients }, end) =>
+      clients.size > 0 ? [{ end, text: [...clients.keys()].join(' ') }] : [],
   }),
   /** The numbers of several clients. */
   CLIENTS: {
@@ -87,6 +88,10 @@ export const REQUEST_PHRASES: PhraseBook = {
     '[is/was] not answered/acknowledged/acked/done | has/gets/got no answer/response/reply/result':
       'is not answered',
     'time~/timed out | timeout': 'got timed-out',
+    'to be acknowledged/acked/committed/successful': unclear(
+      'a request can be answered with an error, too',
+      { 'is answered': 'for any answer', 'got ok': 'for success' },
+    ),
     '[should/must] fail~/failed': unclear('a request can fail in several ways', {
       'got timed-out': 'if no majority answers',
       'got cas-mismatch': '',

@@ -7,6 +7,12 @@
 /** The usual form of each phrase in a pattern; empty for one that was left out. */
 export type Phrases = Readonly<Record<string, string>>;
 
+/** The words that fit a pattern, in lower case and with blanks between them, and the number of nodes if it is known. */
+export interface Written {
+  readonly words: string;
+  readonly nodes: number;
+}
+
 /** What has several meanings, or none that is exact. Such a line is an error. */
 export interface Question {
   /** The error. */
@@ -18,7 +24,8 @@ export interface Question {
 }
 
 /** The usual form, in which a line break separates statements. A function can also refuse the pattern. */
-export type Meaning = string | Question | ((phrases: Phrases) => string | Question | undefined);
+export type Meaning =
+  string | Question | ((phrases: Phrases, written: Written) => string | Question | undefined);
 
 /** Patterns and their meanings. The first one that fits counts. */
 export type Wordings = Readonly<Record<string, Meaning>>;

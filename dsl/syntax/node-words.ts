@@ -1,0 +1,45 @@
+// Names of nodes that the grammar takes, although English reads them in another way.
+
+import type { Operand } from './ast.ts';
+import { didYouMean } from './diagnostics.ts';
+import { AMBIGUOUS, type OperandChecker } from './operand-checker.ts';
+import { FEW_WORDS, fewOf, nodeIndex } from './vocabulary.ts';
+
+const ROLE = /^(?:follower|candidate|voter|learner)s?$/i;
+const SEVERAL =
+  /^(?:all|running|crashed|(?:two|three|four) .*|(?:follower|candidate|voter|learner)s)$/i;
+
+/** Checks a list for neighbours that may be one name: `all followers`, `2 followers`, `follower 2`. */
+export function checkNeighbours(nodes: readonly Operand[], by: OperandChecker): void {
+  const [first, second] = nodes.map((one) => ('text' in one ? one.text.toLowerCase() : ''));
+  if (second === undefined) return;
+  const span = { ...nodes[0].span, endColumn: nodes[1].span.endColumn };
+  if (first === 'all' && SEVERAL.test(second) && second !== 'all') {
+    // The line is then read again, as a wording.
+    by.accept('wrong-kind', span, `\`all\` includes the ${second}`, didYouMean(second));
+  } else if (nodes[0].kind === 'number' && ROLE.test(second)) {
+    const isPlural = second.endsWith('s');
+    const few = `${FEW_WORDS[Number(first) - 1]} ${second}`;
+    const isCount = fewOf(few) !== undefined;
+    const message = `this names n${first} and ${isPlural ? 'all' : 'a'} ${second}`;
+    const hint = didYouMean(...(isCount ? [few] : []), `{${first} ${second}}`);
+    by.warn(isCount && isPlural && nodes.length === 2 ? COUNT : AMBIGUOUS, span, message, hint);
+  } else if (ROLE.test(first) && nodeIndex(second) !== undefined) {
+    const message = `\`${first}\` and \`${second}\` name different nodes here`;
+    by.warn(AMBIGUOUS, span, message, didYouMean(second, `{${first} ${second}}`));
+  }
+}
+
+/** The code of the warning about `crash 2 followers`. */
+export const COUNT = 'count';
+
+/** Checks the word in a place that takes one node. */
+export function checkSingle(node: Operand, by: OperandChecker): void {
+  for (const value of by.valuesOf(node)) {
+    if (value.kind !== 'word' || !SEVERAL.test(value.text)) continue;
+    const message = `this takes one node, so \`${value.text}\` means only the first of them`;
+    const hint =
+      'name the node by its number or as `a follower`, and give each node a line of its own';
+    by.warn(AMBIGUOUS, node.span, message, hint);
+  }
+}

@@ -1,0 +1,209 @@
+// Words that a wording takes and leaves out of its meaning, although they can matter.
+
+import type { Suspect, Suspicion } from './suspicion.ts';
+
+/** Whether a statement takes its node out, so that the next one picks another. */
+const takesOut = ({ step }: Suspect): boolean =>
+  /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.usual);
+
+export const DROPPED: readonly Suspicion[] = [
+  [
+    'ROLE',
+    /^new leader/,
+    (suspect) =>
+      !/\bleader (?:not )?in \{/.test(suspect.step.usual) && {
+        because: '`leader` is the node that leads at this moment, whether it is new or not',
+        read: 'for that node',
+        others: {
+          [`tick until old-leader not in leader and leader hears a quorum\n${suspect.line.usual}`]:
+            'to wait for a new one first',
+        },
+      },
+  ],
+  [
+    'ROLE',
+    /^(original|isolated|stale) leader/,
+    (suspect, word) => ({
+      because: `\`old-leader\` is the one before the newest leader, which need not be the ${word} one`,
+      read: 'for that node, and otherwise remember it with `let $first = leader`',
+      others: { [suspect.instead('leader')]: 'if no other has been elected' },
+    }),
+  ],
+  [
+    'ROLE',
+    /^(?:all |every )?(?:crashed|dead|failed|stopped|killed) (follower|leader)/,
+    ({ surroundings, lineNumber }, role) =>
+      !surroundings.crashesOnly(role, lineNumber) && {
+        because: `a node that is down has no role, so \`${role}\` selects nothing`,
+        read: 'for all that are down, and otherwise name the node by its number',
+        others: {},
+      },
+  ],
+  [
+    'ROLE',
+    /\bremaining\b/,
+    ({ surroundings }) =>
+      surroundings.mentions(/isolat|partition|split|cut|disconnect|remov|leave/) && {
+        because: 'this does not say which nodes remain',
+        read: 'for all that are up, and otherwise name them by their numbers',
+        others: {},
+      },
+  ],
+  [
+    'ROLE',
+    /^both followers/,
+    (suspect) =>
+      suspect.context.nodes > 3 && {
+        because: 'this cluster can have more than two followers',
+        read: 'for all of them',
+        others: { [suspect.instead('two followers')]: '' },
+      },
+  ],
+  [
+    'SOME',
+    /\b(random|another|any)\b/,
+    (suspect, word) =>
+      suspect.usual.includes('follower') &&
+      (word === 'random' || !takesOut(suspect)) && {
+        because: `\`${suspect.usual}\` always picks by the lowest number, so \`${word}\` has no effect`,
+        read:
+          word === 'any' ? 'for one' : 'if that will do, and otherwise name the node by its number',
+        others: word === 'any' ? { [suspect.instead('followers')]: 'for all' } : {},
+      },
+  ],
+  [
+    'TERM',
+    /\bstable leader\b/,
+    (suspect) => ({
+      because: 'it is open what makes a leader `stable`',
+      read: 'for any leader',
+      others: { [suspect.instead('all follow leader')]: 'for one that all nodes follow' },
+    }),
+  ],
+  [
+    'TERM',
+    /\blogs? (?:are |is )?(?:all )?consistent\b/,
+    (suspect) =>
+      suspect.asker !== 'wait' && {
+        because: '`consistent` can mean equal, or free of conflicts, which every test checks',
+        read: 'for equal logs',
+        others: {},
+      },
+  ],
+  [
+    'TERM',
+    /\bmembers?$|\bin cluster$|^cluster (?:has \S+ (?:nodes|members)|(?:\. )?size)/,
+    (suspect) =>
+      suspect.usual.endsWith('voters') &&
+      suspect.surroundings.mentions(/learner|non-?voter|demote|promote/) && {
+        because: 'it is open whether learners count',
+        read: 'if they do not',
+        others: {
+          [suspect.instead(suspect.usual.replace(/in voters$/, 'in {voters learners}'))]:
+            'if they do',
+        },
+      },
+  ],
+  [
+    'TERM',
+    /\b(?:up|alive|online)$/,
+    (suspect) => {
+      const [, node, not] = /^(.*?) (not )?in running$/.exec(suspect.usual) ?? [];
+      return (
+        node !== undefined &&
+        suspect.surroundings.mentions(/paus|suspend|freez/) && {
+          because: 'it is open whether a paused node counts',
+          read: 'if it does not',
+          others: { [suspect.instead(`${node}.state is ${not ? '' : 'not '}down`)]: 'if it does' },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /^(?:both|all|every(?:one|body)?|(?:nodes? )?n?\d+ (?:, \S+ )*and)\b|\bboth\b/,
+    (suspect) => {
+      const [, nodes = '', rest = ''] = /^\{(.*?)\}(.*)/.exec(suspect.usual) ?? [];
+      const each = nodes.split(' ').map((node) => `${node}${rest}`);
+      const isDotted =
+        /^(?:all|\{.*?\})(?:\.| ha)/.test(suspect.usual) &&
+        suspect.words.replaceAll(' ', '') === suspect.usual.toLowerCase().replaceAll(' ', '');
+      return (
+        suspect.asker === 'never' &&
+        suspect.moved !== 'adverb' &&
+        !suspect.isAsWritten &&
+        !isDotted && {
+          because: '`never` fails as soon as this is true of one of these nodes',
+          read: 'for any of them',
+          others: {
+            [nodes === ''
+              ? `always not (${suspect.condition})`
+              : suspect.instead(`(${each.join(' and ')})`)]: 'for all at once',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'STEP',
+    /\b(immediately|quickly|at once|now)$/,
+    (suspect, word) =>
+      suspect.asker === 'wait' &&
+      !/ within \S+(?: timeouts)?$/.test(suspect.usual) && {
+        because: `a wait can take 1,000 ticks, so \`${word}\` needs a number`,
+        read: '',
+        others: { [suspect.instead(`${suspect.usual} within 10`)]: '' },
+      },
+  ],
+  [
+    'STATEMENT',
+    /^(?:crash|kill) .*(?:(?:losing|lose|loses) (?:its )?data|data loss)$/,
+    (suspect) =>
+      suspect.usual.startsWith('wipe') && {
+        because: 'a crash can lose all data, or only what is not synced',
+        read: 'for all',
+        others: { [suspect.instead(suspect.usual.replace('wipe', 'crash'))]: '' },
+      },
+  ],
+  [
+    'STATEMENT',
+    /^restart .* (snapshot|log)s?$/,
+    ({ usual }, what) =>
+      !usual.includes('shorter') && {
+        because: `a node restarts from all that is on its disk, and not only from a ${what}`,
+        read: 'and take a `snapshot` before the crash if it needs one',
+        others: {},
+      },
+  ],
+  [
+    'STATEMENT',
+    /^cluster of \S+ with snapshots$/,
+    (suspect) => ({
+      because: 'nodes take no snapshots unless they are told to',
+      read: 'if the test does that',
+      others: { [suspect.instead(`${suspect.usual}\nset snapshot.every to 10`)]: '' },
+    }),
+  ],
+  [
+    'STATEMENT',
+    /\bsplit[ -]brain$/,
+    (suspect) => ({
+      because: 'a split brain can be two leaders of one term, or two at the same time',
+      read: '',
+      others: {
+        [`${/^(?:never|.*\balways)\b/.test(suspect.words) ? 'always' : 'check'} at most one leader`]:
+          'for the same time',
+      },
+    }),
+  ],
+  [
+    'SAFETY',
+    /lineariz|los[st]/,
+    ({ surroundings }) =>
+      surroundings.mentions(/\bstale\b|\brecover .* as /) && {
+        because: 'this is always checked, but not for stale reads or after `recover`',
+        read: 'and compare the values that matter',
+        others: {},
+      },
+  ],
+];

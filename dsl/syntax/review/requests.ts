@@ -1,0 +1,218 @@
+// Words about clients that can be taken for data, for another request, or for a new one.
+
+import type { Statement } from '../ast.ts';
+import { printStatements } from '../printer.ts';
+import { NOTHING, REQUEST_ERRORS } from '../vocabulary.ts';
+import { isKnownWord } from '../wordings/readings.ts';
+import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+
+const textOf = (request: Statement | undefined): string =>
+  request === undefined ? '' : printStatements([request])[0];
+
+/** The client that a phrase is about, and its last request. */
+function lastRequest({ usual, context }: Suspect): { client: string; request: string } {
+  const [, client = ''] = /\bclient (\d+)/.exec(usual) ?? [];
+  return { client, request: textOf(context.clients.get(client)) };
+}
+
+/** A word that is taken for a value, although it may say something. */
+function asData(suspect: Suspect, word: string, because: string): Meanings {
+  const quoted = suspect.usual.replace(
+    new RegExp(`(?<= )${word}(?= (?:to|from) |$)`, 'im'),
+    '"$&"',
+  );
+  return { because, read: 'if it is a value', same: suspect.instead(quoted), others: {} };
+}
+
+const MESSAGE =
+  /^(?:heartbeat|snapshot|vote|pre-?vote|append|ack|entries|request-?vote|install-?snapshot|timeout-?now|append-?entries|.*-(?:request|response))s?$/;
+const isVerb = (word: string): boolean =>
+  word.length > 3 && (/(?:ed|ly|[^aiosu]s)$/.test(word) || isKnownWord(word));
+const NO_VALUE = /^(?:null|none|undefined|unset|missing|absent|empty|set|lost|\w{2,}ed|written)$/;
+
+export const REQUESTS: readonly Suspicion[] = [
+  [
+    'TERM',
+    /^[^"]* ([a-z][a-z-]*)(?: (?:on|at|in) .*| everywhere)?$/,
+    (suspect) => {
+      const [, verb, word = ''] =
+        /(?:stateMachine\.(?!data )\S+ (is)(?: not)?|client \d+ got) ([a-z][a-z-]*)$/.exec(
+          suspect.usual,
+        ) ?? [];
+      if (word === '' || [...NOTHING, ...REQUEST_ERRORS, 'ok'].includes(word)) return false;
+      if (suspect.isAsWritten && verb !== undefined && !NO_VALUE.test(word)) return false;
+      const isKey = suspect.context.isKey(word);
+      if (!isKey && suspect.surroundings.isValue(word)) return false;
+      if (isKey && suspect.isAsWritten) return false;
+      const meant = isKey
+        ? `stateMachine.${word}`
+        : word.startsWith('time')
+          ? 'timed-out'
+          : 'nothing';
+      const because = `\`${word}\` is taken for a value, but ${isKey ? 'it is a key, too' : 'no client writes it'}`;
+      const other = suspect.instead(suspect.usual.replace(/\S+$/, meant));
+      return { ...asData(suspect, word, because), others: { [other]: '' } };
+    },
+  ],
+  [
+    'TERM',
+    /\b(?:receives?|received) nothing$/,
+    (suspect) => ({
+      because: '`nothing` can be a missing value or a missing answer',
+      read: 'for a key without a value',
+      others: { [suspect.instead(suspect.usual.replace('got nothing', 'is not answered'))]: '' },
+    }),
+  ],
+  [
+    'STATEMENT',
+    /^[^=:"]* ([a-z][a-z-]*)$/,
+    (suspect, word) =>
+      suspect.usual.toLowerCase().endsWith(` = ${word}`) &&
+      isVerb(word) &&
+      !/^(?:true|false)$/.test(word) &&
+      asData(suspect, word, `\`${word}\` is taken for the value of the write`),
+  ],
+  [
+    'STATEMENT',
+    /\b(?:sends?|submits?|proposes?) (?:(\S+) (?:,|and|then) )?([a-z][a-z-]*)(?: (?:to|from|on) .*)?$/,
+    (suspect, before, word) =>
+      suspect.usual.includes(' sends ') &&
+      (before === undefined ? MESSAGE.test(word) && !/^c/.test(suspect.words) : isVerb(word)) &&
+      asData(suspect, word, `\`${word}\` is taken for a command of a client`),
+  ],
+  [
+    'STATEMENT',
+    /\b(?:writes?|puts?|proposes?|sends?) (?:key )?(\S+) to (\d+)$/,
+    (suspect, key, number) =>
+      suspect.usual.endsWith(` = ${number}`) &&
+      Number(number) < suspect.context.nodes && {
+        because: `\`${number}\` can be a value or a node`,
+        read: 'for the value',
+        others: {
+          [suspect.instead(suspect.usual.replace(/writes .*/, `sends ${key} to ${number}`))]:
+            'for the node',
+        },
+      },
+  ],
+  [
+    'REQUEST',
+    /\b(write|read|cas)\b/,
+    (suspect, noun) => {
+      const fits = (request: string): boolean =>
+        noun === 'cas'
+          ? request.includes(' cas ')
+          : request.includes(' reads ') === (noun === 'read');
+      const { client, request } = lastRequest(suspect);
+      if (request === '' || fits(request) || request.endsWith(' retries')) return false;
+      const [other = client] =
+        [...suspect.context.clients].findLast(([, one]) => fits(textOf(one))) ?? [];
+      return {
+        because: `this asks about the last request of client ${client}, which is no ${noun}`,
+        read: 'for that request',
+        others: /\d/.test(suspect.words)
+          ? {}
+          : { [suspect.instead(`client ${other}`)]: `for the ${noun}` },
+      };
+    },
+  ],
+  [
+    'TERM',
+    /\b(?:got|saw|sees?) (\S+) = /,
+    (suspect, key) => {
+      const { client, request } = lastRequest(suspect);
+      return (
+        suspect.usual.startsWith('client') &&
+        !`${request.toLowerCase()} `.includes(` reads ${key} `) && {
+          because: `this asks about the last request of client ${client}, which is no read of \`${key}\``,
+          read: 'for that request',
+          others: {
+            [suspect.usual.replace(' got ', ` reads ${key} expecting `)]: 'for a new read',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\bcommitted$/,
+    (suspect) => {
+      const [, write] = / writes (\S+ = [^\s"]+)/.exec(lastRequest(suspect).request) ?? [];
+      return (
+        /^client \d+ got ok$/.test(suspect.usual) && {
+          because: 'a write can be committed although its client has no answer',
+          read: 'for the answer',
+          others:
+            write === undefined
+              ? {}
+              : { [suspect.instead(`at least 1 node has committed "${write}"`)]: 'for the commit' },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\b(?:acknowledged|acked)$/,
+    (suspect) => {
+      const client = [...suspect.context.clients.keys()].at(-1) ?? 0;
+      const isDenied = suspect.usual.startsWith('no ');
+      return (
+        /^(?:at least 1|no) node ha\w+ acknowledged /.test(suspect.usual) && {
+          because: 'a follower acknowledges an entry, and the leader acknowledges a request',
+          read: 'for the entry',
+          others: {
+            [suspect.instead(`${isDenied ? 'not ' : ''}client ${client} got ok`)]:
+              'for the request',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'STEP',
+    /^(?:check|assert|expect|verify|ensure|require|confirm|eventually)s? (?!error)/,
+    (suspect) => {
+      const [made, wait] = suspect.usual.split('\n');
+      const [, client, request = ''] = /^client (\d+) (.*?)(?: expecting .*)?$/.exec(made) ?? [];
+      const [earlier] =
+        [...suspect.context.clients].findLast(
+          ([number, one]) =>
+            (number === client || client === '0') &&
+            `${textOf(one)} `.startsWith(`client ${number} ${request} `),
+        ) ?? [];
+      // `check client 1 reads x = 5` is in the present.
+      if (earlier === undefined || (wait === undefined && !/\d read\b/.test(suspect.words)))
+        return false;
+      const outcome =
+        wait?.replace(/^eventually client \d+ /, '') ?? made.replace(/.* expecting /, 'got ');
+      return {
+        because: 'this can make the request again, or ask about the one above',
+        read: 'to make it again',
+        others: {
+          [suspect.instead(`eventually client ${earlier} ${outcome}`)]: 'for the one above',
+        },
+      };
+    },
+  ],
+  [
+    'STEP',
+    /\b(meanwhile|concurrently|simultaneously|at once|at same time|in parallel)\b/,
+    (suspect, words) => {
+      const { client, request } = lastRequest(suspect);
+      const isQueued = request !== '' && [...suspect.context.clients.keys()].at(-1) === client;
+      const isTwice =
+        suspect.line.usual.split(`client ${client} `).length > 2 &&
+        !suspect.line.usual.includes('eventually');
+      const free = Math.max(Number(client), ...[...suspect.context.clients.keys()].map(Number)) + 1;
+      return (
+        suspect.usual.startsWith('client') &&
+        (isQueued || isTwice) && {
+          because: `a client makes one request after the other, so \`${words}\` needs a second client`,
+          read: 'for one after the other',
+          others: {
+            [suspect.instead(suspect.usual.replaceAll(`client ${client} `, `client ${free} `))]: '',
+          },
+        }
+      );
+    },
+  ],
+];

@@ -1,0 +1,244 @@
+// Words about the past or the future, in a statement that looks at another time.
+
+import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+
+const NEGATIVE = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
+const isNegative = ({ words }: { readonly words: string }): boolean => NEGATIVE.test(words);
+/** Whether the line asks whether another leader has come, which has suspicions of its own. */
+const isOfNewLeader = ({ usual }: Suspect): boolean => usual.includes('old-leader not in leader');
+
+/** What is true now, or else at some time or at all times to come. */
+function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false {
+  const { asker, condition } = suspect;
+  const other = `${lasts ? 'always' : 'eventually'} ${condition}`;
+  return (
+    asker === 'check' && {
+      because: `\`${word}\` is about the time to come, but \`check\` looks only at this moment`,
+      read: 'for now',
+      others: { [suspect.insteadOfStep(other)]: lasts ? 'from here on' : 'to wait for it' },
+    }
+  );
+}
+
+/** What is true now, or else at some time or at all times so far. */
+function earlier(suspect: Suspect, word: string): Meanings {
+  return {
+    because: `\`${word}\` is about the past, but \`check\` looks only at this moment`,
+    read: 'for now',
+    others: isNegative(suspect.line)
+      ? { [`always ${suspect.condition}`]: 'above the lines that it should watch' }
+      : { [`eventually ${suspect.condition}`]: 'at the place where it should happen' },
+  };
+}
+
+export const TENSES: readonly Suspicion[] = [
+  [
+    'TERM',
+    /\bstep(?:s|ped)? down$/,
+    (suspect) => {
+      const [node] = suspect.usual.split('.');
+      const isAnyLeader = node === 'old-leader' && suspect.words.startsWith('leader');
+      if (suspect.asker !== 'check' && !isAnyLeader) return false;
+      const event = `event stepped-down${isAnyLeader ? '' : ` on ${node}`}`;
+      return {
+        because: 'stepping down is an event, but this asks only who leads now',
+        read: 'for the role',
+        others: { [suspect.instead(event)]: 'for the event' },
+      };
+    },
+  ],
+  [
+    'TERM',
+    /\bvoted? for\b/,
+    (suspect) =>
+      suspect.asker === 'check' && {
+        because: 'a node remembers only its vote in its current term',
+        read: 'for that vote',
+        others: earlier(suspect, 'voted').others,
+      },
+  ],
+  [
+    'WHOLE',
+    /\b(?:no new leader|leader is unchanged)\b|\bleader (?:\S+ )?(?:not|\S+n't|never) changed?s?\b|^never .*(?:new leader|leader changes)/,
+    (suspect) =>
+      suspect.surroundings.leadersAbove(suspect.lineNumber) > 1 && {
+        because: 'this does not say since when, and more than one leader is chosen above it',
+        read: 'if only the first may lead a majority',
+        others: {
+          'let $before = leader\nalways leader in {$before}':
+            'above the lines that it should watch',
+        },
+      },
+  ],
+  [
+    'WHOLE',
+    /\b(?:(did|was)|(will|can|could|should|must))(?: ?not|n't)\b/,
+    (suspect, past, future) => {
+      if (suspect.moved !== 'denial' || suspect.asker !== 'check' || isOfNewLeader(suspect))
+        return false;
+      return past === undefined
+        ? later(suspect, `${future} not`, true)
+        : earlier(suspect, `${past} not`);
+    },
+  ],
+  [
+    'WHOLE',
+    /\b((?:was|were|has|have|had) (?:never|always)|(?<!(?:is|are|be) )never (?:\w+ed|got|saw))\b/,
+    (suspect, words) =>
+      suspect.moved === 'adverb' && {
+        because: `\`${words}\` is about the past, but \`always\` and \`never\` watch only what follows`,
+        read: 'above the lines that it should watch',
+        others: {
+          [`check ${suspect.asker === 'never' ? `not (${suspect.condition})` : suspect.condition}`]:
+            'for now',
+        },
+      },
+  ],
+  [
+    'WHOLE',
+    /^(.*?) (eventually|always|never)\b/,
+    (suspect, before, adverb) => {
+      const joins =
+        / (?:and|or) /.test(suspect.condition) &&
+        !/^(?:\w+ )*?(?:one|any|none|either|neither) /.test(before);
+      const isCompound = joins && / (?:and|or|but|,) /.test(suspect.words);
+      return (
+        suspect.moved === 'adverb' &&
+        (isNegative({ words: before }) || isCompound) && {
+          because: `it is open which part of the line \`${adverb}\` belongs to`,
+          read: 'for all of it, and otherwise give each part a line',
+          others: {},
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\b(remains?|stays?)\b/,
+    (suspect, word) =>
+      suspect.asker === 'wait'
+        ? {
+            because: `a wait ends as soon as this is true, whether or not it \`${word}\` so`,
+            read: '',
+            others: { [`${suspect.line.usual}\nalways ${suspect.condition}`]: 'if it must last' },
+          }
+        : later(suspect, word, true),
+  ],
+  ['TERM', /\b(never)\b/, (suspect, word) => later(suspect, word, true)],
+  [
+    'TERM',
+    /\b(will|shall|(?<!ha(?:s|ve) )becomes?|catch(?:es)? up|converges?|recovers|stabilizes?|changes|emerges|reach(?:es)?(?= \d)|installs?|succeeds?|times? out|completes|finish(?:es)?)\b/,
+    (suspect, word) =>
+      suspect.moved !== 'denial' &&
+      !/\b(?:after|in) \S+ ticks?\b/.test(suspect.step.words) &&
+      later(suspect, word, isNegative(suspect.step)),
+  ],
+  [
+    'TERM',
+    /\bleader (has been elected)$/,
+    (suspect, words) =>
+      suspect.asker === 'check' && !isOfNewLeader(suspect) && earlier(suspect, words),
+  ],
+  [
+    'STEP',
+    /^(?!.*\b(?:eventually|wait|await|until|till)\b)(?:.*\b(?:within|in) (\S+)\b)?/,
+    (suspect, ticks) =>
+      suspect.asker === 'wait' &&
+      isNegative(suspect) && {
+        because: 'this can mean at some moment, or for the whole time',
+        read: 'for some moment',
+        others: {
+          [`${suspect.usual.replace(/\n?eventually .*/, '\n').trimStart()}repeat ${ticks ?? 100} times\ntick\ncheck ${suspect.condition}\nend`]:
+            'for the whole time',
+        },
+      },
+  ],
+  [
+    'STEP',
+    / (?:after|in) \S+(?: ticks?)?$/,
+    (suspect) => {
+      const [, ticks, check] = /^after (\S+) ticks: (check .*)/.exec(suspect.usual) ?? [];
+      return (
+        check !== undefined && {
+          because: 'it is open whether the test waits for this check',
+          read: 'if the lines below go on at once',
+          others: { [suspect.instead(`tick ${ticks}\n${check}`)]: 'to wait' },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\b(?:installs?|installed|receives?|received) (?:a )?snapshot$/,
+    (suspect) => {
+      const [, nodes = ''] = / on (.*)/.exec(suspect.usual) ?? [];
+      const others = {
+        [suspect.instead(`${nodes}.snapshotIndex > 0`)]: 'to ask whether each has one',
+      };
+      if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.asker !== 'never')
+        return {
+          because: 'an event counts if it happens on any of these nodes',
+          read: 'for any',
+          others,
+        };
+      return (
+        suspect.asker === 'wait' &&
+        / (?:installed|received) /.test(suspect.words) && {
+          because: 'a wait counts only events that come after it has begun',
+          read: 'for the next one',
+          others,
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /^(?:an |leader )?election$/,
+    (suspect) =>
+      suspect.asker !== 'wait' && {
+        because: 'this can be the beginning or the end of an election',
+        read: 'for its end',
+        others: { [suspect.instead('event campaign-started')]: 'for its beginning' },
+      },
+  ],
+  [
+    'STEP',
+    /^(?!when|given)(then )?(?!step|campaign|snapshot|take|time|compact|start|trigger|force|restart|transfer).*?\b(steps? down|resigns?|campaigns?|election|times? out|snapshots?|compacts?|recovers?)\b/,
+    (suspect, then) => {
+      const [, verb, node] =
+        /^(step down|campaign|time out|snapshot|compact|restart) (.*)$/.exec(suspect.usual) ?? [];
+      if (verb === undefined || (then === undefined && verb !== 'step down')) return false;
+      const on = node === 'leader' ? '' : ` on ${node}`;
+      const waits: Readonly<Record<string, string>> = {
+        'step down': `event stepped-down${on}`,
+        snapshot: `event snapshot-taken${on}`,
+        compact: `event log-compacted${on}`,
+        restart: `${node} follows leader`,
+      };
+      return {
+        because: 'this can be an order or a wait',
+        read: 'to make it so',
+        others: {
+          [suspect.instead(`eventually ${waits[verb] ?? `event campaign-started${on}`}`)]:
+            'to wait for it',
+        },
+      };
+    },
+  ],
+  [
+    'WHOLE',
+    /^when .*(?:,|\bthen\b)/,
+    ({ usual }) => {
+      const [, node, rest] = /^crash (\S+)\n(.*)$/.exec(usual) ?? [];
+      return (
+        usual.includes('\n') &&
+        !usual.startsWith('when') && {
+          because: '`when` can begin an order or a condition',
+          read: 'to do both now',
+          others:
+            node === undefined ? {} : { [`when ${node}.state is down: ${rest}`]: 'to wait for it' },
+        }
+      );
+    },
+  ],
+];

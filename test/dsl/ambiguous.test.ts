@@ -1,0 +1,120 @@
+// No line is silently read with another meaning.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { formatSource, parseFile } from '../../dsl/index.ts';
+import { createCluster, runScenario } from '../../index.ts';
+import { sampleOf } from '../setup/sweep.ts';
+import { droppable } from './droppable.ts';
+import { parse, run } from './helpers.ts';
+import { ABOVE, fixed } from './wordings.ts';
+
+const lines = (text: string): string => `${text.replaceAll('; ', '\n')}\n`;
+const rowsOf = (name: string): string[] =>
+  readFileSync(`fixtures/wordings/${name}.txt`, 'utf8')
+    .split(/\r?\n/)
+    .filter((row) => /^[^#]/.test(row));
+const severities = (text: string): string[] =>
+  parse(text).diagnostics.map(({ severity }) => severity);
+
+it('every word that a wording can drop has been reviewed', () => {
+  expect(droppable()).toEqual(
+    rowsOf('droppable')
+      .flatMap((row) => row.split(' '))
+      .sort(),
+  );
+});
+
+describe('a line with several meanings', () => {
+  const rows = rowsOf('ambiguous').map((row) => row.split(/ +!(?: |$)/));
+
+  it.each(sampleOf(rows, 12))('%s', (written, choices) => {
+    const text = `${ABOVE}${lines(written)}`;
+    const { diagnostics, tests } = parse(text);
+    expect(severities(text)).toEqual(['warning']);
+    expect(tests.at(-1)?.ambiguities).toEqual(diagnostics);
+    expect(severities(`edition 0.7\n${text}`)).toEqual(['error']);
+    const formatted = formatSource('test.raft', text);
+    expect(formatted.ok && parse(formatted.text).diagnostics).toMatchObject([
+      { message: diagnostics[0].message },
+    ]);
+    const { fixes = [] } = diagnostics[0];
+    expect(fixes.map(({ text }) => text.replaceAll('\n', '; ')).join(' || ')).toBe(choices);
+    for (const fix of fixes) {
+      const codes = parse(`edition 0.7\n${fixed(text, [fix])}`).diagnostics.map(({ code }) => code);
+      expect(codes).not.toContain('ambiguous');
+    }
+  });
+
+  const TWO = lines('cluster of 5; elect 0; crash 2; check 2 are down');
+
+  it('runs as it is read, and fails a strict run even with `keep:`', () => {
+    const { passed, report } = runScenario(TWO);
+    expect(passed).toBe(true);
+    expect(report).toContain('this line is read as `check 2.state is down`');
+    const [{ failure }] = runScenario(`${TWO.trimEnd()} # keep: no`, { strict: true }).tests;
+    expect(failure).toMatchObject({ doubt: 'ambiguous', statement: 'check 2 are down' });
+  });
+
+  it('is an error if an option chooses edition 0.7, unless the file names another', () => {
+    expect(runScenario(TWO, { edition: '0.7' }).tests).toEqual([]);
+    expect(runScenario(`edition 0.6\n${TWO}`, { edition: '0.7' }).passed).toBe(true);
+    expect(() => createCluster({ edition: '0.7' }).do('split 1/2')).toThrow(/sizes/);
+    const cluster = createCluster();
+    cluster.do('split 1/2');
+    expect(cluster.diagnostics).toMatchObject([{ code: 'ambiguous', severity: 'warning' }]);
+  });
+
+  it('in a definition has the edition of the tests that call it', () => {
+    const files = { read: () => lines('define halve; split 1/2; end') };
+    const found = (text: string): unknown =>
+      parseFile('a.raft', lines(`use "b.raft"; ${text}`), files).diagnostics.map(
+        ({ file, severity }) => `${file} ${severity}`,
+      );
+    expect(found('cluster of 3; halve; edition 0.7; cluster of 3')).toEqual(['b.raft warning']);
+    expect(found('cluster of 3; edition 0.7; cluster of 3; halve')).toEqual(['b.raft error']);
+    expect(severities(lines('edition 0.7; define halve; split 1/2; end'))).toEqual(['error']);
+  });
+
+  it('stops no file of an older edition, however many there are', () => {
+    const { tests } = parse(`cluster of 3\n${'check 2 are down\n'.repeat(5)}`, { diagnostics: 2 });
+    expect(tests).toHaveLength(1);
+  });
+
+  it('is told from others by the requests that a session has seen', () => {
+    const cluster = createCluster({ edition: '0.7' });
+    for (const line of ['elect 0', 'client 1 sends 7', 'client 2 writes x = 1', 'tick 1'])
+      cluster.do(line);
+    cluster.do('wait for all clients\ncheck 0 has 7 and client 1 is answered');
+    expect(() => cluster.do('check 0 has x')).toThrow(/for the key/);
+  });
+});
+
+describe('a line with one meaning has it', () => {
+  const TWO_LEADERS =
+    'cluster of 3 with checkQuorum off; elect 0; isolate 0; wait until 1 or 2 is leader';
+  it.each([
+    ['failed', `${TWO_LEADERS}; check only one leader`],
+    ['failed', 'cluster of 3; elect 0; transfer leadership from 2 to 1; tick 20'],
+    ['passed', 'cluster of 3; elect 0; tick 50; check leader does not change'],
+    ['passed', 'cluster of 3; elect 0; crash 0 1; tick 100; check no new leader is elected'],
+    ['failed', 'cluster of 3; elect 0; crash 0; tick 100; check no new leader is elected'],
+    [
+      'passed',
+      'cluster of 3; check not leader in {0}; tick until not leader in {0} or 0 is leader; check one leader',
+    ],
+  ])('%s: %s', (verdict, text) => expect(run(lines(text)).verdict).toBe(verdict));
+});
+
+it('a check of a key that no client uses cannot fail', () => {
+  const doubtsOf = (key: string): unknown =>
+    run(
+      lines(`cluster of 3; client 1 writes x = 1; check all.stateMachine.${key} is not 1; tick 60`),
+    ).doubts;
+  expect(doubtsOf('X')).toMatchObject([{ message: 'cannot fail: no client uses the key `X`' }]);
+  expect(doubtsOf('x')).toBeUndefined();
+});
+
+it('no hint turns `do not` into another statement', () => {
+  expect(parse(lines('cluster of 3; do not crash 0')).diagnostics[0].hint).not.toContain('`no ');
+});
