@@ -20,7 +20,7 @@ inputs:
     description: Rules that do not apply, separated by spaces
     default: ''
   minutes:
-    description: How long to search for bugs with random runs
+    description: How many minutes to fuzz
     default: '10'
   runs:
     description: The most random runs to make in that time
@@ -36,7 +36,7 @@ outputs:
     description: The name of the artifact with the saved scenarios
     value: whitewater-scenarios-${{ steps.job.outputs.name }}
   pages-artifact:
-    description: The name of the artifact with a page for each failure, which exists if something failed
+    description: The name of the artifact with the overview and a viewer for each failure
     value: whitewater-pages-${{ steps.job.outputs.name }}
 runs:
   using: composite

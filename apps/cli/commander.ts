@@ -4,6 +4,7 @@ import { Command, CommanderError, InvalidArgumentError, Option } from '@commande
 import type { EditionName } from '../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
+import { groupedFlags } from './help-groups.ts';
 import { explain } from './mistakes.ts';
 
 /** What a command needs to add itself to the program. */
@@ -25,6 +26,9 @@ export function newProgram(name: string, host: Host): Command {
           .description()
           .replace(/^[a-z]/, (letter) => letter.toUpperCase())
           .replace(/[a-z]$/, '$&.'),
+      subcommandTerm: (command) => command.name(),
+      groupItems: (_all, items) =>
+        items.at(0) instanceof Option ? groupedFlags(items) : new Map([['Commands:', items]]),
     })
     .configureOutput({
       writeOut: (text) => host.out.write(text),
@@ -109,17 +113,19 @@ export function nonEmpty(typed: string): string {
 
 /** The option that tests another implementation, which all commands that run tests have. */
 export function adapterOption() {
-  const help = 'test another Raft implementation, which this program runs';
+  const help = 'test the library behind this adapter (default: the built-in Raft)';
   return new Option('--adapter <command>', help).argParser(nonEmpty);
 }
 
 export function adapterTimeoutOption() {
-  const help = 'time for each answer of the adapter (default: 30)';
+  const help = 'timeout for each call to the adapter (default: 30)';
   return new Option('--adapter-timeout <seconds>', help).argParser(decimal);
 }
 
 /** `checkEdition` checks its value. */
-export function editionOption(help = 'the edition of files that name none (default: 0.5)') {
+export function editionOption(
+  help = 'the edition of files without an `edition` line (default: 0.5)',
+) {
   return new Option('--edition <name>', help).argParser((typed) => typed as EditionName);
 }
 

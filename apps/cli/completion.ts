@@ -64,7 +64,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
       entry.argument('command', (add) => {
         for (const other of program.commands) add(other.name(), other.description());
       });
-    } else if (command.registeredArguments.some((each) => each.name() !== 'ticket')) {
+    } else if (command.registeredArguments.some((each) => each.name() !== 'seed')) {
       entry.argument(
         'path',
         (add) => scenarioPaths(typed, host).forEach((path) => add(path, '')),

@@ -1,7 +1,5 @@
 // The words of 0.1.0. They work, but the help does not show them.
 
-import { Option } from '@commander-js/extra-typings';
-
 const OLD_PACES = new Map([
   ['storm', 'steady'],
   ['script', 'stepwise'],
@@ -16,9 +14,4 @@ export function currentWords(words: readonly string[]): string[] {
     .map((word, offset, all) =>
       all[offset - 1] === '--pace' ? (OLD_PACES.get(word) ?? word) : word,
     );
-}
-
-/** Replays the seed of a replay id that would be refused for its version. */
-export function anywayOption(): Option<'--anyway'> {
-  return new Option('--anyway').hideHelp();
 }

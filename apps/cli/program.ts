@@ -21,24 +21,24 @@ import { currentWords } from './deprecated.ts';
 /** In the order of the help. */
 const COMMANDS = [
   addRun,
-  addSuite,
-  addLab,
+  addFuzz,
+  addReplay,
+  addShrink,
   addView,
+  addInit,
+  addSuite,
+  addCheckAdapter,
+  addLab,
   addPlay,
   addRepl,
   addCheck,
   addFmt,
   addLsp,
-  addHistory,
-  addFuzz,
-  addMerge,
-  addWorker,
-  addReplay,
-  addShrink,
   addExplore,
   addDiagram,
-  addInit,
-  addCheckAdapter,
+  addHistory,
+  addMerge,
+  addWorker,
 ];
 
 /** Runs one command line: the words after `whitewater`. Never throws. Returns the exit status. */
@@ -75,7 +75,7 @@ async function refuseUnknownTopic(
   throw new UsageError(
     `there is no command ${topic}`,
     `the commands are: ${names.join(', ')}`,
-    `statements of a test are explained at the prompt: ${(await nameAsStarted(host)) ?? program.name()} repl`,
+    `statements of a test are explained in the REPL: ${(await nameAsStarted(host)) ?? program.name()} repl`,
   );
 }
 
@@ -95,7 +95,7 @@ Add the line of your shell to its start-up file:
 function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
   const program = newProgram('whitewater', host)
     .description(
-      'Tests Raft implementations in a simulated cluster. Text files say what goes wrong.',
+      'Tests Raft implementations in a deterministic simulator: write scenarios as .raft files, fuzz with random faults, and replay any failure from its seed.',
     )
     .version(packageVersion(), '-V, --version', 'print the version')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')

@@ -6,7 +6,7 @@ import { DEFAULT_EDITION, isNewer, nameOf } from '../../sim/index.ts';
 import type { Modules } from '../system/engine-loader.ts';
 import { UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
-import { printable, type Tested } from '../../sim/view/index.ts';
+import { commandName, printable, quoted, type Tested } from '../../sim/view/index.ts';
 import { refuseOtherVersion } from './stored-version.ts';
 
 /** Whether a text looks like a replay id, sound or damaged, and not like the name of a file. */
@@ -15,8 +15,9 @@ export function looksLikeReplayId(text: string): boolean {
 }
 
 /**
- * The run that a replay id names, with the `--fail-on` and `--waive` that were typed. If something else is tested than what made it, the warnings say so, and are also written
- * to standard error. Errors: a `UsageError` when it is no replay id, or this version cannot make its run.
+ * The run that a replay id names, with the `--fail-on` and `--waive` that were typed. If something else is tested than
+ * what made it, the warnings say so, and are also written to standard error. Errors: a `UsageError` when it is no
+ * replay id, when this version cannot make its run, or when it needs an adapter and has none.
  */
 export function openReplayId(
   replayId: string,
@@ -27,7 +28,7 @@ export function openReplayId(
   const read = readTicket(replayId);
   const warnings: string[] = [];
   try {
-    if (read.version !== undefined) refuseOtherVersion('this ticket', read.version);
+    if (read.version !== undefined) refuseOtherVersion('this replay id', read.version);
   } catch (error) {
     if (tested.anyway !== true || !(error instanceof UsageError)) throw error;
     warnings.push(`${error.message}, so this is another run`);
@@ -36,13 +37,21 @@ export function openReplayId(
   const { version, implementation: made, bug, spec } = read;
   const { edition = DEFAULT_EDITION } = spec;
   if ((tested.edition ?? edition) !== edition) {
-    throw new UsageError(`this ticket names a run of edition ${edition}`, 'leave out --edition');
+    throw new UsageError(`this replay id names a run of edition ${edition}`, 'leave out --edition');
   }
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
+  if (made !== undefined && used === undefined && tested.anyway !== true) {
+    const replay = `${commandName()} replay ${quoted(replayId.trim())}`;
+    throw new UsageError(
+      `this run needs --adapter for ${made}`,
+      `add --adapter and the command that starts the adapter for ${made}`,
+      `to compare, run the same seed on the built-in Raft: ${replay} --anyway`,
+    );
+  }
   if (made !== used) {
-    const shipped = 'the implementation that ships';
+    const builtIn = 'the built-in Raft';
     warnings.push(
-      `this ticket was made with ${made ?? shipped}, and this is ${used ?? shipped}: ` +
+      `this replay id was made with ${made ?? builtIn}, and this is ${used ?? builtIn}: ` +
         `the run and its hash ${made === undefined || used === undefined ? 'will' : 'may'} differ`,
     );
   }
@@ -50,8 +59,8 @@ export function openReplayId(
   if (bug !== planted && isNewer(version, '0.5.0')) {
     warnings.push(
       bug === undefined
-        ? 'this ticket was made without a planted bug, so this is another run; leave out --bug'
-        : `this ticket was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
+        ? 'this replay id was made without a planted bug, so this is another run; leave out --bug'
+        : `this replay id was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
     );
   }
   for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);

@@ -1,6 +1,11 @@
 // Options that several commands have.
 
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import {
+  type Command,
+  InvalidArgumentError,
+  Option,
+  type OptionValues,
+} from '@commander-js/extra-typings';
 import type { EvidenceKind } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { nonEmpty, wholeNumber } from './commander.ts';
@@ -8,19 +13,34 @@ import { nonEmpty, wholeNumber } from './commander.ts';
 /** The most runs that `fuzz` and `shrink` make. */
 export const RUNS_MAX = 1_000_000_000;
 
+/** Adds the options that shape a random run, but for `--profile`. */
+export function withShapeOptions<Args extends unknown[], Options extends OptionValues>(
+  command: Command<Args, Options>,
+) {
+  const pace = new Option('--pace <name>', 'how faults follow each other');
+  return command
+    .option('--nodes <count>', 'voters at the start')
+    .option('--learners <count>', 'learners at the start')
+    .option('--clients <count>', 'concurrent clients')
+    .option('--keys <count>', 'keys that clients use')
+    .option('--ticks <count>', 'ticks with faults, before the cluster must recover')
+    .option('--gap <ticks>', 'mean time between two faults or operations')
+    .addOption(pace.choices(['steady', 'stepwise'] as const))
+    .option('--unrestricted', 'also lose more data than a cluster can recover from');
+}
+
 export function knownOption() {
-  return new Option('--known <file>', 'accept the findings that this file lists').argParser(
-    nonEmpty,
-  );
+  const help = 'do not fail on the known findings that this file lists';
+  return new Option('--known <file>', help).argParser(nonEmpty);
 }
 
 export function updateKnownOption() {
-  const help = 'write what fails into the file of --known';
+  const help = 'add the failures to the file of --known';
   return new Option('--update-known', help).conflicts('waive');
 }
 
 export function failOnOption(usual = 'what the adapter asks for, or convention') {
-  const help = `the weakest evidence that fails: outcome, act or convention (default: ${usual})`;
+  const help = `outcome (only user-visible failures), act (also unsafe messages and writes) or convention (every rule); default: ${usual}`;
   return new Option('--fail-on <evidence>', help).argParser((typed): EvidenceKind => {
     if (typed === 'outcome' || typed === 'act' || typed === 'convention') return typed;
     throw new InvalidArgumentError(
@@ -31,7 +51,7 @@ export function failOnOption(usual = 'what the adapter asks for, or convention')
 
 /** `checkWaivers` checks its values. */
 export function waiveOption() {
-  return new Option('--waive <rule>', 'do not apply this rule; can be repeated').argParser(
+  return new Option('--waive <rule>', 'turn off this rule; can be repeated').argParser(
     (typed, earlier: readonly string[] | undefined): readonly string[] => [
       ...(earlier ?? []),
       nonEmpty(typed),
@@ -61,7 +81,7 @@ export function stderrOption() {
 export function callsOption() {
   return new Option(
     '--calls-out <file>',
-    'save the adapter’s calls in the first failure, or else in the last run',
+    'save the adapter’s calls of the first failure, or else of the last run',
   ).argParser(traceFile);
 }
 
@@ -83,13 +103,13 @@ export function causeOption() {
   return new Option('--no-cause', 'do not search for the lines that cause a failure');
 }
 
-export function htmlOption() {
-  return new Option('--html <folder>', 'write a page for each failure into this folder').argParser(
-    (typed) => {
-      if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
-      throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
-    },
-  );
+export function htmlOption(
+  help = 'write an overview (index.html) and a viewer for each failure into this folder',
+) {
+  return new Option('--html <folder>', help).argParser((typed) => {
+    if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
+    throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
+  });
 }
 
 export function htmlFile(typed: string): string {

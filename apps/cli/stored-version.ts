@@ -24,7 +24,7 @@ export function refuseOtherVersion(what: string, version: string, ...hints: stri
     version === '0.1.0'
       ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci'
       : `run it with version ${version}`,
-    `its saved plan still works: ${commandName()} run FILE.plan.raft${version === '0.1.0' ? ' --edition 0.1' : ''}`,
+    `its recorded run still works: ${commandName()} run FILE.plan.raft${version === '0.1.0' ? ' --edition 0.1' : ''}`,
     ...hints,
   );
 }

@@ -48,6 +48,28 @@ async function createBar(): Promise<SingleBar> {
   return new Bar(look, Presets.shades_classic);
 }
 
+/** Keeps some facts on show while work goes on that gives no news, such as that of a thread. Hides them afterwards. */
+export async function whileShowing<Result>(
+  progress: Progress,
+  state: () => { readonly share: number; readonly facts: string },
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const show = (): void => progress.update(state().share, () => state().facts);
+  const timer = setInterval(show, BAR.next);
+  try {
+    show();
+    return await work();
+  } finally {
+    clearInterval(timer);
+    progress.hide();
+  }
+}
+
+/** `7.1 s`, `52 s`. */
+export function secondsText(milliseconds: number): string {
+  return `${(milliseconds / 1_000).toFixed(milliseconds < 10_000 ? 1 : 0)} s`;
+}
+
 /** A speed in words, rounded down: `1,204 runs/min`. */
 export function speedText(runs: number, milliseconds: number): string {
   const rate = milliseconds <= 0 ? 0 : Math.trunc((runs * 60_000) / milliseconds);

@@ -87,15 +87,15 @@ export function readTicket(text: string): ReadTicket {
   const parts = replayId.split(':');
   if (parts.length < 4) {
     return refused(
-      `this is not a ticket: ${quoted(replayId)}`,
-      'copy the whole ticket from the report; it looks like 0.5.0:everything:4711:5481',
+      `this is not a replay id: ${quoted(replayId)}`,
+      'copy the whole replay id from the report; it looks like 0.5.0:everything:4711:5481',
     );
   }
   const checksum = parts.pop() ?? '';
   if (checksum !== checksumOf(parts.join(':'))) {
     return refused(
-      `this ticket is cut off or mistyped: its last part ${quoted(checksum)} does not match the rest`,
-      'copy the whole ticket from the report',
+      `this replay id is cut off or mistyped: its last part ${quoted(checksum)} does not match the rest`,
+      'copy the whole replay id from the report',
     );
   }
   return { ...readParts(parts), version: parts[0] };
@@ -106,14 +106,14 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;
     return refused(
-      `the ticket has the profile ${quoted(profile)}, which this version does not have`,
+      `the replay id has the profile ${quoted(profile)}, which this version does not have`,
       suggestion(profile, [...RANDOM_PROFILES]) ?? known,
     );
   }
   if (!isTicketSeed(seed)) {
     return refused(
-      `the ticket has an invalid seed: ${quoted(seed)}`,
-      'copy the whole ticket from the report',
+      `the replay id has an invalid seed: ${quoted(seed)}`,
+      'copy the whole replay id from the report',
     );
   }
   const overrides: MutableOverrides = {};
@@ -132,7 +132,7 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
     else if (name === 'waive' && waiverProblem(value) === undefined) waive.push(value);
     else if (!takeOverride(part, overrides, branches)) {
       return refused(
-        `the ticket contains ${quoted(part)}, which this version does not understand`,
+        `the replay id contains ${quoted(part)}, which this version does not understand`,
         `replay it with version ${version}, which made it`,
       );
     }

@@ -33,6 +33,7 @@ export {
 } from './text/replay-line.ts';
 export { brokenAt, printable } from './text/printable.ts';
 export { openingOf } from './text/opening.ts';
+export { stackLine } from './text/stack.ts';
 export { type ShortForm, shortFormOf, titleOf } from './text/short-form.ts';
 export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
 export { renderRuleCoverage } from './text/rule-coverage.ts';

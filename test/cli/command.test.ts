@@ -108,6 +108,15 @@ describe('help', () => {
   });
 });
 
+test.each(['run', 'fuzz', 'replay'])('the help of %s has common flags first', async (name) => {
+  const { out } = await whitewater(folderWith({}), [name, '--help']);
+  const [common, ...others] = out.match(/^\S.*:\n {2}-[^]*?\n\n/gm) ?? [];
+  const flags = common?.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm);
+  expect(flags).toEqual(expect.arrayContaining(['--adapter', '--verbose']));
+  expect(flags?.length).toBeLessThanOrEqual(12);
+  expect(others.length).toBeGreaterThan(2);
+});
+
 describe('repeating a run', () => {
   test('the same seed gives the same hash, also on two threads', async () => {
     const folder = folderWith({ 'good.raft': GOOD, 'lib/x.raft': 'define go\n  tick 1\nend\n' });
@@ -339,10 +348,9 @@ describe('watching and completing', () => {
       return lines.map((line) => line.split('\t')[0] ?? '');
     };
     expect(await proposals('')).toEqual([
-      ...['run', 'suite', 'lab', 'view', 'play'],
-      ...['repl', 'check', 'fmt', 'lsp', 'history', 'fuzz', 'merge', 'worker'],
-      ...['replay', 'shrink', 'explore', 'diagram'],
-      ...['init', 'check-adapter', 'complete', 'help'],
+      ...['run', 'fuzz', 'replay', 'shrink', 'view', 'init', 'suite', 'check-adapter'],
+      ...['lab', 'play', 'repl', 'check', 'fmt', 'lsp', 'explore', 'diagram', 'history'],
+      ...['merge', 'worker', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);
     expect(await proposals('replay', '')).toEqual([]);

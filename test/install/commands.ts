@@ -96,12 +96,12 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   },
   history: (user) => user.type('history history.jsonl', /linearizable/),
   async fuzz(user) {
-    user.keep(await user.type('fuzz --runs 6 --jobs 1', /^6 of 6 runs held/m));
+    user.keep(await user.type('fuzz --runs 6 --jobs 1', /: 6 passed/));
     await user.shell.run('cp -r kit buggy');
     const raft = readFileSync(user.shell.path('kit/raft.mjs'), 'utf8');
     user.shell.write('buggy/raft.mjs', withBug(raft));
     const failing = `fuzz --adapter "node buggy/main.mjs" --runs 50 --ticks 100 --jobs 1 --bail --no-shrink --no-cause`;
-    await user.type(failing, /made by/, 1);
+    await user.type(failing, /^ +replay /m, 1);
   },
   async replay(user) {
     const line = [...user.suggested].find((each) => each.startsWith(`${DIRECT} replay `)) ?? '';
@@ -110,8 +110,11 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   },
   async merge(user) {
     for (const part of [1, 2])
-      await user.type(`fuzz --runs 2 --jobs 1 --shard ${part}/2 --out shards/${part}`, /held/);
-    user.keep(await user.type('merge shards --out merged', /^2 of 2 runs held/m));
+      await user.type(
+        `fuzz --runs 2 --jobs 1 --shard ${part}/2 --out shards/${part}`,
+        /: 1 passed/,
+      );
+    user.keep(await user.type('merge shards --out merged', /: 2 passed/));
   },
   async worker(user) {
     const redis = await RedisServer.reserve();
@@ -122,7 +125,7 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
       await user.shell.run(/npm install .*/.exec(said)?.[0] ?? 'false');
       const worker = user.shell.start(`exec ${DIRECT} worker ${queue} --jobs 1`);
       const ran = await user.shell.run(`${DIRECT} fuzz ${queue} --runs 2 --out queued`);
-      assert.match(ran, /^2 of 2 runs held/m);
+      assert.match(ran, /: 2 passed/);
       await worker.interrupt();
     } finally {
       await redis.remove();
@@ -131,7 +134,7 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   shrink: (user) => user.type('shrink fails.raft', /fails\.shrunk\.raft/),
   async explore(user) {
     await user.type('explore --scope "1 term"', /state/);
-    // A whole campaign would take a minute.
+    // A whole fuzz session would take a minute.
     assert(user.suggested.delete(`${DIRECT} fuzz`));
   },
   async diagram(user) {

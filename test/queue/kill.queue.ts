@@ -101,7 +101,7 @@ test('Ctrl-C takes the jobs back, and a worker that is stopped returns its job a
   const client = clientOf(redis);
   const command = started(folderWith({}), `fuzz --queue ${redis.url} --ticks 1000000 --nodes 9`);
   const leaving = worker(redis, '--queue-timeout', '600');
-  await leaving.says(/works on a campaign/);
+  await leaving.says(/works on a fuzz session/);
   await command.says(/worker \S+ joined with 1 job; 1 worker now/);
   leaving.child.kill('SIGTERM');
   expect(await leaving.ended).toMatchObject({ status: 130, err: '' });
@@ -109,6 +109,6 @@ test('Ctrl-C takes the jobs back, and a worker that is stopped returns its job a
   await command.says(/worker \S+ left/);
   command.child.kill('SIGINT');
   const { status, out } = await command.ended;
-  expect(out).toMatch(new RegExp(`to go on:\n  whitewater fuzz .*--queue ${redis.url}`));
+  expect(out).toMatch(new RegExp(`To continue: whitewater fuzz .*--queue ${redis.url}`));
   expect([status, await client.keys('whitewater:*-runs-*')]).toEqual([130, []]);
 });

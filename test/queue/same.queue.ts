@@ -41,7 +41,7 @@ test('with an adapter, findings, coverage, known findings, --bail and every repo
   expect(bailed[1].out).toBe(bailed[0].out);
 
   working.child.kill('SIGTERM');
-  expect((await working.ended).out).toMatch(/made \d+ runs and shrank [1-9]\d* plans?\n$/);
+  expect((await working.ended).out).toMatch(/made \d+ runs and shrank [1-9]\d* failures?\n$/);
 });
 
 test('a time limit ends a campaign, with or without a worker', async () => {

@@ -106,7 +106,7 @@ test('a full Redis ends the command, which continues once there is room', async 
   expect(await refusal(`worker --queue ${redis.url}`)).toMatch(/is full\nhint: /);
   await client.config('SET', 'maxmemory', '0');
   worker(redis);
-  expect((await started(folder, line).ended).out).toContain('4 of 4 runs held');
+  expect((await started(folder, line).ended).out).toContain(': 4 passed');
 });
 
 test('a Redis that stays away ends the command', async () => {

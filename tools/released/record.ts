@@ -113,7 +113,7 @@ function packAdapters(user: Workspace): void {
 async function writeStored(user: Workspace): Promise<void> {
   const { RANDOM_FAULTS, RANDOM_PROFILES, ticketOf } =
     await user.load<typeof Whitewater>('whitewater');
-  const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL);
+  const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL, '--json');
   const implementation = /:on=([^:]+)/.exec(stdout)?.[1];
   const tickets = Array.from({ length: TICKETS + ADAPTER_TICKETS }, (_, count) => {
     const profile = RANDOM_PROFILES[count % RANDOM_PROFILES.length];

@@ -44,12 +44,12 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
   program
     .command('check-adapter')
     .description(
-      'Holds short conversations with an adapter, the program that connects a Raft implementation ' +
-        'to Whitewater. Says what each conversation requires, and what the adapter answered instead',
+      'Runs conformance checks on an adapter, the program that connects a Raft implementation ' +
+        'to Whitewater. Says what each check requires, and what the adapter answered instead',
     )
     .summary('check the adapter of your Raft implementation')
     .argument('<command>', 'the adapter with its arguments, in quotes')
-    .option('-g, --grep <text>', 'hold only conversations whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'run only checks whose name contains this text', nonEmpty)
     .option('--trace', 'print every call and answer')
     .addOption(adapterTimeoutOption())
     .option('--json', 'print one JSON object per line')

@@ -21,18 +21,20 @@ import {
   RUNS_MAX,
   stderrOption,
   updateKnownOption,
+  verboseOption,
   waiveOption,
+  withShapeOptions,
 } from '../shared-options.ts';
 
 const FUZZ_HELP = `
-Run number N has the seed SEED.N. Each bug is saved as a complete run and as the
-smallest scenario that shows it. If a campaign was interrupted, the same command
-continues it.
+Run number N has the seed SEED.N, which \`replay\` repeats. Each bug is saved as a
+shrunk scenario and as a recorded run, and the next fuzz session tries the saved
+scenarios first. After Ctrl-C, the same command continues the fuzz session.
 
 Profiles: clients, network, crash, disk, reconfiguration, clock, everything.
 
 Examples:
-  whitewater fuzz
+  whitewater fuzz --adapter ./my-adapter
   whitewater fuzz --minutes 10 --seed random
   whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
   whitewater fuzz --coverage --runs 10000
@@ -40,56 +42,47 @@ Examples:
   whitewater fuzz --runs 1000000 --queue redis://queue.example`;
 
 export function addFuzz({ program, host, onStatus }: Setting): void {
-  program
-    .command('fuzz')
-    .description('search for bugs with random runs')
-    .option('-p, --profile <name>', 'which faults and operations can occur', 'everything')
-    .option('-s, --seed <seed>', 'a number, a word, or `random` to draw one', '1')
+  withShapeOptions(program.command('fuzz'))
+    .description('search for bugs with random faults, and shrink what fails')
+    .addOption(adapterOption())
     .option(
       '-n, --runs <count>',
       'how many runs (default: 1000, or as many as the time allows)',
       wholeNumber(1, RUNS_MAX),
     )
-    .option('--minutes <count>', 'time for the runs', wholeNumber(1, 1e6))
+    .option('--minutes <count>', 'time for the runs; shrinking comes on top', wholeNumber(1, 1e6))
+    .option('-s, --seed <seed>', 'a number, a word, or `random` to draw one', '1')
+    .option('--bail', 'stop at the first run that fails')
+    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .addOption(htmlOption())
+    .addOption(verboseOption())
+    .option('-p, --profile <name>', 'which faults and operations can occur', 'everything')
     .addOption(
-      new Option('--seconds <count>', 'time for the runs')
+      new Option('--seconds <count>', 'like --minutes, in seconds')
         .argParser(wholeNumber(1, 6e7))
         .conflicts('minutes'),
     )
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
-    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
-    .addOption(htmlOption())
     .option('--shard <part>', 'make only a part of the runs, such as 2/8, for `merge`')
     .addOption(queueOption('let the workers of this Redis make the runs').conflicts('shard'))
     .addOption(queueTimeoutOption('how long Redis, or all workers, may be away'))
-    .option('--fresh', 'start again instead of continuing')
-    .option('--bail', 'stop at the first run that fails')
-    .option('--no-shrink', 'save complete runs only')
-    .option('--shrink-runs <count>', 'candidates to try for each bug', wholeNumber(1, RUNS_MAX))
+    .option('--fresh', 'start again instead of continuing an interrupted fuzz session')
+    .option('--no-shrink', 'save only the recorded run of each bug')
+    .option(
+      '--shrink-runs <count>',
+      'runs to spend on shrinking each bug (default: 30000)',
+      wholeNumber(1, RUNS_MAX),
+    )
     .option(
       '--coverage',
-      'show which rules were checked and which situations occurred; with 1,000 runs or more, fail if a situation did not',
+      'list the checked rules and the coverage points; with 1,000 runs or more, fail if a point is never reached',
     )
     .option('--check-determinism', 'run everything twice and compare')
-    .option('--ticks <count>', 'ticks of the random part of each run')
-    .option('--nodes <count>', 'voters at the start of each run')
-    .option('--learners <count>', 'learners at the start of each run')
-    .option('--clients <count>', 'clients')
-    .option('--keys <count>', 'keys that clients use')
-    .option('--gap <ticks>', 'mean time between two faults or operations')
-    .addOption(
-      new Option('--pace <name>', 'how faults follow each other').choices([
-        'steady',
-        'stepwise',
-      ] as const),
-    )
-    .option('--unrestricted', 'also lose more data than a cluster can recover from')
     .addOption(
       editionOption(
-        'the edition of the runs (default: the newest, or that of the interrupted campaign)',
+        'make the runs of an older edition, such as 0.6 (default: the newest, or that of the interrupted fuzz session)',
       ),
     )
-    .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
@@ -108,9 +101,9 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
 }
 
 const MERGE_HELP = `
-The totals, hash, findings and exit status are those of the same campaign on one
+The totals, hash, bugs and exit status are those of the same fuzz session on one
 machine. If the shards had --adapter, --bug or --known, give the same here to
-see the steps and the cause of each bug.
+see what happened in each bug.
 
 Examples:
   whitewater merge shard-1 shard-2 --out merged
@@ -119,11 +112,12 @@ Examples:
 export function addMerge({ program, host, onStatus }: Setting): void {
   program
     .command('merge')
-    .description('add up the shards of a campaign')
+    .description('combine the shards of a fuzz session')
     .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
+    .addOption(adapterOption())
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
     .addOption(htmlOption())
-    .addOption(adapterOption())
+    .addOption(verboseOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
@@ -141,9 +135,9 @@ export function addMerge({ program, host, onStatus }: Setting): void {
 }
 
 const WORKER_HELP = `
-A worker serves all campaigns of \`fuzz --queue\` that have its version and its
-implementation. Start and stop it at any time. It needs the packages bullmq and
-ioredis.
+A worker serves every \`fuzz --queue\` that has its version of Whitewater and tests
+the same implementation. Start and stop it at any time. It needs the packages
+bullmq and ioredis.
 
 Examples:
   whitewater worker --queue redis://queue.example
@@ -152,9 +146,9 @@ Examples:
 export function addWorker({ program, host, onStatus }: Setting): void {
   program
     .command('worker')
-    .description('make the runs of campaigns from a queue')
+    .description('make the runs of fuzz sessions from a queue')
     .addOption(queueOption('the Redis server'))
-    .addOption(queueTimeoutOption('that of the campaigns; a lock lasts a sixth of it'))
+    .addOption(queueTimeoutOption('the same as for `fuzz`; a lock lasts a sixth of it'))
     .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())

@@ -42,7 +42,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
         'a glob in quotes, or - for standard input. The default is the current folder. To run one ' +
         'test, add any of its line numbers: my-test.raft:12',
     )
-    .summary('run tests')
+    .summary('run the tests in .raft files')
     .argument('[path...]', '', ['.']);
   withRunOptions(run)
     .addHelpText('after', RUN_HELP)
@@ -53,7 +53,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
 }
 
 const SUITE_HELP = `
-Without --adapter, it tests the implementation that ships.
+Without --adapter, it tests the built-in Raft.
 
 Examples:
   whitewater suite --adapter ./my-adapter
@@ -65,9 +65,9 @@ export function addSuite({ program, host, onStatus }: Setting): void {
   const suite = program
     .command('suite')
     .description(
-      'Runs the scenarios that hold for every Raft, and sums them up by topic. A test whose setup cannot be reached is inconclusive.',
+      'Runs the bundled scenarios that every Raft must pass, and sums them up by topic. A test whose setup cannot be reached is inconclusive.',
     )
-    .summary('run the scenarios that ship on a library')
+    .summary('run the bundled scenarios on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
   withRunOptions(suite)
     .addHelpText('after', SUITE_HELP)
@@ -80,6 +80,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
 /** Adds what `run` and `suite` take. */
 function withRunOptions(command: Command<[string[]]>) {
   return command
+    .addOption(adapterOption())
     .option(
       '-s, --seed <seed>',
       'a number, a word, or `random` to draw one; a `seed` line in a file overrides it',
@@ -118,7 +119,7 @@ function withRunOptions(command: Command<[string[]]>) {
     .option('--coverage', 'list each rule as checked, waived or off, and why')
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(
-      new Option('--repl-on-failure', 'open a prompt at the first failure').conflicts([
+      new Option('--repl-on-failure', 'open the REPL at the first failure').conflicts([
         'update',
         'watch',
         'json',
@@ -126,7 +127,6 @@ function withRunOptions(command: Command<[string[]]>) {
       ]),
     )
     .addOption(editionOption())
-    .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(causeOption())

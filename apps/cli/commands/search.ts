@@ -11,7 +11,6 @@ import {
   type Setting,
   wholeNumber,
 } from '../commander.ts';
-import { anywayOption } from '../deprecated.ts';
 import { TRACE_FORMS } from '../run/options.ts';
 import {
   callsOption,
@@ -22,45 +21,50 @@ import {
   RUNS_MAX,
   stderrOption,
   traceFile,
+  verboseOption,
   waiveOption,
+  withShapeOptions,
 } from '../shared-options.ts';
 
 const REPLAY_HELP = `
-A campaign prints a ticket for each run that fails.
+A seed needs the options that \`fuzz\` had, so \`fuzz\` prints the whole command.
+\`replay\` prints the replay id of the run. Put the replay id into bug reports: it
+records the edition and the options, and gives the same run in later versions.
 
 Examples:
-  whitewater replay 0.5.0:everything:1.6:66fc
-  whitewater replay 0.5.0:everything:1.6:66fc --trace
+  whitewater replay 1.47 --adapter ./my-adapter
+  whitewater replay 1.47 --profile disk --nodes 3 --trace
   whitewater replay 0.5.0:everything:1.6:66fc --save found.raft`;
 
 export function addReplay({ program, host, onStatus }: Setting): void {
-  program
-    .command('replay')
-    .description('repeat one random run, from its ticket')
-    .argument('<ticket>', 'the ticket that was printed for the run')
+  withShapeOptions(program.command('replay'))
+    .description('repeat one run of `fuzz`, from its seed or replay id')
+    .argument('<seed>', 'the seed of a run, such as 1.47, or its replay id')
+    .addOption(adapterOption())
     .option('--trace', 'print every event')
+    .option('--save <file>', 'save the recorded run as a scenario')
+    .addOption(htmlOption('if the run fails, write its viewer into this folder'))
+    .addOption(verboseOption())
+    .option('-p, --profile <name>', 'which faults and operations can occur (default: everything)')
     .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
     .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
     .option('--request <name>', 'show what happened to a request, such as c1.3')
-    .addOption(htmlOption())
-    .option('--save <file>', 'save the complete run as a scenario')
-    .addOption(new Option('--repl-on-failure', 'open a prompt at the failure').conflicts('json'))
-    .addOption(editionOption().hideHelp())
-    .addOption(adapterOption())
+    .addOption(new Option('--repl-on-failure', 'open the REPL at the failure').conflicts('json'))
+    .addOption(editionOption('the edition of a seed, such as 0.6 (default: the newest)'))
+    .option('--anyway', 'run the replay id of a library on the built-in Raft, to compare')
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
-    .addOption(failOnOption('that of the ticket'))
+    .addOption(failOnOption('as for `fuzz`, or that of the replay id'))
     .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(stderrOption())
     .addOption(callsOption())
-    .addOption(anywayOption())
     .addHelpText('after', REPLAY_HELP)
-    .action(async (replayId, typed) => {
+    .action(async (seed, typed) => {
       const { replayCommand } = await import('../fuzz/replay.ts');
-      onStatus(await replayCommand(replayId, typed, host));
+      onStatus(await replayCommand(seed, typed, host));
     });
 }
 
@@ -76,10 +80,10 @@ Examples:
 export function addShrink({ program, host, onStatus }: Setting): void {
   program
     .command('shrink')
-    .description('find the smallest scenario that fails like a test')
+    .description('shrink a failing test to a minimal scenario')
     .argument('<file>', 'a .raft file; to choose a test, add any of its line numbers: FILE:LINE')
     .option('--out <file>', 'the file to write (default: FILE.shrunk.raft)')
-    .option('-n, --runs <count>', 'candidates to try (default: 30000)', wholeNumber(1, RUNS_MAX))
+    .option('-n, --runs <count>', 'runs to spend (default: 30000)', wholeNumber(1, RUNS_MAX))
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
@@ -117,7 +121,7 @@ export function addExplore({ program, host, onStatus }: Setting): void {
     .option('--minutes <minutes>', 'stop after this time, and say what was covered', decimal)
     .option('--memory <megabytes>', 'the memory limit (default: 4000)', wholeNumber(1, 16_000))
     .option('--worlds', 'run every line in the full simulator, which is much slower')
-    .option('--out <file>', 'the file for a finding (default: in whitewater-out)')
+    .option('--out <file>', 'where to save a failure (default: in whitewater-out)')
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())

@@ -22,9 +22,9 @@ import {
 const ticks = wholeNumber(0, 999_999_999);
 
 const VIEW_HELP = `
-FILE is a .raft file, - for standard input, a trace from --trace-out, or the
-ticket of a random run. The page shows the first test that fails, or else the
-first test, and needs no network. The exit status is 0 even if the test fails.
+FILE is a .raft file, - for standard input, a trace from --trace-out, or a
+replay id. The viewer shows the first test that fails, or else the first test,
+and needs no network. The exit status is 0 even if the test fails.
 
 Examples:
   whitewater view my-test.raft
@@ -35,7 +35,7 @@ export function addView({ program, host, onStatus }: Setting): void {
   program
     .command('view')
     .description('show a run in the browser, as one HTML file')
-    .argument('<file>', 'a scenario, FILE:LINE, a trace or a ticket')
+    .argument('<file>', 'a scenario, FILE:LINE, a trace or a replay id')
     .option(
       '-o, --out <file>',
       'the file to write (default: one in whitewater-out/pages)',
@@ -91,10 +91,9 @@ export function addPlay({ program, host, onStatus }: Setting): void {
 }
 
 const DIAGRAM_HELP = `
-FILE is a .raft file, - for standard input, or the ticket of a random run. To
-choose a test, add any of its line numbers: my-test.raft:12. Heartbeats without
-consequences are counted, not drawn. The exit status is 0 even if the test
-fails.
+FILE is a .raft file, - for standard input, or a replay id. To choose a test,
+add any of its line numbers: my-test.raft:12. Heartbeats without consequences
+are counted, not drawn. The exit status is 0 even if the test fails.
 
   text      for a terminal; works for runs of any length
   svg       a picture for light and dark pages
@@ -112,7 +111,7 @@ export function addDiagram({ program, host, onStatus }: Setting): void {
   program
     .command('diagram')
     .description('draw the messages, leaders and losses of a test')
-    .argument('<file>', 'a file, -, or a ticket')
+    .argument('<file>', 'a file, -, or a replay id')
     .addOption(
       new Option(
         '-f, --format <name>',

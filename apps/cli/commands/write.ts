@@ -17,7 +17,7 @@ Examples:
 export function addRepl({ program, host, onStatus }: Setting): void {
   program
     .command('repl')
-    .description('build a scenario line by line at a prompt')
+    .description('build a scenario line by line, in a REPL')
     .argument('[file]', 'a .raft file, or FILE:LINE for one of its tests')
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
     .option('--history <file>', 'keep the history in this file')

@@ -21,7 +21,7 @@ export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Addr
   if (queue === undefined) {
     if (queueTimeout === undefined) return undefined;
     throw new UsageError(
-      '--queue-timeout is for a campaign on a queue',
+      '--queue-timeout is for a fuzz session on a queue',
       'add --queue redis://HOST',
     );
   }

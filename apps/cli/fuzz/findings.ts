@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { type Progress, secondsText, whileShowing } from '../../system/progress.ts';
 import { commonCauseOfRuns } from '../causes/runs.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import type { Bug, Small, Totals } from './schemas.ts';
@@ -11,6 +12,15 @@ import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import { statementLines, statementsIn } from './tasks.ts';
+
+/** An earlier file shows the bug, so it gets none of its own. */
+const UNSAVED = { plan: null, shrunk: null, text: null } as const;
+
+interface Phase {
+  readonly what: string;
+  readonly done: number;
+  readonly all: number;
+}
 
 export class Findings {
   /** The scenario of each failure that is not known; null if it has none. */
@@ -24,21 +34,27 @@ export class Findings {
   savedFailing = 0;
   savedUnreadable = 0;
   private readonly tools: Tools;
+  private readonly progress: Progress;
+  private readonly started: number;
+  private readonly shrinking = { what: 'shrinking failures', done: 0, all: 0 };
   /** A file that shows a bug, by the signature of its failure. */
   private readonly savedAs = new Map<string, string>();
 
-  constructor(tools: Tools) {
+  constructor(tools: Tools, progress: Progress) {
     this.tools = tools;
+    this.progress = progress;
+    this.started = tools.host.now();
   }
 
   /** A bug that an earlier fuzz session has saved needs no search. */
   async runEarlier(names: readonly string[]): Promise<void> {
     const { session, examiner, folder, host, reporter } = this.tools;
-    for (const name of names) {
+    for (const [done, name] of names.entries()) {
       if (host.interrupted.aborted) return;
       if (!folder.has(name)) continue;
       const file = folder.shownFile(name);
-      const run = await examiner.run(file);
+      const phase = { what: 'running saved scenarios', done, all: names.length };
+      const run = await this.during(phase, () => examiner.run(file));
       const outcomes: SavedOutcome[] = [];
       for (const each of run.kind === 'ran' ? run.outcomes : [])
         outcomes.push(await examiner.withPage(each));
@@ -59,17 +75,19 @@ export class Findings {
   async show(totals: Totals, earlier: readonly string[]): Promise<number> {
     const { examiner, folder, reporter } = this.tools;
     const { bugs } = totals;
+    this.shrinking.all = bugs.filter(({ signature }) => !this.savedAs.has(signature)).length;
     const first = await this.showCommonCause(totals);
     await this.saveAll(
       bugs.filter((bug) => bug !== first?.bug && !this.savedAs.has(bug.signature)),
     );
     const reports: BugReport[] = [];
-    for (const bug of bugs)
-      reports.push(bug === first?.bug ? first.report : await this.reportOf(bug));
+    const phase = { what: 'explaining failures', done: 0, all: bugs.length };
+    await this.during(phase, async () => {
+      for (const bug of bugs)
+        phase.done = reports.push(bug === first?.bug ? first.report : await this.reportOf(bug));
+    });
     this.smalls.push(
-      ...reports.map(({ smallest: { index }, shrunk, signature }) => {
-        return { index, signature, text: folder.textOf(shrunk) };
-      }),
+      ...reports.map(({ smallest: { index }, signature, text }) => ({ index, signature, text })),
     );
     const kept = this.distinct(reports);
     const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
@@ -86,7 +104,7 @@ export class Findings {
       const shown =
         known === null
           ? { ...report, outcome: outcome && (await examiner.withPage(outcome)) }
-          : { ...report, plan: null, shrunk: null, outcome: null };
+          : { ...report, ...UNSAVED, outcome: null };
       this.reports.push(shown);
       reporter.bug(shown);
     }
@@ -128,14 +146,26 @@ export class Findings {
     const open = plans.filter(
       ({ names, property }) => !folder.has(names.shrunk) && property !== 'stalled',
     );
+    this.shrinking.done += bugs.length - open.length;
     if (options.shrink === false || open.length === 0 || host.interrupted.aborted) return;
     reporter.shrinking(open.length);
     const shrink = async ({ text, names, index }: (typeof plans)[number]): Promise<void> => {
       if (host.interrupted.aborted) return;
       const shrunk = await runner.shrink({ text, runs: options.shrinkRuns ?? BUDGET_RUNS }, index);
       if (shrunk !== null) folder.keep(names.shrunk, shrunk);
+      this.shrinking.done += 1;
     };
-    await Promise.all(open.map(shrink));
+    await this.during(this.shrinking, () => Promise.all(open.map(shrink)));
+  }
+
+  /** Shows the progress of a phase, whose `done` the work may raise. */
+  private during<Result>(phase: Phase, work: () => Promise<Result>): Promise<Result> {
+    const state = () => {
+      const { what, done, all } = phase;
+      const time = secondsText(this.tools.host.now() - this.started);
+      return { share: done / all, facts: `${what}: ${done} of ${all} done, ${time}` };
+    };
+    return phase.all === 0 ? work() : whileShowing(this.progress, state, work);
   }
 
   /** How a bug looks once it is small. */
@@ -147,9 +177,16 @@ export class Findings {
       folder.has(name) ? folder.shownFile(name) : null,
     ) as [string | null, string | null];
     const found = { signature, runs, firstRun: bug.first.index, smallest };
-    const report = { ...found, plan, shrunk, known: null, outcome: null };
+    const report = {
+      ...found,
+      plan,
+      shrunk,
+      text: folder.textOf(shrunk),
+      known: null,
+      outcome: null,
+    };
     const known = this.savedAs.get(signature);
-    if (known !== undefined) return { ...report, plan: null, shrunk: null, known };
+    if (known !== undefined) return { ...report, ...UNSAVED, known };
     const file = shrunk ?? plan;
     if (file === null || host.interrupted.aborted) return report;
     const small = await examiner.examine(file, bug);

@@ -13,8 +13,15 @@ import type { FuzzSession, Progress } from './schemas.ts';
 import { FuzzSessionFolder } from './session.ts';
 import { runSession } from './run-session.ts';
 import { localExaminer } from './examiner.ts';
-import { type FuzzOptions, readFuzzOptions, searchOf, type TypedFuzzOptions } from './options.ts';
+import {
+  DEFAULT_PROFILE,
+  type FuzzOptions,
+  readFuzzOptions,
+  searchOf,
+  type TypedFuzzOptions,
+} from './options.ts';
 import { fuzzReporter } from './reporters.ts';
+import { isRunSeed, seedReplayLine } from './run-seed.ts';
 import { loadSubject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import { isBrief } from './useful-jobs.ts';
@@ -47,6 +54,12 @@ export async function fuzzCommand(
   const warnings = options.fresh ? [] : folder.warnings();
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   refuseFewer(before, options);
+  if (isRunSeed(seed)) {
+    const replay = seedReplayLine(session, options);
+    host.err.write(
+      `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
+    );
+  }
   const commandWith = (changed: object): string =>
     typedLine(`${commandName()} fuzz`, {
       ...typed,
@@ -58,6 +71,11 @@ export async function fuzzCommand(
       ...changed,
     });
   const command = commandWith({});
+  const usual = {
+    ...(seed === '1' && { seed: undefined }),
+    ...(profile === DEFAULT_PROFILE && { profile: undefined }),
+    ...(options.out === 'whitewater-out' && { out: undefined }),
+  };
   const reporter = fuzzReporter(options, engineOf(modules), host);
   const signal = host.interrupted;
   const workers = queue
@@ -75,7 +93,7 @@ export async function fuzzCommand(
       reporter,
       examiner,
       command,
-      commandWith: ({ waive }: Tested) => commandWith({ waive, updateKnown: undefined }),
+      commandWith: ({ waive }: Tested) => commandWith({ ...usual, waive, updateKnown: undefined }),
     };
     // Loaded only now, so that a plain fuzz session starts without them.
     fleet =
@@ -99,8 +117,8 @@ export async function fuzzCommand(
 function refuseFewer({ totals: { runs } }: Progress, { runs: limit, out }: FuzzOptions): void {
   if (runs <= limit) return;
   throw new UsageError(
-    `${counted(runs, 'run')} of this campaign were made already, which is more than ${grouped(limit)}`,
-    `to go on with it, type --runs ${runs} or more; to start again, add --fresh`,
+    `${counted(runs, 'run')} of this fuzz session were made already, which is more than ${grouped(limit)}`,
+    `to continue it, type --runs ${runs} or more; to start again, add --fresh`,
     `or name another folder than ${out} with --out`,
   );
 }

@@ -61,6 +61,6 @@ function linesOf({ outcome, smallest, shrunk, plan, known }: BugReport): string[
     '',
     `**${escaped(property)}**: ${escaped(message)}`,
     ...(file === null ? [] : [`- scenario: ${escaped(file)}`]),
-    `- ticket: ${escaped(ticket)}`,
+    `- replay id: ${escaped(ticket)}`,
   ];
 }

@@ -24,7 +24,7 @@ import { rangeOf, readShard, type Shard } from '../shards/share.ts';
 import type { FuzzSession, Range, Search } from './schemas.ts';
 
 /** Options as they come from the command line. */
-export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, EngineOptions {
+export interface TypedFuzzOptions extends TypedShape, TypedQueueOptions, EngineOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;
@@ -34,6 +34,7 @@ export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, Eng
   readonly out: string;
   readonly html?: string | undefined;
   readonly coverage?: boolean | undefined;
+  readonly verbose?: boolean | undefined;
   readonly json?: boolean | undefined;
   readonly reporter?: FuzzReporterName | undefined;
   /** False for `--no-shrink`. */
@@ -45,7 +46,9 @@ export interface TypedFuzzOptions extends TypedOverrides, TypedQueueOptions, Eng
   readonly shard?: string | undefined;
 }
 
-type TypedOverrides = { readonly [Name in NumberOverride]?: string | undefined } & {
+/** The options that shape a run, which `replay` takes as well. */
+export type TypedShape = { readonly [Name in NumberOverride]?: string | undefined } & {
+  readonly profile?: string | undefined;
   readonly pace?: 'steady' | 'stepwise' | undefined;
   readonly unrestricted?: boolean | undefined;
 };
@@ -67,6 +70,7 @@ export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
   readonly jobs: number;
 }
 
+export const DEFAULT_PROFILE = 'everything';
 const RUNS_DEFAULT = 1_000;
 const SEED_LENGTH_MAX = 50;
 
@@ -78,8 +82,7 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   return {
     ...typed,
     ...sessionSeed(typed.seed),
-    profile: profileOf(typed.profile),
-    overrides: overridesOf(typed),
+    ...shapeOf(typed),
     runs,
     shard,
     queue: readQueue(typed),
@@ -94,12 +97,21 @@ export function searchOf(session: FuzzSession, { bail = false, html, shard }: Fu
   return { campaign: session, bail, ...((html ?? shard) !== undefined && { plots: true }) };
 }
 
+/** Errors: a `UsageError`. */
+export function shapeOf(typed: TypedShape): Pick<FuzzOptions, 'profile' | 'overrides'> {
+  return { profile: profileOf(typed.profile ?? DEFAULT_PROFILE), overrides: overridesOf(typed) };
+}
+
+export function isSessionSeed(seed: string): boolean {
+  return isTicketSeed(seed) && seed.length <= SEED_LENGTH_MAX;
+}
+
 function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
   const drawn = drawnSeed(typed);
-  if (isTicketSeed(drawn.seed) && drawn.seed.length <= SEED_LENGTH_MAX) return drawn;
+  if (isSessionSeed(drawn.seed)) return drawn;
   throw new UsageError(
-    `${JSON.stringify(typed)} cannot be the seed of a campaign`,
-    `tickets carry it: use letters, digits, ., _ and -, at most ${SEED_LENGTH_MAX} of them`,
+    `${JSON.stringify(typed)} cannot be the seed of a fuzz session`,
+    `use at most ${SEED_LENGTH_MAX} letters, digits, dots, _ and -, as in --seed 42`,
   );
 }
 
@@ -110,7 +122,7 @@ function profileOf(typed: string): RandomProfile {
   throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);
 }
 
-function overridesOf(typed: TypedOverrides): Overrides {
+function overridesOf(typed: TypedShape): Overrides {
   const overrides: { -readonly [Name in keyof Overrides]: Overrides[Name] } = {};
   for (const [name, { min, max }] of NUMBER_OVERRIDES) {
     const given = typed[name];

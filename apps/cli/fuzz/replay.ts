@@ -1,6 +1,7 @@
-// `whitewater replay`: the run of a replay id once more, with its trace, and written down if that is wanted.
+// `whitewater replay`: the run of a seed or a replay id once more, with its trace, and written down if that is wanted.
 
 import { resolve } from 'node:path';
+import type { RunSpec } from '../../../fuzz/index.ts';
 import { callSaver } from '../../system/adapter/calls.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import {
@@ -33,23 +34,29 @@ import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
 import { openReplayId } from '../replay-id.ts';
+import { shapeOf, type TypedShape } from './options.ts';
+import { replayIdOf, specOfSeed } from './run-seed.ts';
 import { savedRun } from './saved-run.ts';
 import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
-export interface TypedReplayOptions extends TraceOptions, EngineOptions {
+export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedShape {
+  readonly verbose?: boolean | undefined;
+  readonly anyway?: boolean | undefined;
   readonly html?: string | undefined;
   readonly save?: string | undefined;
   readonly replOnFailure?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
-/** Makes the run of a replay id. */
+/** Makes the run of a seed or a replay id. */
 export async function replayCommand(
-  replayId: string,
+  word: string,
   typed: TypedReplayOptions,
   host: Host,
 ): Promise<ExitStatus> {
+  const given = word.trim();
+  const ofSeed = /:(?!\d+$)|:.*:/.test(given) ? undefined : specOfSeed(given, typed);
   const target =
     typed.save === undefined
       ? null
@@ -57,7 +64,14 @@ export async function replayCommand(
   const saveCalls = callSaver(typed, host);
   beginStderrFile(typed, host.folder);
   const modules = await loadModules(typed, host.folder);
-  const { spec, warnings } = openReplayId(replayId, typed, modules, host);
+  const named = ofSeed === undefined ? given : replayIdOf(ofSeed, typed, modules.raft, host.folder);
+  const { spec, warnings } = openReplayId(named, typed, modules, host);
+  refuseOtherShape(spec, typed);
+  // That is another run, and the commands in its report must work without `--anyway`.
+  const replayId =
+    typed.anyway === true && modules.raft === undefined && named.includes(':on=')
+      ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
+      : named;
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);
@@ -82,13 +96,13 @@ export async function replayCommand(
     seed: null,
     line: null,
     name: null,
-    ticket: replayId.trim(),
+    ticket: replayId,
     tested: typed,
   };
   const progress = await createProgress(host);
   const known = modules.known?.match(result);
   const { interrupted } = host;
-  const plan = (): string => run.planText([`ticket ${replayId.trim()}`]);
+  const plan = (): string => run.planText([`replay id ${replayId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
   const saved = isNews
     ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, progress)
@@ -116,6 +130,10 @@ export async function replayCommand(
     const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
   }
+  if (replayId !== given && typed.json !== true) {
+    const on = (typed.adapter ?? typed.bug) === undefined ? 'Ran on the built-in Raft. ' : '';
+    host.out.write(`${on}Replay id, for bug reports: ${replayId}\n`);
+  }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
     replaceFile(target, text, typed.save);
@@ -132,15 +150,29 @@ export async function replayCommand(
   if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
   const { openPrompt } = await import('../repl/repl.ts');
   const text = plan();
-  const file = { path: resolve(host.folder, 'ticket.raft'), shown: 'ticket.raft' };
+  const file = { path: resolve(host.folder, 'replay.raft'), shown: 'replay.raft' };
   const opening = { file, text, test: 0, isKnown: true };
   const opened = await openPrompt(opening, { ...testedIn(typed), seed: spec.seed }, host);
   return opened === EXIT.interrupted ? opened : status;
 }
 
+/** A replay id has the options of its run, so others can only repeat them. */
+function refuseOtherShape({ seed, profile, overrides }: RunSpec, typed: TypedShape): void {
+  const wanted = shapeOf({ ...typed, profile: typed.profile ?? profile });
+  const own = new Map<string, unknown>(Object.entries({ profile, ...overrides }));
+  const other = Object.entries({ profile: wanted.profile, ...wanted.overrides }).find(
+    ([name, value]) => own.get(name) !== value,
+  );
+  if (other === undefined) return;
+  throw new UsageError(
+    `--${other[0]} would change the run that this replay id names`,
+    `leave out --${other[0]}, or type the seed ${seed} in place of the replay id`,
+  );
+}
+
 function savedLines(file: string, plan: string, tested: Tested): string {
   return [
-    `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to make it small:`,
+    `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to shrink it:`,
     `  ${commandName()} run ${quoted(file)}${testedOptions(tested)}`,
     `  ${commandName()} shrink ${quoted(file)}${testedOptions(tested)}`,
   ].join('\n');

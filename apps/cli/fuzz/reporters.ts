@@ -5,7 +5,8 @@ import type { Host } from '../../system/host.ts';
 import { annotate, annotateAccount, annotator } from '../report/annotations.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from './options.ts';
-import { type FuzzReporter, jsonReporter, textReporter } from './report.ts';
+import { type FuzzReporter, jsonReporter } from './report.ts';
+import { textReporter } from './text-report.ts';
 
 const REPORTERS = { text: textReporter, json: jsonReporter, markdown: markdownReporter };
 

@@ -3,7 +3,7 @@
 import { SILENCE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
-import { createProgress, speedText } from '../../system/progress.ts';
+import { createProgress, type Progress as Bar, speedText } from '../../system/progress.ts';
 import {
   commandName,
   counted,
@@ -45,14 +45,16 @@ export interface Tools {
 /** Every step can be repeated: what was finished before an interruption is found done. */
 export async function runSession(tools: Tools, before: Progress): Promise<ExitStatus> {
   const { session, command, examiner, host, journal, options, reporter, runner } = tools;
-  const findings = new Findings(tools);
+  const bar = await createProgress(host);
+  const begun = host.now();
+  const findings = new Findings(tools, bar);
   const isShard = options.shard !== undefined;
   journal.save(before);
   // What concerns the whole fuzz session is left to `merge`.
   if (!isShard) await findings.runEarlier(before.earlier);
   const started = host.now();
-  const { summary, elapsedMs } = await search(tools, before);
-  const milliseconds = Math.round(runner.milliseconds ?? host.now() - started);
+  const { summary, elapsedMs } = await search(tools, before, bar);
+  const searched = host.now();
   const { totals, different } = summary;
   const bugs = await findings.show(totals, before.earlier);
   const { savedFailing, savedUnreadable, failures, smalls } = findings;
@@ -76,7 +78,8 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     status,
     bugs,
     savedFailing,
-    milliseconds,
+    milliseconds: Math.round((runner.milliseconds ?? 0) + host.now() - begun),
+    searchMilliseconds: Math.round(runner.milliseconds ?? searched - started),
     different: different.length,
     runsHere: totals.runs - before.totals.runs,
     gaps: totals.gaps,
@@ -87,7 +90,9 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: examiner.knownSummary(totals),
-    shardFile: interrupted ? undefined : tools.saveShard?.({ summary, smalls, elapsedMs }),
+    shardFile: interrupted
+      ? undefined
+      : tools.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),
   };
   let overview: string | undefined;
   try {
@@ -104,11 +109,10 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
 }
 
 /** Makes the runs that are left, and reports each new way to fail. */
-async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'smalls'>> {
+async function search(tools: Tools, before: Progress, bar: Bar): Promise<Omit<Ending, 'smalls'>> {
   const { session, options, host, journal, reporter, runner } = tools;
   const { bail = false, range, timeMs } = options;
   const wanted = range.to - range.from;
-  const bar = await createProgress(host);
   const started = host.now();
   const elapsed = (): number => before.elapsedMs + host.now() - started;
   let summary: Summary = { totals: before.totals, different: before.different };
@@ -137,7 +141,7 @@ async function search(tools: Tools, before: Progress): Promise<Omit<Ending, 'sma
           : `${grouped(totals.runs)} of ${counted(wanted, 'run')}`,
         speedText(totals.runs - before.totals.runs, host.now() - started),
         ...(runner.state === undefined ? [] : [runner.state]),
-        ...(totals.bugs.length === 0 ? [] : [counted(totals.bugs.length, 'bug')]),
+        ...(totals.failed === 0 ? [] : [`${grouped(totals.failed)} failed`]),
       ].join(', '),
     );
   };

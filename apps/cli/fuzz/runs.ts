@@ -23,7 +23,7 @@ export interface Runner {
   withdraw?(): void;
   /** Some words for the progress bar. */
   readonly state?: string;
-  /** How long the runs took, if they were made before this command. */
+  /** How long the runs and the shrinking took, if they were made before this command. */
   readonly milliseconds?: number;
 }
 

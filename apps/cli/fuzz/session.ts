@@ -43,7 +43,7 @@ type Share = Shard & { readonly runs: number };
 const PROGRESS = '.progress.json';
 /** Where version 0.1.0 kept its progress. */
 const JOURNAL = 'campaign.jsonl';
-const AFRESH = 'start the campaign again with --fresh, or name another folder with --out';
+const AFRESH = 'start the fuzz session again with --fresh, or name another folder with --out';
 const PLAN = '.plan.raft';
 const SCENARIO = '.raft';
 
@@ -112,12 +112,12 @@ export class FuzzSessionFolder {
     const { readProgress } = await import('./read-progress.ts');
     const { version, progress } = readProgress(this.read(this.progressFile));
     if (version !== undefined)
-      refuseOtherVersion(`the campaign in ${shown}`, version, `or ${AFRESH}`);
+      refuseOtherVersion(`the fuzz session in ${shown}`, version, `or ${AFRESH}`);
     if (progress === undefined) throw new UsageError(`cannot read ${shown}: it is damaged`, AFRESH);
     if (edition === undefined || edition === progress.edition) return progress;
     throw new UsageError(
-      `the campaign in ${shown} was interrupted in edition ${progress.edition}`,
-      'to go on with it, leave out --edition',
+      `the fuzz session in ${shown} was interrupted in edition ${progress.edition}`,
+      'to continue it, leave out --edition',
       `or ${AFRESH}`,
     );
   }
@@ -130,7 +130,7 @@ export class FuzzSessionFolder {
       .filter((name) => name.endsWith(PROGRESS) && stem(name) === stem(this.progressFile))
       .map(
         (name) =>
-          `this campaign starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
+          `this fuzz session starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
       );
   }
 
@@ -178,7 +178,7 @@ export class FuzzSessionFolder {
     const text = this.has(JOURNAL) ? this.read(JOURNAL) : '';
     const version = /^\{"type":"head".*?"version":"([\d.]+)"/.exec(text)?.[1];
     if (version === undefined || /^\{"type":"end"/m.test(text)) return;
-    refuseOtherVersion(`the campaign in ${this.shownFile(JOURNAL)}`, version, `or ${AFRESH}`);
+    refuseOtherVersion(`the fuzz session in ${this.shownFile(JOURNAL)}`, version, `or ${AFRESH}`);
   }
 
   private read(name: string): string {
@@ -194,6 +194,11 @@ export class FuzzSessionFolder {
   write(name: string, text: string): void {
     replaceFile(join(this.path, name), text, this.shownFile(name));
   }
+}
+
+/** Whether a file has a whole run, and not a shrunk one. */
+export function isRecordedRun(file: string): boolean {
+  return file.endsWith(PLAN);
 }
 
 /** The files of a failed run, named after what broke and which run it was. */

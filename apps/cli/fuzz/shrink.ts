@@ -1,27 +1,32 @@
 // `whitewater shrink`: makes any failing test small.
 
 import { resolve } from 'node:path';
-import type { TestCase } from '../../../dsl/index.ts';
+import type { Failure, TestCase } from '../../../dsl/index.ts';
 import { BUDGET_RUNS, type Shrinker } from '../../../fuzz/index.ts';
 import { engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import { executeTest } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { theFile } from '../../system/files/collect.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
 import { breathe, type Host, writeJson } from '../../system/host.ts';
-import { createProgress } from '../../system/progress.ts';
+import { createProgress, secondsText } from '../../system/progress.ts';
 import {
   commandName,
   counted,
   grouped,
+  printable,
   quoted,
   type Tested,
   testedIn,
 } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
+import { paintFor } from '../paint.ts';
+import { reportLook } from '../report/failure.ts';
 import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
+import { bugLines } from './bug-text.ts';
 import { statementsIn } from './tasks.ts';
 
 /** Options as they come from the command line. */
@@ -44,6 +49,7 @@ export async function shrinkCommand(
   typed: TypedShrinkOptions,
   host: Host,
 ): Promise<ExitStatus> {
+  const started = host.now();
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = drawnSeed(typed.seed);
   const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
@@ -58,7 +64,8 @@ export async function shrinkCommand(
   }
   const loaded = loadTests(engineOf(modules), file, host);
   const test = theTest(loaded);
-  const shrunk = await shrinkTest(test, { modules, seed, host }, budgetRuns);
+  const circumstances = { modules, seed, host };
+  const shrunk = await shrinkTest(test, circumstances, budgetRuns);
   if (shrunk === undefined) {
     if (host.interrupted.aborted) return EXIT.interrupted;
     throw nothingToShrink(file.shown);
@@ -66,7 +73,10 @@ export async function shrinkCommand(
   const { shrinker, before } = shrunk;
   const { text } = shrinker.best;
   replaceFile(target, text, out);
-  report({ file: file.shown, out, before, text, shrinker, budgetRuns }, typed, host);
+  const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
+  const milliseconds = host.now() - started;
+  const ending = { file: file.shown, out, before, text, shrinker, budgetRuns };
+  report({ ...ending, failure, milliseconds }, typed, host);
   return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
 }
 
@@ -162,6 +172,18 @@ async function shrink(shrinker: Shrinker, budgetRuns: number, host: Host): Promi
   progress.hide();
 }
 
+/** Undefined if the shrunk test expects its violation, or after an interruption. */
+async function failureOf(
+  file: string,
+  text: string,
+  { modules, seed, host }: Circumstances,
+): Promise<Failure | undefined> {
+  const engine = engineOf(modules);
+  const test = engine.parseFile(file, text, { read: () => undefined }).tests.at(0);
+  if (test === undefined || host.interrupted.aborted) return undefined;
+  return (await executeTest(engine, test, { seed, trace: false }, host.interrupted)).failure;
+}
+
 /** What came of it. */
 interface Shrunk {
   readonly file: string;
@@ -171,10 +193,13 @@ interface Shrunk {
   readonly text: string;
   readonly shrinker: Shrinker;
   readonly budgetRuns: number;
+  /** How the text fails. */
+  readonly failure: Failure | undefined;
+  readonly milliseconds: number;
 }
 
 function report(
-  { file, out, before, text, shrinker, budgetRuns }: Shrunk,
+  { file, out, before, text, shrinker, budgetRuns, failure, milliseconds }: Shrunk,
   typed: TypedShrinkOptions,
   host: Host,
 ): void {
@@ -186,23 +211,25 @@ function report(
     const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
     return writeJson(host.out, object);
   }
-  const spent = `in ${counted(runs, 'run')}`;
+  const options = { seed: seedOf(typed), ...testedIn(typed) };
+  const commands = ['view', 'run'].map(
+    (name) => [name, typedLine(`${commandName()} ${name} ${quoted(out)}`, options)] as const,
+  );
+  const look = reportLook(host.out, paintFor(host.out));
   const change =
     after < before
-      ? `${counted(before, 'statement')} became ${grouped(after)}, ${spent}`
-      : `nothing smaller than ${counted(before, 'statement')} found yet, ${spent}`;
-  host.out.write(
-    [
-      `${file}: ${change}`,
-      ...(isCut ? [budgetLine(file, budgetRuns, typed)] : []),
-      '',
-      ...scenarioLines(text),
-      '',
-      `${interrupted ? 'interrupted; the best so far, in' : 'saved as'} ${out}:`,
-      `  ${typedLine(`${commandName()} run ${quoted(out)}`, { seed: seedOf(typed), ...testedIn(typed) })}`,
-      '',
-    ].join('\n'),
-  );
+      ? `shrunk from ${counted(before, 'statement')} to ${grouped(after)}`
+      : `nothing smaller than ${counted(before, 'statement')} found`;
+  const spent = `(${counted(runs, 'run')}, ${secondsText(milliseconds)})`;
+  const lines = [
+    ...(failure === undefined
+      ? [...scenarioLines(text), '', ...commands.map(([, command]) => `  ${command}`)]
+      : bugLines({ failure, tags: [], scenario: text, commands }, look)),
+    '',
+    `${printable(file)}: ${change}${interrupted ? ', interrupted' : ''}  ${look.style.faint(spent)}`,
+    ...(isCut ? [budgetLine(file, budgetRuns, typed)] : []),
+  ];
+  host.out.write(`${lines.join('\n')}\n`);
 }
 
 /** A command that may find more. */
@@ -210,7 +237,7 @@ function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions)
   const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
   const options = { runs, seed: seedOf(typed), out: typed.out, ...testedIn(typed) };
   const more = typedLine(`${commandName()} shrink ${quoted(file)}`, options);
-  return `the runs ended before it was known that every line is needed; for more: ${more}`;
+  return `The budget ran out, so the scenario may shrink further: ${more}`;
 }
 
 /** The seed for a command to type, unless it is the default. */

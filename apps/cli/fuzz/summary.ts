@@ -37,7 +37,7 @@ export function contradictionIn(
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';
   if (failing.some(({ index, ticket }) => ticket !== replayIdIn(session, index)))
-    return 'it has a ticket of another campaign';
+    return 'it has a replay id of another fuzz session';
   try {
     if (coverage !== null) Coverage.fromJSON(coverage);
     return undefined;

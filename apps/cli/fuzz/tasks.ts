@@ -189,7 +189,7 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
   const property = brokenBy(result);
   const message = failure?.message ?? verdict;
   const ticket = replayIdIn(session, index);
-  const plan = run.planText([`${property}: ${message}`, `ticket ${ticket}`]);
+  const plan = run.planText([`${property}: ${message}`, `replay id ${ticket}`]);
   const signature = signatureIn(session, result);
   const statements = statementsIn(plan);
   const { level, evidence, finding } = failure ?? {};
@@ -210,11 +210,13 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
   };
 }
 
-/** Lines of a scenario that are neither comment nor blank, nor say how it is run: as a plan, in which edition, and what fails. */
+/** Whether a line is neither comment nor blank, nor says how its scenario is run: as a plan, in which edition, and what fails. */
+export function isStatement(line: string): boolean {
+  return !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line);
+}
+
 export function statementLines(text: string): string[] {
-  return text
-    .split('\n')
-    .filter((line) => !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line));
+  return text.split('\n').filter(isStatement);
 }
 
 export function statementsIn(text: string): number {

@@ -88,8 +88,8 @@ function refuseOtherSession(first: Read, other: Read): void {
   if (name === undefined) return;
   const [one, two] = [ours, theirs].map((facts) => facts.get(name) ?? `no ${name}`);
   throw new UsageError(
-    `${other.shown} belongs to another campaign than ${first.shown}: it has ${two} instead of ${one}`,
-    'give all shards the same options, and merge only the folders of one campaign',
+    `${other.shown} belongs to another fuzz session than ${first.shown}: it has ${two} instead of ${one}`,
+    'give all shards the same options, and merge only the folders of one fuzz session',
   );
 }
 

@@ -20,7 +20,7 @@ import { type Gathered, gatherShards, optionsOf, placeholdersOf } from './gather
 import { rangeOf } from './share.ts';
 
 export type TypedMergeOptions = EngineOptions &
-  Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter'>;
+  Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;
 
 const NOTHING_KEPT = { save: () => undefined, forget: () => undefined };
 
@@ -142,7 +142,7 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
     },
     examine(_file, { smallest, signature }) {
       if (!isNoted)
-        err.write(`note: for the steps and the cause of each bug, add ${printable(lacking)}\n`);
+        err.write(`note: to see what happened in each bug, add ${printable(lacking)}\n`);
       isNoted = true;
       const small = smallOf(shards, smallest.index);
       return Promise.resolve({ outcome: null, signature: small?.signature ?? signature });

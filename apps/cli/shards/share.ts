@@ -30,12 +30,12 @@ export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefi
   if (typed.minutes !== undefined || typed.seconds !== undefined) {
     throw new UsageError(
       'a shard cannot have a time limit, because it must make all of its runs',
-      'give the size of the whole campaign with --runs, or use --queue',
+      'give the size of the whole fuzz session with --runs, or use --queue',
     );
   }
   if (typed.seed.toLowerCase() === 'random') {
     throw new UsageError(
-      'with --seed random, each shard would draw another campaign',
+      'with --seed random, each shard would draw another fuzz session',
       'give all shards one seed, such as the number of the CI run',
     );
   }
@@ -48,7 +48,7 @@ export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefi
   if (shard.count <= runs) return shard;
   throw new UsageError(
     `${counted(runs, 'run')} cannot be divided into ${counted(shard.count, 'shard')}`,
-    `--runs is for the whole campaign: type --runs ${shard.count} or more`,
+    `--runs is for the whole fuzz session: type --runs ${shard.count} or more`,
   );
 }
 

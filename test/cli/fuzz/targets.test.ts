@@ -53,5 +53,5 @@ test('a file saved earlier is replaced, and --json gives its path', async () => 
     const [, saved] = host.out.text().split('\n');
     expect(JSON.parse(saved ?? '')).toMatchObject({ type: 'saved', file: 'x.raft' });
   }
-  expect(readFileSync(join(folder, 'x.raft'), 'utf8')).toContain(`# ticket ${TICKET}`);
+  expect(readFileSync(join(folder, 'x.raft'), 'utf8')).toContain(`# replay id ${TICKET}`);
 });

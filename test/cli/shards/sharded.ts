@@ -40,7 +40,8 @@ export async function merge(
 export function resultOf(done: Pick<Done, 'out'>): Record<string, unknown>[] {
   return objectsIn({ status: 0, err: '', ...done })
     .filter(({ type }) => type !== 'campaign' && type !== 'worker')
-    .map(({ command: _command, milliseconds: _time, runsHere: _here, ...rest }) => rest);
+    .map(({ command: _command, runsHere: _here, ...rest }) => rest)
+    .map(({ milliseconds: _time, searchMilliseconds: _search, ...rest }) => rest);
 }
 
 /** The files of a campaign with their contents. */

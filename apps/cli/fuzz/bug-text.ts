@@ -1,0 +1,112 @@
+// One bug on a part of a screen: what happened, its shrunk scenario, and what to type next.
+
+import type { Failure } from '../../../dsl/index.ts';
+import { cellsOf, findRule } from '../../../sim/index.ts';
+import {
+  counted,
+  hanging,
+  indented,
+  printable,
+  type ShortForm,
+  shortFormOf,
+  stackLine,
+  titleOf,
+  wrapped,
+} from '../../../sim/view/index.ts';
+import type { ReportLook } from '../report/failure.ts';
+import type { FailedRun } from './schemas.ts';
+import { isStatement } from './tasks.ts';
+
+/** Lines for the headline, the story and the facts. With those of a short summary, a bug then has 15 beside its scenario. */
+const PROSE_MAX = 6;
+const TITLE_MAX = 3;
+/** Only a scenario whose shrinking was cut short is longer. */
+const STATEMENTS_MAX = 60;
+const NEEDED = '← the test passes without this line';
+
+type Labelled = readonly [label: string, text: string];
+
+export interface ShownBug {
+  /** How its scenario fails; or how its run failed, if the scenario was not run. */
+  readonly failure: Failure | FailedRun;
+  /** Such as `3 runs`. */
+  readonly tags: readonly string[];
+  /** The text of its file, if that is shrunk. */
+  readonly scenario: string | null;
+  /** These and the commands are copied, so they are never wrapped. */
+  readonly facts?: readonly Labelled[];
+  readonly commands: readonly Labelled[];
+}
+
+export function bugLines(bug: ShownBug, look: ReportLook): string[] {
+  const { failure, tags, scenario, facts = [], commands } = bug;
+  const { style, columns, width = Infinity } = look;
+  const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure);
+  const title = firstLines(hanging(`✗ ${titleOf(short, ...tags)}`, width + 2), TITLE_MAX);
+  const story = [...short.story, ...stackOf(failure)]
+    .flatMap((sentence) => wrapped(sentence, columns - 2))
+    .flatMap((line) => hanging(line, width));
+  const label = (text: string): string => style.faint(text.padEnd(8));
+  return [
+    ...title.map(style.bad),
+    ...indented([
+      ...firstLines(story, PROSE_MAX - title.length - facts.length),
+      ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
+      '',
+      ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
+      ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
+    ]),
+  ];
+}
+
+/** Where a library crashed. */
+function stackOf(failure: Failure | FailedRun): string[] {
+  const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
+  return output.includes('\n') ? [printable(`output: ${stackLine(output)}`)] : [];
+}
+
+function shortFormOfRun({ finding, property, verdict, message }: FailedRun): ShortForm {
+  const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
+  return {
+    headline: findRule(finding?.rule)?.headline ?? plain,
+    story: [printable(message.split('\n', 1)[0])],
+    needs: [],
+    passesWithout: [],
+  };
+}
+
+/** Each statement after its line number. Comments and the lines that say how to run the file are left out. */
+function statementLines(
+  scenario: string,
+  { failure }: ShownBug,
+  { passesWithout }: ShortForm,
+  { style, width = Infinity }: ReportLook,
+): string[] {
+  const all = scenario
+    .split(/\r\n|\n|\r/)
+    .map((text, at) => ({ line: at + 1, text }))
+    .filter(({ text }) => isStatement(text));
+  // After the last statement, failures are reported at `cluster of`.
+  const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
+  const rows = all.slice(0, STATEMENTS_MAX).map(({ line, text }) => ({
+    number: String(line).padStart(3),
+    text: printable(text.trimEnd()),
+    mark: line === failed ? '✗' : passesWithout.includes(line) ? NEEDED : '',
+  }));
+  const marked = rows.filter(({ mark }) => mark !== '');
+  const widest = Math.max(0, ...marked.map(({ text }) => cellsOf(text)));
+  const column = Math.min(widest, width - NEEDED.length - 8);
+  const lines = rows.map(({ number, text, mark }) => {
+    const gap = ' '.repeat(3 + Math.max(0, column - cellsOf(text)));
+    const paint = mark === NEEDED ? style.remark : style.bad;
+    return `${style.faint(number)}  ${text}${mark === '' ? '' : gap + paint(mark)}`;
+  });
+  const more = all.length - rows.length;
+  return more === 0 ? lines : [...lines, `     … ${counted(more, 'more statement')}`];
+}
+
+/** If lines are left out, the last one ends in an ellipsis. */
+function firstLines(lines: readonly string[], most: number): string[] {
+  if (lines.length <= most) return [...lines];
+  return [...lines.slice(0, most - 1), lines[most - 1].replace(/ ?\S+$/u, ' …')];
+}

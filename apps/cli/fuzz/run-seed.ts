@@ -1,0 +1,97 @@
+// The seed of one run, such as `1.47`, which is run 47 of the fuzz session with `--seed 1`. Together with the options
+// that shape a run, it stands for a replay id.
+
+import { basename, resolve } from 'node:path';
+import { joinedStrictness } from '../../../dsl/index.ts';
+import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
+import { nameOf, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
+import {
+  commandName,
+  grouped,
+  quoted,
+  shortened,
+  type Tested,
+  testedOptions,
+} from '../../../sim/view/index.ts';
+import { UsageError } from '../../system/exit.ts';
+import { packageVersion } from '../../system/version.ts';
+import { typedLine } from '../command-line.ts';
+import { RUNS_MAX } from '../shared-options.ts';
+import { DEFAULT_PROFILE, isSessionSeed, shapeOf, type TypedShape } from './options.ts';
+
+const FORM = 'type the seed as `fuzz` prints it: 1.47 is run 47 of --seed 1';
+
+/** Whether some fuzz session has a run with this seed. */
+export function isRunSeed(text: string): boolean {
+  return mistakeIn(text) === undefined;
+}
+
+/** The run that `fuzz` makes with a seed and these options, but for its strictness. Errors: a `UsageError`. */
+export function specOfSeed(seed: string, typed: TypedShape & Tested): RunSpec {
+  const mistake = mistakeIn(seed);
+  if (mistake !== undefined) throw mistake;
+  return { seed, ...shapeOf(typed), edition: typed.edition ?? NEWEST_EDITION };
+}
+
+/** The replay id of a run on what is tested now. */
+export function replayIdOf(
+  spec: RunSpec,
+  { bug, failOn, waive }: Tested,
+  raft: RaftFactory | undefined,
+  folder: string,
+): string {
+  const strictness = joinedStrictness({ failOn: failOn ?? raft?.about.failOn, waive });
+  return ticketOf(
+    packageVersion(),
+    { ...spec, ...strictness },
+    raft && nameOf(raft.about),
+    bug && basename(resolve(folder, bug)),
+  );
+}
+
+/** The shortest command that repeats a run. `tested` has the options of its fuzz session. */
+export function seedReplayLine(
+  { seed, profile, overrides, edition }: RunSpec,
+  tested: Tested,
+): string {
+  const line = typedLine(`${commandName()} replay ${seed}`, {
+    profile: profile === DEFAULT_PROFILE ? undefined : profile,
+    ...overrides,
+    edition: edition === NEWEST_EDITION ? undefined : edition,
+  });
+  return `${line}${testedOptions({ ...tested, edition: undefined })}`;
+}
+
+/** A run that no fuzz session makes would probably pass, and mislead. */
+function mistakeIn(text: string): UsageError | undefined {
+  const shown = JSON.stringify(shortened(text, 60));
+  const replay = `${commandName()} replay`;
+  if (/\.raft(:\d+)?$/i.test(text)) {
+    const hint = `to run a scenario: ${commandName()} run ${quoted(text)}`;
+    return new UsageError(`${shown} is a file, and not the seed of a run`, hint);
+  }
+  if (/^(0|[1-9]\d{0,8})$/.test(text)) {
+    return new UsageError(
+      `the seed of a run has two parts, and ${text} has only one`,
+      `for run ${text} of the default seed: ${replay} 1.${text}`,
+      `for all runs of the seed ${text}: ${commandName()} fuzz --seed ${text}`,
+    );
+  }
+  const dot = text.lastIndexOf('.');
+  const [session, run] = [text.slice(0, Math.max(0, dot)), text.slice(dot + 1)];
+  if (!isSessionSeed(session) || !/^\d+$/.test(run))
+    return new UsageError(`${shown} is neither the seed of a run nor a replay id`, FORM);
+  if (session.toLowerCase() === 'random') {
+    const hint = 'replace `random` by the seed that `fuzz` drew and printed';
+    return new UsageError(`no run has the seed ${shown}`, hint);
+  }
+  if (Number(run) >= RUNS_MAX) {
+    const range = `runs have the numbers 0 to ${grouped(RUNS_MAX - 1)}`;
+    return new UsageError(`the seed ${shown} is out of range: ${range}`, FORM);
+  }
+  if (run === String(Number(run))) return undefined;
+  return new UsageError(
+    `no run has the seed ${shown}, because the number of a run has no leading zeros`,
+    `for run ${Number(run)}: ${replay} ${session}.${Number(run)}`,
+  );
+}
