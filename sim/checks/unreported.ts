@@ -28,7 +28,6 @@ const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
   'pre-vote',
   'check-quorum',
   'changes',
-  'transfer',
   'explicit-joint',
   'automatic-promotion',
   'reads',

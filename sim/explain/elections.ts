@@ -13,6 +13,9 @@ import { roleEvent, type Seen } from './seen.ts';
 import { whyStuck } from './unreported.ts';
 import { isReported } from '../common/model.ts';
 
+/** A follower without a leader is slow to campaign after so many of its longest election timeouts. */
+const PASSIVE_TIMEOUTS = 3;
+
 /** What keeps the cluster from electing a leader. */
 export function whyNoLeader(world: World): readonly Reason[] {
   if (!isReported(world.raft.about, 'messages')) return whyStuck(world);
@@ -25,6 +28,7 @@ export function whyNoLeader(world: World): readonly Reason[] {
   );
   return [
     ...(missing === undefined ? [] : [missing]),
+    ...(running.some(({ core }) => core.role.kind === 'candidate') ? [] : whoWaits(world, voters)),
     ...(campaigns.length > 0
       ? campaigns
       : voters.map((server) => whyNotCampaigning(world, server))),
@@ -34,6 +38,18 @@ export function whyNoLeader(world: World): readonly Reason[] {
       ...(missing === undefined ? world.nodes.map(nodeObstacle) : []),
     ),
   ];
+}
+
+/** The followers that have let several election timeouts pass without a leader. */
+function whoWaits(world: World, voters: readonly Seen[]): readonly Reason[] {
+  const clauses = voters.flatMap(({ id, core, options, roleSince, since }) => {
+    if (core.role.kind !== 'follower' || !mayVote(core.configuration, id)) return [];
+    const asked = world.evidence.campaignOf(id)?.askedAt.filter((each) => each !== undefined) ?? [];
+    const tick = Math.max(roleSince, since, world.checks.offers.lastTo(id), ...asked);
+    const isOverdue = world.now - tick > PASSIVE_TIMEOUTS * options.electionTimeoutTicksMax;
+    return isOverdue ? clause('passive', [id], { tick }) : [];
+  });
+  return clauses.length === 0 ? [] : [clauses];
 }
 
 export function isCampaigning({ core: { role } }: Seen): boolean {

@@ -109,6 +109,8 @@ const ELECTIONS = {
     );
     return `${node} is a ${pre ? 'pre-' : ''}candidate in term ${term} with ${counts.join(' and ')}${withholds ? ', not counting its own' : ''}`;
   },
+  passive: ([node]: Names, { tick }: Tick) =>
+    `${node} has not campaigned since tick ${tick}, although no leader has sent it AppendEntries since then`,
   unasked: ([node, candidate]: Names) => `${node} has not been asked by ${candidate} yet`,
   silent: ([node, candidate]: Names) => `${node} has not answered ${candidate} yet`,
   answered: ([node, candidate]: Names, { isGranted }: { isGranted: boolean }) =>

@@ -258,6 +258,12 @@ const ELECTIONS: readonly Claim[] = [
         .every((half) => hasVotes(w, id, half, words[3].endsWith('not counting its own'))),
   ],
   [
+    'n# has not campaigned since tick #, although no leader has sent it AppendEntries since then',
+    (w, [id, tick]) =>
+      w.campaigns.every((each) => each.node !== id || each.tick <= tick) &&
+      w.messages('send', ['append-request'], undefined, id).every((each) => each.tick <= tick),
+  ],
+  [
     'n# has not been asked by n# yet',
     (w, [voter, id]) => canvass(w, id, voter, 'send').request === undefined,
   ],

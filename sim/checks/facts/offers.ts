@@ -28,6 +28,12 @@ export class Offers {
     return offer?.term === currentTerm ? offer : nothingIn(currentTerm);
   }
 
+  /** The last tick in which any leader sent a node AppendEntries or a snapshot; -1 for never. */
+  lastTo(peer: NodeId): number {
+    const offers = this.offers.flatMap((byPeer) => byPeer?.[peer] ?? []);
+    return Math.max(-1, ...offers.flatMap(({ appendAt, snapshotAt }) => [appendAt, snapshotAt]));
+  }
+
   sent(request: Request, now: number): void {
     const byPeer = (this.offers[request.from] ??= []);
     let offer = byPeer[request.to];
