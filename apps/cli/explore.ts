@@ -49,6 +49,10 @@ interface Job {
 }
 
 const OUT_FOLDER = 'whitewater-out';
+const OVER = {
+  'the core': 'the built-in Raft’s nodes and disks',
+  'whole worlds': 'in the full simulator',
+} as const;
 const COVERAGE =
   '`explore` tries sequences of lines, not every order of messages. Timers, reads and liveness are left to fuzzing';
 
@@ -131,7 +135,7 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
     say(
       job,
       `explore ${search.scope}`,
-      `Searching over ${search.over}, with a memory limit of ${grouped(search.megabytes)} MB.`,
+      `Searching ${OVER[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
     );
   };
   const onRefusal = (refusal: Refusal): void => void (now.refusal = refusal);

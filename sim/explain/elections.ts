@@ -26,9 +26,12 @@ export function whyNoLeader(world: World): readonly Reason[] {
   const voters = running.filter(
     ({ id, isLive, core }) => isLive && (mayVote(core.configuration, id) || mayVote(members, id)),
   );
+  // A follower that votes restarts its timer. A timer that is shown says more than its effect.
+  const isVoting = running.some(({ core }) => core.role.kind === 'candidate');
+  const showsTimers = campaigns.length === 0 && voters.every(({ core }) => insideOf(core));
   return [
     ...(missing === undefined ? [] : [missing]),
-    ...(running.some(({ core }) => core.role.kind === 'candidate') ? [] : whoWaits(world, voters)),
+    ...(isVoting || showsTimers ? [] : whoWaits(world, voters)),
     ...(campaigns.length > 0
       ? campaigns
       : voters.map((server) => whyNotCampaigning(world, server))),

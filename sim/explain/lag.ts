@@ -63,12 +63,13 @@ function nothingSent(world: World, leader: Seen, id: NodeId): Clause | undefined
 function toldCommit(world: World, leader: Seen, member: NodeView): Clause | undefined {
   if (member.commitIndex >= leader.core.commitIndex) return undefined;
   const { commitIndex: index, commitAt } = world.checks.offers.of(leader.core, member.id);
-  const dueAt = index > member.commitIndex ? commitAt : world.checker.commitOf(index + 1)?.tick;
+  const isTold = index > member.commitIndex;
+  const dueAt = isTold ? commitAt : world.checker.commitOf(index + 1)?.tick;
   const isOverdue = index > 0 && isLongAgo(world, leader, dueAt ?? world.now);
-  return (
-    nothingSent(world, leader, member.id) ??
-    (isOverdue ? clause('told-commit', [leader.id, member.id], { index }) : undefined)
-  );
+  const overdue = isTold
+    ? clause('commit-not-taken', [member.id, leader.id], { index, tick: commitAt })
+    : clause('commit-not-sent', [leader.id, member.id], { index });
+  return nothingSent(world, leader, member.id) ?? (isOverdue ? overdue : undefined);
 }
 
 function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {

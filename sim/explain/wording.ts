@@ -116,9 +116,9 @@ const ELECTIONS = {
   answered: ([node, candidate]: Names, { isGranted }: { isGranted: boolean }) =>
     isGranted
       ? `${node} has agreed, but ${candidate} has not counted that`
-      : `${node} has refused ${candidate}`,
+      : `${node} has rejected ${candidate}`,
   'vote-refused': ([node, candidate]: Names, refused: VoteRefused) =>
-    `${node} refused ${candidate} a ${voteWord(refused.pre)} for term ${refused.term} in tick ${refused.tick}${voteRefusalText(refused)}`,
+    `${node} rejected ${candidate}’s ${voteWord(refused.pre)} request for term ${refused.term} in tick ${refused.tick}${voteRefusalText(refused)}`,
   'no-voter': ([node]: Names, { isLearner, isFinal }: { isLearner: boolean; isFinal: boolean }) =>
     `${node} ${isLearner ? 'takes itself for a learner' : 'does not take itself for a voter'}${isFinal ? ', so it does not campaign' : ''}`,
   role: ([node]: Names, { role, term }: { role: string; term: number }) =>
@@ -204,8 +204,10 @@ const REPLICATION = {
     `${leader} sends ${node} ${sent}, but has sent it no ${lack} since tick ${tick}`,
   'sends-nothing': ([leader, node]: Names, { tick }: Tick) =>
     `${leader} has sent ${node} no AppendEntries and no snapshot since tick ${tick}`,
-  'told-commit': ([leader, node]: Names, { index }: Numbers<'index'>) =>
-    `the highest commit index that ${leader} has sent ${node} in its term is ${index}`,
+  'commit-not-taken': ([node, leader]: Names, { index, tick }: Numbers<'index' | 'tick'>) =>
+    `${node} has not adopted the commit index ${index}, which ${leader} first sent it in tick ${tick}`,
+  'commit-not-sent': ([leader, node]: Names, { index }: Numbers<'index'>) =>
+    `${leader} has sent ${node} no commit index above ${index} in its term`,
   'no-response': ([node, leader]: Names, { tick }: Tick) =>
     `no AppendEntries or snapshot response from ${node} has reached ${leader} since tick ${tick}`,
   'caught-up-by-log': ([node]: Names, { index }: Numbers<'index'>) =>
@@ -224,9 +226,9 @@ const REPLICATION = {
   'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
     `the leader does not send them again, and goes on from entry ${next}`,
   'append-refused': ([node, leader]: Names, { tick }: Tick) =>
-    `${node} refused entries from ${leader} in tick ${tick}`,
+    `${node} rejected entries from ${leader} in tick ${tick}`,
   'bad-checksum': ([node, leader]: Names, { index, tick }: Numbers<'index' | 'tick'>) =>
-    `${node} refused entry ${index} from ${leader} in tick ${tick}, because it does not match its checksum`,
+    `${node} rejected entry ${index} from ${leader} in tick ${tick}, because it does not match its checksum`,
   'sending-snapshot': (_: Names, { index, offset, size }: Numbers<'index' | 'offset' | 'size'>) =>
     `a snapshot up to ${index} is being sent, ${offset} of ${size} so far`,
   probing: (_: Names, { next }: Numbers<'next'>) =>
@@ -250,7 +252,7 @@ const REPLICATION = {
       isCommitted,
     }: { members: Configuration; index: number; isCommitted: boolean },
   ) =>
-    `${leader}, the leader, uses the members ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
+    `${leader}, the leader, uses the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
   learner: ([node]: Names, { count, last }: Numbers<'count' | 'last'>) =>
     `learner ${node} is known to have ${count} of ${last} entries`,
   'catch-up': (

@@ -84,9 +84,9 @@ function reasonAgainstAll(world: World, ids: readonly NodeId[]): Excuse | undefi
   const { configuration, index, holder } = missed;
   const source =
     holder === null
-      ? 'the newest that were committed'
+      ? 'the newest that was committed'
       : `from entry ${index} of ${endpointName(holder)}`;
-  const detail = `${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} no majority of the members ${configurationText(configuration)}, ${source}`;
+  const detail = `${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} no majority of the configuration ${configurationText(configuration)}, ${source}`;
   return { code: holder === null ? 'no-majority' : 'open-change', detail };
 }
 

@@ -63,7 +63,7 @@ function knownQuorumReason(world: World, live: readonly Server[]): string | unde
   const known = world.checker.configurationAt(commitIndex);
   if (known === undefined) return undefined;
   const { configuration, index } = known;
-  const members = `the last members that a running node knows to be committed, ${configurationText(configuration)}`;
+  const members = `the last configuration that a running node knows to be committed, ${configurationText(configuration)}`;
   const missing = missingQuorum(world, configuration);
   if (missing !== undefined) return `${missing} (${members})`;
   const voters = live.filter(({ id }) => mayVote(configuration, id));
@@ -79,7 +79,7 @@ function openQuorumReason(world: World, live: readonly Server[]): string | undef
   for (const { configuration, index, holder } of activeConfigurations(world, live)) {
     const missing = missingQuorum(world, configuration);
     if (missing === undefined || holder === null) continue;
-    return `${missing} (the members ${configurationText(configuration)} of entry ${index} of ${endpointName(holder)})`;
+    return `${missing} (the configuration ${configurationText(configuration)} of entry ${index} of ${endpointName(holder)})`;
   }
   return undefined;
 }
@@ -104,7 +104,7 @@ function openChangeReason(world: World, live: readonly Server[]): string | undef
     );
     if (refuser === undefined) continue;
     const members = configurationText(newest.configuration);
-    return `${server.name} needs votes from the members ${members} of its entry ${newest.index}, which is not committed, but the log of ${refuser.name} is newer`;
+    return `${server.name} needs votes from the configuration ${members} of its entry ${newest.index}, which is not committed, but the log of ${refuser.name} is newer`;
   }
   return undefined;
 }
@@ -126,8 +126,8 @@ function disturbanceExcuse(
     if (departure === undefined) continue;
     const knows =
       newest?.index === departure.index
-        ? `does not know whether the members ${configurationText(departure.configuration)} of entry ${departure.index}, without it, are committed`
-        : `knows only the earlier members ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
+        ? `does not know whether the configuration ${configurationText(departure.configuration)} of entry ${departure.index}, without it, is committed`
+        : `knows only the earlier configuration ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
     const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${campaigned.tick} (thesis 4.2.3)`;
     return { code: 'removed-disturber', detail, culprit: id };
   }
@@ -164,7 +164,7 @@ function damageReason(leader: Server, live: readonly Server[]): string | undefin
   for (const { name, appendRefused } of live) {
     if (appendRefused?.leader !== leader.id || appendRefused.reason !== 'checksum-mismatch')
       continue;
-    return `entry ${appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} refuses it`;
+    return `entry ${appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} rejects it`;
   }
   // Where leaders with the same damage take turns, the newest may not have sent its entry yet.
   const { damagedIndex } = leader;

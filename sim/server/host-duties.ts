@@ -37,11 +37,8 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
-  noteHelp(
-    world,
-    server,
-    'stops it, because it leads although it was removed, and restarts it one tick later',
-  );
+  const help = 'stops it, because it leads although it was removed';
+  noteHelp(world, server, help, ', and restarts it one tick later');
   crashNode(world, server, 'it led, and applied its own removal');
   server.removalStops = [...server.removalStops, core.configurationIndex];
   const stops = server.removalStops.filter((index) => index === core.configurationIndex).length;
@@ -75,12 +72,13 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
     noteHelp(world, server, 'takes a snapshot that has the new members');
 }
 
-function noteHelp(world: World, { name }: Server, help: string): void {
+/** `more` is only for the note, because `show` prints the trace. */
+function noteHelp(world: World, { name }: Server, help: string, more = ''): void {
   const text = `the host of ${name} ${help}`;
   world.remark('note', text);
   world.note(
     'a host helps unasked',
-    `in tick ${world.now}, ${text}; \`no host help\` turns that off`,
+    `in tick ${world.now}, ${text}${more}; \`no host help\` turns that off`,
   );
 }
 

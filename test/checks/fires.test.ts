@@ -1,7 +1,9 @@
 // Every rule fires when a node misbehaves, and the same lines pass when none does.
 
 import { expect, it } from 'vitest';
+import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES } from '../../sim/index.ts';
+import { takesSnapshotsWith } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { CASES } from './cases/index.ts';
 
@@ -12,4 +14,12 @@ it('every rule has a case, and every case a rule', () => {
 it.each(Object.entries(CASES))('%s', (code, one) => {
   const sound = runCase({ ...one, bug: {}, hostBug: () => undefined, off: [], isStrict: true });
   expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
+});
+
+it('a snapshot with no voters is a wrong one', () => {
+  const bug = takesSnapshotsWith({ configuration: NO_CONFIGURATION });
+  expect(runCase({ ...CASES['snapshot-has-other-members'], bug }).failure?.finding).toMatchObject({
+    rule: 'snapshot-has-other-members',
+    facts: ['no-voters'],
+  });
 });

@@ -90,7 +90,7 @@ describe('nodes that cannot be checked', () => {
     expect(verdict).toBe('passed');
     expect(notes).toMatchInlineSnapshot(`
       [
-        "line 4: \`check {0} recover alone\` cannot fail: it is skipped, because n0 is no majority of the members {0 1 2}, the newest that were committed; correct or delete it",
+        "line 4: \`check {0} recover alone\` cannot fail: it is skipped, because n0 is no majority of the configuration {0 1 2}, the newest that was committed; correct or delete it",
       ]
     `);
   });

@@ -77,7 +77,10 @@ describe('survivors that recover each from its own disk', () => {
   test.each([
     ['keep their logs', `${RECOVER}\ncheck 0 has c and 1 has b and 1 has not c and 2 has not b`],
     ['keep what the winner has', `${RECOVER}\nelect 0\neventually all has committed c`],
-    ['can elect one with a shorter log', `${RECOVER}\nisolate 0\nelect 1\nheal\neventually all follow 1`],
+    [
+      'can elect one with a shorter log',
+      `${RECOVER}\nisolate 0\nelect 1\nheal\neventually all follow 1`,
+    ],
     ['fence the rest', 'recover {1 2} as voters, each from its own disk, fencing all\nelect 1'],
   ])('%s', (_name, lines) => {
     expect(outcomeOf(run(AHEAD + lines))).toBe('passed');
@@ -170,4 +173,10 @@ describe('the help of a host', () => {
       expect.not.stringContaining('host'),
     ]);
   });
+});
+
+test('`compact` gets no note if the library does not drop its log at once', () => {
+  const raft = new Adapter(() => connectionTo(() => createDesign('own-snapshots')));
+  const result = run(`${LED}compact 0\ncheck 0.firstIndex is 1`, { raft });
+  expect(result).toMatchObject({ verdict: 'passed', notes: [] });
 });

@@ -272,7 +272,7 @@ const ELECTIONS: readonly Claim[] = [
     (w, [voter, id]) => canvass(w, id, voter, 'send').responses.length === 0,
   ],
   [
-    'n# has refused n#',
+    'n# has rejected n#',
     (w, [voter, id]) => canvass(w, id, voter, 'send').responses.some(({ granted }) => !granted),
   ],
   [
@@ -282,7 +282,7 @@ const ELECTIONS: readonly Claim[] = [
       !canvass(w, id, voter, 'deliver').isGranted,
   ],
   [
-    'n# refused n# a (vote|pre-vote) for term # in tick #(.*)',
+    'n# rejected n#’s (vote|pre-vote) request for term # in tick #(.*)',
     (w, [voter, id, , term, tick], words) => {
       const topic = words[2] === 'vote' ? 'vote' : 'pre-vote';
       const isAsked = w
@@ -474,7 +474,16 @@ const ENTRIES: readonly Claim[] = [
         .every((each) => each.tick <= tick),
   ],
   [
-    'the highest commit index that n# has sent n# in its term is #',
+    'n# has not adopted the commit index #, which n# first sent it in tick #',
+    (w, [id, index, leader, tick]) =>
+      w.node(id).commit < index &&
+      w
+        .messages('send', ['append-request'], leader, id)
+        .find(({ term, leaderCommit }) => term === w.node(leader).term && leaderCommit === index)
+        ?.tick === tick,
+  ],
+  [
+    'n# has sent n# no commit index above # in its term',
     (w, [leader, id, index]) =>
       index ===
       Math.max(
@@ -508,7 +517,7 @@ const ENTRIES: readonly Claim[] = [
     (w, [next], _, [id, last, , leader]) => next > last + 1 && next > w.confirmed(leader, id),
   ],
   [
-    'n# refused entr(?:ies|y \\d+) from n# in tick #.*',
+    'n# rejected entr(?:ies|y \\d+) from n# in tick #.*',
     (w, [id, leader, tick]) =>
       w
         .changes('core', id)
@@ -538,7 +547,7 @@ const ENTRIES: readonly Claim[] = [
         .some((each) => each.tick === tick && each.from < index && index <= each.to),
   ],
   [
-    'n#, the leader, uses the members (.*?)(?:, as at the start| of entry #, which is (not )?committed)',
+    'n#, the leader, uses the configuration (.*?)(?:, as at the start| of entry #, which is (not )?committed)',
     (w, [id, , index], words) =>
       w.node(id).role === 'leader' &&
       w.membersOf(id).some(({ voters }) => words[1].includes(`{${voters.join(' ')}}`)) &&

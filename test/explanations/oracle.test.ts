@@ -36,7 +36,7 @@ const MINORITY =
 test.each([
   'n3 is a pre-candidate in term 1 with 0 of 3 pre-votes',
   'n4 has not answered n3 yet',
-  'n4 refused n3 a pre-vote for term 9 in tick 52',
+  'n4 rejected n3’s pre-vote request for term 9 in tick 52',
   'no node has campaigned yet',
   'no key has been written at n3 yet',
   'n3 has been cut off from n4 since tick 20',

@@ -189,7 +189,7 @@ describe('the command', () => {
     expect(await ending).toBe(130);
     expect(host.out.text()).toMatchInlineSnapshot(`
       "explore 3 terms, 2 commands, partitions, 1 interruption
-      Searching over the core, with a memory limit of 4,000 MB.
+      Searching the built-in Raft’s nodes and disks, with a memory limit of 4,000 MB.
       The search stopped after 854 states. Nothing breaks in up to 4 lines; longer scenarios are not
         covered. (<time>)
       "

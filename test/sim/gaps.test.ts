@@ -40,6 +40,12 @@ describe('the gaps of a run', () => {
     expect(uncheckedOn(CORE.about)).toEqual([]);
   });
 
+  test('name a single rule that is off, although the library could break it', () => {
+    const gap = 'unchecked vote-restarts-no-timer/needs-timeouts';
+    expect(codesOf(run(LED, { raft: design('no-timers') }))).toContain(gap);
+    expect(codesOf(run(LED, { raft: design('paper') }))).not.toContain(gap);
+  });
+
   test.each([
     ['fresh-ids', `${LED}remove 2\ntick 20\nadd 2`, 'needs-reused-ids'],
     ['first-entry', 'cluster of 2 with logs [1] [1]\ntick 1', 'needs-given-logs'],

@@ -94,7 +94,7 @@ describe('not checked', () => {
 
   it('a minority', () => {
     expect(reasonOf(led(), [0, 1])).toBe(
-      'n0 and n1 are no majority of the members {0 1 2 3 4}, the newest that were committed',
+      'n0 and n1 are no majority of the configuration {0 1 2 3 4}, the newest that was committed',
     );
   });
 
@@ -104,7 +104,7 @@ describe('not checked', () => {
     operators.changeMembers(world, { kind: 'set', voters: [0, 3, 4] }, { through: 0 });
     run(world, 2);
     expect(reasonOf(world, [0, 1])).toBe(
-      'n0 and n1 are no majority of the members {0 1 2} to {0 3 4}, from entry 2 of n0',
+      'n0 and n1 are no majority of the configuration {0 1 2} to {0 3 4}, from entry 2 of n0',
     );
     expect(checkIsolatedQuorum(world, [1, 2]).state).toBe('recovered');
     expect(checkIsolatedQuorum(world, [0, 1, 3]).state).toBe('recovered');

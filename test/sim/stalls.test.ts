@@ -119,7 +119,7 @@ describe('no leader', () => {
     run(world, 6);
     const timer = /its election timer is at \d+ of \d+/;
     expect(explainStall(world)[0]?.replace(timer, 'TIMER')).toBe(
-      'n0 is a follower in term 3; TIMER; n1 refused n0 a vote for term 3 in tick 2: its log is newer, 3@2 over 1@1; n2 refused n0 a vote for term 3 in tick 2: its log is newer, 2@2 over 1@1',
+      'n0 is a follower in term 3; TIMER; n1 rejected n0’s vote request for term 3 in tick 2: its log is newer, 3@2 over 1@1; n2 rejected n0’s vote request for term 3 in tick 2: its log is newer, 2@2 over 1@1',
     );
   });
 
@@ -132,8 +132,8 @@ describe('no leader', () => {
     run(world, 4);
     const reasons = explainStall(world).join('\n');
     expect(reasons).toMatchInlineSnapshot(`
-      "n0 is a candidate in term 1 with 2 of 3 votes; n1 refused n0 a vote for term 1 in tick 2: it voted for itself in term 1; n3 has been cut off from n0 since tick 0
-      n1 is a candidate in term 1 with 2 of 3 votes; n0 refused n1 a vote for term 1 in tick 2: it voted for itself in term 1; n2 has been cut off from n1 since tick 0"
+      "n0 is a candidate in term 1 with 2 of 3 votes; n1 rejected n0’s vote request for term 1 in tick 2: it voted for itself in term 1; n3 has been cut off from n0 since tick 0
+      n1 is a candidate in term 1 with 2 of 3 votes; n0 rejected n1’s vote request for term 1 in tick 2: it voted for itself in term 1; n2 has been cut off from n1 since tick 0"
     `);
   });
 
@@ -389,7 +389,7 @@ describe('convergence is not checked, and says why, when', () => {
     for (const id of [1, 2]) faults.wipe(world, id);
     const excuse = excuseOf(world);
     expect(excuse).toMatchInlineSnapshot(
-      `"only 1 of 3 voters of the new voters {0 1 2} is running, but 2 are needed; n1 has been out since tick 27: its disk was wiped, and it was not added again; n2 has been out since tick 27: its disk was wiped, and it was not added again (the members {0} to {0 1 2} of entry 2 of n0)"`,
+      `"only 1 of 3 voters of the new voters {0 1 2} is running, but 2 are needed; n1 has been out since tick 27: its disk was wiped, and it was not added again; n2 has been out since tick 27: its disk was wiped, and it was not added again (the configuration {0} to {0 1 2} of entry 2 of n0)"`,
     );
   });
 
@@ -400,7 +400,7 @@ describe('convergence is not checked, and says why, when', () => {
     run(world, 5);
     faults.corrupt(world, 0, 2);
     expect(excuseOf(world)).toMatchInlineSnapshot(
-      `"entry 2 of n0, the leader, is damaged, and n2 refuses it"`,
+      `"entry 2 of n0, the leader, is damaged, and n2 rejects it"`,
     );
   });
 
