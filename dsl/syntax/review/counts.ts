@@ -53,8 +53,10 @@ function oneGroup(suspect: Suspect, list: string): Meanings | false {
 export const COUNTS: readonly Suspicion[] = [
   [
     'TERM',
-    /^(\d+) (are|aren't|have|do|don't|lead|agree|hear|see|store|hold|lack|contain|include|become|remain|stay)\b(.*)/,
+    /^(\d+) (are|aren't|have|do|don't|lead|follow|agree|hear|see|store|hold|lack|contain|include|become|remain|stay)\b(.*)/,
     (suspect, number, verb, rest) =>
+      // `2 follow 0` is the usual form.
+      !(verb === 'follow' && suspect.isAsWritten) &&
       suspect.moved !== 'denial' && {
         because: `\`${number}\` can be a node or a number of nodes`,
         read: 'for that node',
@@ -153,14 +155,24 @@ export const COUNTS: readonly Suspicion[] = [
   ],
   [
     'STATEMENT',
-    / from | off\b|^disconnect/,
-    (suspect) =>
-      /^isolate (?!a \w+(?: for .*)?$)(?:\S+ (?!for )|followers|\{)/.test(suspect.usual) &&
-      suspect.words.includes(' from ') && {
-        because: 'these nodes can be cut off together or one by one',
-        read: 'if they do not reach each other',
-        others: { [suspect.instead(suspect.usual.replace('isolate', 'partition'))]: 'if they do' },
-      },
+    / from | and |^disconnect /,
+    (suspect) => {
+      const { usual, words } = suspect;
+      const [, one, other] = /^isolate (\d+) (\d+)$/.exec(usual) ?? [];
+      const isLink = one !== undefined && /^disconnect (?!.* from )/.test(words);
+      return (
+        /^isolate (?!a \w+(?: for .*)?$)(?:\S+ (?!for )|followers|\{)/.test(usual) && {
+          because: 'it is open whether these nodes still reach each other, or the rest',
+          read: 'if they reach no node',
+          others: {
+            [suspect.instead(usual.replace('isolate', 'partition'))]: 'if they reach each other',
+            ...(isLink && {
+              [suspect.instead(`cut ${one} <-> ${other}`)]: 'if they reach the rest',
+            }),
+          },
+        }
+      );
+    },
   ],
   [
     'STATEMENT',

@@ -145,6 +145,18 @@ export const DROPPED: readonly Suspicion[] = [
     },
   ],
   [
+    'TERM',
+    /(?:\bnot|n't) .*\b(?:everywhere|on (?:all|every|each)\b)/,
+    (suspect) =>
+      /^all\.\S+ is not /.test(suspect.usual) && {
+        because: 'this can mean on no node, or not on all of them',
+        read: 'for no node',
+        others: {
+          [suspect.instead(`not ${suspect.usual.replace(' is not ', ' is ')}`)]: 'for not all',
+        },
+      },
+  ],
+  [
     'STEP',
     /\b(immediately|quickly|at once|now)$/,
     (suspect, word) =>

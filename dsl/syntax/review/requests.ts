@@ -95,6 +95,19 @@ export const REQUESTS: readonly Suspicion[] = [
       },
   ],
   [
+    'USUAL',
+    /^client (\d+) reads (\d+|nothing|stale)$/,
+    ({ usual, surroundings }, client, word) =>
+      !surroundings.mentions(new RegExp(`\\b${word} ?=`)) &&
+      (!/\d/.test(word) || surroundings.mentions(new RegExp(`= ?${word}\\b`))) && {
+        because: `\`${word}\` is taken for a key, but no client writes it`,
+        read: 'if it is one',
+        same: usual.replace(/\S+$/, '"$&"'),
+        others:
+          word === 'stale' ? {} : { [`eventually client ${client} got ${word}`]: 'for an answer' },
+      },
+  ],
+  [
     'REQUEST',
     /\b(write|read|cas)\b/,
     (suspect, noun) => {

@@ -5,6 +5,7 @@ import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
 import type { Statement } from '../ast.ts';
 import { reachable } from '../each-statement.ts';
+import { operandText } from '../operands.ts';
 import { lineText } from '../parser.ts';
 import { printStatements } from '../printer.ts';
 import { type Context, type Reading, textOfWords, wordsOf } from '../wordings/matcher.ts';
@@ -75,6 +76,7 @@ export function review(
 /** The usual forms of other statements are checked by their declarations. */
 function isReviewedAsWritten({ action }: Statement): boolean {
   if ('statement' in action && isReviewedAsWritten(action.statement)) return true;
+  if (action.kind === 'clientReads') return /^(?:\d+|nothing|stale)$/.test(operandText(action.key));
   return 'condition' in action || action.kind === 'reconfigure';
 }
 

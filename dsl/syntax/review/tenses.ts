@@ -124,6 +124,17 @@ export const TENSES: readonly Suspicion[] = [
           }
         : later(suspect, word, true),
   ],
+  [
+    'TERM',
+    /^(?:\S+ )?(?:\S+ )?(?:is|are) same$/,
+    ({ usual, words }) =>
+      /^all\.\S+ is all\./.test(usual) &&
+      !words.startsWith('all ') && {
+        because: 'this can mean the same on all nodes, or the same as before',
+        read: 'for all nodes, and otherwise remember the earlier value with `let`',
+        others: {},
+      },
+  ],
   ['TERM', /\b(never)\b/, (suspect, word) => later(suspect, word, true)],
   [
     'TERM',
