@@ -98,8 +98,8 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   },
   'follower-behind': {
     title: 'A follower never catches up',
-    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${STALLS}, every server must apply a new command.`,
-    shownBy: ['member-behind'],
+    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${STALLS}, every server must apply what is committed, and then a new command.`,
+    shownBy: ['member-behind', 'idle-member-behind'],
   },
   'logs-differ': {
     title: 'Logs differ before an entry that they share',
