@@ -3,17 +3,18 @@
 import { loadModules, type Modules } from '../../system/engine-loader.ts';
 import type { KnownPattern } from '../../system/known/match.ts';
 import { type Heartbeat, serve } from '../../system/workers/index.ts';
-import { type Asked, doTask } from './workers.ts';
+import { type Asked, doTask, type Prepare } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
 /** Those of the current task, because a worker on a queue serves several fuzz sessions. */
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
-export default serve(async (asked: Asked, heartbeat: Heartbeat) => {
+export default serve(async (asked: Asked | Prepare, heartbeat: Heartbeat) => {
   isStopped = () => heartbeat.isStopped;
   patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
   const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
   modules ??= loadModules(tested, undefined, () => isStopped());
-  return doTask(await modules, asked, heartbeat);
+  const loaded = await modules;
+  return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
 });

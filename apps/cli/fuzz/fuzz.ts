@@ -22,10 +22,10 @@ import {
 } from './options.ts';
 import { fuzzReporter } from './reporters.ts';
 import { isRunSeed, seedReplayLine } from './run-seed.ts';
-import { loadSubject } from './subject.ts';
+import { givenIn, loadSubject, type Subject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import { isBrief } from './useful-jobs.ts';
-import { type Setup, spareWorker, THREADS } from './workers.ts';
+import { type Setup, spareWorker, THREADS, type Workers } from './workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
@@ -35,9 +35,36 @@ export async function fuzzCommand(
 ): Promise<ExitStatus> {
   // The edition is only that of the runs. Saved failures keep their own.
   const { edition, ...options } = readFuzzOptions(typed);
+  const given = givenIn(options, host);
+  // A thread starts its adapter while this one asks its own what it is, unless it must wait for a list.
+  const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
+  const early = isEarly
+    ? setup.openWorkers(options.jobs, given, host.interrupted, isBrief(options))
+    : undefined;
+  try {
+    const subject = await loadSubject(options, host, setup, given);
+    return await fuzzOn(subject, { typed, options, edition, host, setup, early });
+  } finally {
+    await early?.close();
+  }
+}
+
+interface Command {
+  readonly typed: TypedFuzzOptions;
+  readonly options: Omit<FuzzOptions, 'edition'>;
+  readonly edition: FuzzOptions['edition'];
+  readonly host: Host;
+  readonly setup: Setup;
+  /** Workers that are open already. */
+  readonly early: Workers | undefined;
+}
+
+async function fuzzOn(
+  subject: Subject,
+  { typed, options, edition, host, setup, early }: Command,
+): Promise<ExitStatus> {
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
-  const subject = await loadSubject(options, host, setup);
   const { modules, tested } = subject;
   const { failOn = modules.raft?.about.failOn, waive } = options;
   const strictness = joinedStrictness({
@@ -80,7 +107,7 @@ export async function fuzzCommand(
   const signal = host.interrupted;
   const workers = queue
     ? spareWorker(setup, tested, signal)
-    : setup.openWorkers(jobs, tested, signal, isBrief(options));
+    : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {
@@ -108,7 +135,7 @@ export async function fuzzCommand(
   } finally {
     modules.raft?.end();
     await fleet?.close();
-    await workers.close();
+    if (workers !== early) await workers.close();
     await auditors?.close();
   }
 }

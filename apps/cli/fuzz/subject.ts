@@ -20,15 +20,21 @@ export interface Subject {
   readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
 }
 
+/** What threads test, without the known findings. It begins the file for standard error. */
+export function givenIn(options: EngineOptions, { folder }: Host): EngineOptions {
+  const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
+  const stderrOut = beginStderrFile(options, folder);
+  return { stderrOut, ...testedIn(options), bug, cause: options.cause };
+}
+
 /** Errors: a `UsageError` if the adapter, the bug or the list does not work. */
 export async function loadSubject(
   options: EngineOptions,
   host: Host,
   setup: Pick<Setup, 'loadModules'>,
+  given = givenIn(options, host),
 ): Promise<Subject> {
-  const bug = options.bug === undefined ? null : resolve(host.folder, options.bug);
-  const stderrOut = beginStderrFile(options, host.folder);
-  const given = { stderrOut, ...testedIn(options), bug: bug ?? undefined, cause: options.cause };
+  const { bug = null } = given;
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(
     { ...given, updateKnown: options.updateKnown },

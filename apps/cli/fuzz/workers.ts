@@ -23,6 +23,9 @@ export interface Asked {
   readonly tested: EngineOptions;
 }
 
+/** Only has a thread load the engine and start its adapter, as every task does first. */
+export type Prepare = Pick<Asked, 'tested'>;
+
 /** Threads, or what stands for them. */
 export interface Workers {
   /** Has a task done by the next worker that is free. Never rejects. */
@@ -45,8 +48,9 @@ export const THREADS: Setup = {
   loadModules,
   usefulJobs,
   openWorkers(jobs, tested, signal, isBrief = false) {
-    const pool = new WorkerPool<Asked, never>({ ...threadsFor(tested), jobs, isBrief });
+    const pool = new WorkerPool<Asked | Prepare, never>({ ...threadsFor(tested), jobs, isBrief });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
+    if (tested.adapter !== undefined) void pool.run({ tested });
     return workersOn(pool, tested);
   },
 };

@@ -39,8 +39,11 @@ for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => setTimeout(e
 // Standard input is open for as long as the simulator runs.
 process.stdin.on('close', endAll).resume();
 
+// See `guardEnvironment` in pipes.ts.
+const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
+if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 // Windows has no groups of processes.
-const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows });
+const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
 adapter.stderr.setEncoding('utf8').on('data', keep);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);

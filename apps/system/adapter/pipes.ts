@@ -37,7 +37,10 @@ export function namedPipes(guardWords: readonly string[]): Pipes | null {
     if (spawnSync('mkfifo', [input, output], { stdio: 'ignore' }).status !== 0) return null;
     const [stdin, to] = openPipe(input, constants.O_NONBLOCK);
     const [from, stdout] = openPipe(output);
-    const guard = spawn(process.execPath, guardWords, { stdio: ['pipe', stdout, 'ignore', stdin] });
+    const guard = spawn(process.execPath, guardWords, {
+      stdio: ['pipe', stdout, 'ignore', stdin],
+      env: guardEnvironment(),
+    });
     guard.unref();
     (guard.stdin as Socket).unref();
     closeSync(stdin);
@@ -52,6 +55,12 @@ export function namedPipes(guardWords: readonly string[]): Pipes | null {
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them. */
+function guardEnvironment(): NodeJS.ProcessEnv {
+  const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;
+  return { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS };
 }
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
