@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -35,7 +36,11 @@ func main() {
 type node struct {
 	host *goroutines.Host
 	raft *raft.Raft
-	log  []protocol.Entry // as it was saved last
+	// As they were saved last.
+	state []byte
+	log   []protocol.Entry
+	saves int // under way
+	last  protocol.Status
 }
 
 type request struct {
@@ -44,8 +49,9 @@ type request struct {
 }
 
 func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
+	host.Jitter()
 	host.Tick = raft.ElectionTimeout / time.Duration(call.Options.ElectionTimeoutTicksMin)
-	n := &node{host: host, log: call.Entries}
+	n := &node{host: host, state: stateOf(call), log: call.Entries}
 	peers := make([]*harness.ClientEnd, len(call.Members.Voters))
 	for to := range peers {
 		if !slices.Contains(call.Members.Voters, to) || call.ID >= len(peers) {
@@ -57,7 +63,7 @@ func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, erro
 	}
 	applyCh := make(chan harness.ApplyMsg)
 	go n.apply(applyCh)
-	n.raft = raft.Make(peers, call.ID, harness.NewPersister(stateOf(call), n.save), applyCh)
+	n.raft = raft.Make(peers, call.ID, harness.NewPersister(n.state, n.save), applyCh)
 	return n, nil
 }
 
@@ -75,6 +81,13 @@ func stateOf(call *protocol.Call) []byte {
 
 // save stores the bytes, and tells the checks how they differ from the last ones.
 func (n *node) save(state []byte) {
+	// Many save with each heartbeat. A write would hold the node up for nothing.
+	if bytes.Equal(state, n.state) {
+		return
+	}
+	n.state = state
+	n.saves++
+	defer func() { n.saves-- }()
 	n.host.Store(func() protocol.Write {
 		term, vote, log := raft.ReadState(state)
 		same := 0
@@ -128,6 +141,8 @@ func (n *node) Serve(body []byte) protocol.Message {
 	asked := raft.DescribeRequest(args.Interface())
 	method.Call([]reflect.Value{args, reply})
 	message := raft.DescribeReply(asked, reply.Interface())
+	// Some reply with the term that they had before the request. The caller learns nothing from either.
+	message.Term = max(message.Term, asked.Term)
 	message.Body = must(json.Marshal(reply.Interface()))
 	return message
 }
@@ -142,6 +157,11 @@ func (n *node) Do(call *protocol.Call) error {
 
 func (n *node) Report(out *protocol.Output) {
 	status := n.raft.Status()
+	// In a save, a node may have its new term and still its old role and leader. Its lock hides that.
+	if n.saves > 0 && status.Role == "leader" && (status.Term != n.last.Term || n.last.Role == "follower") {
+		status.Role, status.Leader = "follower", -1
+	}
+	n.last = status
 	out.Status = &status
 }
 

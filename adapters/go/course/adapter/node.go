@@ -4,6 +4,8 @@ package adapter
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"regexp"
 	"runtime"
 	"slices"
@@ -93,6 +95,10 @@ func (n *node) Report(out *protocol.Output) {
 		out.AdapterError = n.Mistake
 	} else if n.Failure != "" {
 		out.Panic = address.ReplaceAllLiteralString(n.Failure, "0x…")
+		// Whitewater shows the last output of a panic, and not the log of its answer.
+		for _, line := range out.AllLog() {
+			fmt.Fprintln(os.Stderr, line)
+		}
 	}
 }
 

@@ -91,7 +91,7 @@ func rankFlags(examples []example, taken []string) (candidates []candidate) {
 		if len(values) > 0 {
 			is := model.Is{Path: path, Value: commonest(values)}
 			score := (share(yes, func(e example) bool { return is.In(e.values) }) + share(no, func(e example) bool { return !is.In(e.values) })) / 2
-			candidates = append(candidates, candidate{path, is.Value, score})
+			candidates = append(candidates, candidate{path: path, number: is.Value, score: score})
 		}
 	}
 	return candidates
@@ -122,13 +122,32 @@ func (in *inference) choose(w wanted, candidates []candidate) candidate {
 		}
 	}
 	if at < 0 {
-		if !w.isOptional && len(paths) > 0 {
+		paths = slices.DeleteFunc(paths, func(path string) bool { return w.owner == "rf." && in.isConstant(path) })
+		if len(paths) == 0 && !w.isOptional {
+			in.note("No field can be %s, so Whitewater runs without the checks that need it.", w.name)
+		} else if !w.isOptional {
 			in.Missing = append(in.Missing, missing{w.name, paths[:min(len(paths), 6)], w.name + "=" + paths[0]})
 		}
 		return candidate{}
 	}
+	if by == "hint" && candidates[at].score < scoreMin/2 {
+		in.note("%s seldom behaves like %s in trial runs. If the hint is wrong, so are the findings.", paths[at], w.name)
+	}
 	in.found(w.name, w.owner+paths[at], by)
 	return candidates[at]
+}
+
+// isConstant is for a field of Raft that never changes on any server, such as `me`.
+func (in *inference) isConstant(path string) bool {
+	values := map[int]int64{}
+	for _, s := range in.samples {
+		leaf, exists := s.Get(path)
+		if old, ok := values[s.id]; !exists || ok && old != leaf.Number {
+			return false
+		}
+		values[s.id] = leaf.Number
+	}
+	return true
 }
 
 func pathsIn(examples []example, fits func(model.Leaf) bool) (paths []string) {

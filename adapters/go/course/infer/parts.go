@@ -31,6 +31,8 @@ func (in *inference) findParts(asked string) {
 		p := &in.Parts[i]
 		if p.Written {
 			p.Why = ""
+		} else if !p.isKnown && in.hasAsked && !in.hasStarted {
+			p.Why = "it needs part B"
 		} else if !p.isKnown {
 			p.Why = "an earlier part does not work well enough to try it"
 		}

@@ -38,7 +38,7 @@ func (in *inference) findRPCs(hasState bool) bool {
 			isComplete = false
 		}
 	}
-	if !isComplete && len(in.Missing) == 0 {
+	if !isComplete && len(in.Missing)+len(in.Notes) == 0 {
 		in.note("Your RPCs lack fields of Figure 2, so Whitewater does not check what they say.")
 	}
 	return isComplete
