@@ -20,8 +20,8 @@ import { isStatement } from './tasks.ts';
 /** Lines for the headline, the story and the facts. With those of a short summary, a bug then has 15 beside its scenario. */
 const PROSE_MAX = 6;
 const TITLE_MAX = 3;
-/** Only a scenario whose shrinking was cut short is longer. */
-const STATEMENTS_MAX = 60;
+/** Only a scenario whose shrinking was cut short has more than `whole` statements. Its `first` ones are shown. */
+const STATEMENTS = { whole: 60, first: 20 };
 const NEEDED = '← the test passes without this line';
 
 type Labelled = readonly [label: string, text: string];
@@ -88,7 +88,8 @@ function statementLines(
     .filter(({ text }) => isStatement(text));
   // After the last statement, failures are reported at `cluster of`.
   const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
-  const rows = all.slice(0, STATEMENTS_MAX).map(({ line, text }) => ({
+  const shown = all.length > STATEMENTS.whole ? all.slice(0, STATEMENTS.first) : all;
+  const rows = shown.map(({ line, text }) => ({
     number: String(line).padStart(3),
     text: printable(text.trimEnd()),
     mark: line === failed ? '✗' : passesWithout.includes(line) ? NEEDED : '',

@@ -42,13 +42,10 @@ describe('a campaign on threads', () => {
     async () => {
       const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
       expect(audited.out).toMatchInlineSnapshot(`
-      "24 random runs: profile network, seed 1, 2 jobs; what fails is saved in whitewater-out
-
-      excused in 2 runs: some lease reads: the test broke what leases assume about clocks and timers
-
-      24 of 24 runs held, each made twice with the same hash  (959 ticks, hash 3bd864b63a530cc1, <time>)
-      "
-    `);
+        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 129b1ac4e2ecbe0c, 12 s)
+        Some checks did not apply. For details, add --verbose.
+        "
+      `);
       expect(audited.status).toBe(0);
       const plain = await campaign(hostIn(folderWith({})), {
         ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
@@ -77,7 +74,7 @@ describe('a campaign on threads', () => {
         expect([null, 0, 130]).toContain(status);
       }
       const last = await runProcess(folder, words);
-      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(`"24 of 24 runs held"`);
+      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(`"Some checks did not apply. For details, add --verbose."`);
       const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
       expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
     });
@@ -112,7 +109,7 @@ describe('a ticket', () => {
     const ticket = ticketFor('clients', '9.9.9');
     const { err, status } = await whitewater(folderWith({}), ['replay', ticket]);
     expect(err).toMatchInlineSnapshot(`
-      "whitewater: this ticket needs Whitewater 9.9.9 or newer, and this is <version>
+      "whitewater: this replay id needs Whitewater 9.9.9 or newer, and this is <version>
       hint: upgrade Whitewater
       "
     `);
@@ -176,12 +173,12 @@ describe('a shrink that ends immediately', () => {
     const host = hostIn(folder);
     expect(await runCommandLine([...words, '--bug', bug], host)).toBe(0);
     const out = host.out.text();
-    const [more, again] = out.split('\n').filter((line) => line.includes('whitewater'));
+    const [, again, more] = out.split('\n').filter((line) => line.includes('whitewater'));
     expect(more?.replace(bug, '<bug>')).toMatchInlineSnapshot(
-      `"the runs ended before it was known that every line is needed; for more: whitewater shrink long.raft --runs 30000 --seed 7 --out "a b.raft" --bug <bug>"`,
+      `"  view    whitewater view "a b.raft" --seed 7 --bug <bug>"`,
     );
     expect(more?.endsWith(` --out "a b.raft" --bug ${bug}`)).toBe(true);
-    expect(again).toBe(`  whitewater run "a b.raft" --seed 7 --bug ${bug}`);
+    expect(again).toBe(`  run     whitewater run "a b.raft" --seed 7 --bug ${bug}`);
   });
 });
 

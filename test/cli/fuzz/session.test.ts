@@ -10,7 +10,7 @@ import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
-import { lastLines, linesWith } from '../../excerpts.ts';
+import { linesWith } from '../../excerpts.ts';
 import { IS_LONG } from '../../setup/sweep.ts';
 
 /** A bug that shows in about every fourth run. */
@@ -53,32 +53,14 @@ describe('a campaign that finds bugs', () => {
     const typed = relative(folder, BUG);
     const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
     expect(first.err).toBe('planting quorum-too-small …\n');
-    expect(first.out.split('\n')[0]).toMatchInlineSnapshot(
-      `"12 random runs with the bug quorum-too-small: profile everything, seed 1, 2 jobs; what fails is saved in found"`,
-    );
     expect(first.out).toContain(` --bug ${typed}`);
     expect(first.out).not.toContain(` --bug ${BUG}`);
-    expect(
-      linesWith(
-        first.out,
-        /^✗ [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} {2}elected-by-quorum: /,
-      ),
-    ).toMatchInlineSnapshot(
-      `"✗ <version>:everything:1.11:ticks=60:bug=quorum-too-small:<sum>  elected-by-quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)"`,
-    );
-    expect(linesWith(first.out, 'n2 and n4')).toMatchInlineSnapshot(
-      `"  observed  it has those of n2 and n4"`,
-    );
-    expect(first.out).toMatch(/whitewater run found\/elected-by-quorum-\S+\.raft --seed \S+ --bug/);
-    expect(first.out).toMatch(
-      /whitewater replay [\d.]+:everything:1\.\d+:ticks=60:bug=quorum-too-small:[0-9a-f]{4} --bug/,
-    );
-    expect(lastLines(first.out)).toMatchInlineSnapshot(
-      `"5 of 12 runs with the bug quorum-too-small held, 7 failed by 3 bugs  (623 ticks, hash b2fab8934e7640ea, <time>)"`,
-    );
+    expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
+    expect(first.out).toMatch(/whitewater view found\/elected-by-quorum-\S+\.raft --bug/);
+    expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --bug/);
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
-    expect(linesWith(again.out, /found\/\S+\.raft(?! --)/)).toMatchInlineSnapshot(`
+    expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails: commit durability: n0 commits 5@4 in term 4 before a quorum has acknowledged it (rule)
       ✗ saved before: found/commit-durability-1.6-<sum>.raft still fails: commit durability: n1 commits 6@1 in term 1, but no quorum has it on disk (rule)
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
@@ -101,9 +83,9 @@ describe('a campaign that finds bugs', () => {
     const saved = filesIn(join(folder, 'found'));
     expect(Object.keys(saved).length).toBeGreaterThan(0);
     const again = await campaign(hostIn(folder), FINDS);
-    expect(linesWith(again.out, 'found/elected-by-quorum-')).toMatchInlineSnapshot(`
-      "✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
-        saved      found/elected-by-quorum-1.11-<sum>.raft fails the same way"
+    expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
+      "✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
+        view    whitewater view found/elected-by-quorum-1.11-<sum>.raft --bug <repository>/fixtures/bugs/quorum-too-small"
     `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);
   });
@@ -156,10 +138,8 @@ describe('a campaign with invalid files or folders', () => {
     const folder = folderWith({ 'found/bad.raft': 'clutser of 3\n' });
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
-      "2 random runs: profile clients, seed 1, 2 jobs; what fails is saved in found
-      ! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
-
-      2 of 2 runs held  (54 ticks, hash 221d12e275fc3db1, <time>)
+      "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash a81f0fe6959159cd, <time>)
       "
     `);
     expect(done.status).toBe(2);
@@ -183,10 +163,8 @@ describe('a campaign with invalid files or folders', () => {
     const folder = folderWith({ 'found/empty.raft': '# nothing\n' });
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
-      "2 random runs: profile clients, seed 1, 2 jobs; what fails is saved in found
-      ! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
-
-      2 of 2 runs held  (54 ticks, hash 221d12e275fc3db1, <time>)
+      "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash a81f0fe6959159cd, <time>)
       "
     `);
     expect(done.status).toBe(2);

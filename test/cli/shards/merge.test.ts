@@ -45,7 +45,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
     expect([...tasks]).toEqual(['test']);
     expect(filesIn(parts, out)).toEqual(filesIn(one, out));
     if (reporter === 'json') expect(resultOf(merged)).toEqual(resultOf(alone));
-    else expect(merged.out.replace('merged from 3 shards', '2 jobs')).toBe(alone.out);
+    else expect(merged.out.replace('3 shards, ', '')).toBe(alone.out);
   }
 });
 
@@ -57,13 +57,13 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   const merged = await merge(parts, names, { json: true });
   expect(resultOf(merged)).toEqual(withoutTests(resultOf(alone)));
   expect(merged.err).toMatchInlineSnapshot(`
-    "note: for the steps and the cause of each bug, add --bug FOLDER
+    "note: to see what happened in each bug, add --bug FOLDER
     "
   `);
   expect(filesIn(parts, 'found')).toEqual(filesIn(one, 'found'));
   const again = await merge(parts, names, { reporter: 'markdown' });
   expect(again.status).toBe(1);
-  expect(again.out).toMatch(/\*\*commit-durability\*\*: .*\n- scenario: found\/.*\n- ticket: /);
+  expect(again.out).toMatch(/\*\*commit-durability\*\*: .*\n- scenario: found\/.*\n- replay id: /);
 
   writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');
   const refused = await merge(parts, names);
@@ -130,10 +130,21 @@ test('a merge runs the scenarios that its folder had before', async () => {
   await shards(parts, 2, CLEAN);
   const merged = await merge(parts, ['.']);
   expect(merged.out).toMatchInlineSnapshot(`
-    "7 random runs: profile everything, seed 1, merged from 2 shards; what fails is saved in found
-    ✗ saved before: found/old.raft still fails: failed: this is false (expectation)
+    "✗ saved before: found/old.raft still fails
 
-    7 of 7 runs held, 1 saved file still failing  (180 ticks, hash 5802873b65d1b08b, <time>)
+    ✗ Unexpected: the only leader is n0 in term 1 · saved before
+      \`check no leader\` fails
+      n0 won the first election, of term 1, in tick 18; no other node has campaigned since
+
+        1  cluster of 1
+        2  tick 100          ← the test passes without this line
+        3  check no leader   ✗
+
+      view    whitewater view found/old.raft
+      run     whitewater run found/old.raft
+
+    ✗ 7 runs on the built-in Raft: 7 passed, 1 saved scenario still failing  (2 shards, seed 1, hash 2db4e9777d35dc4c, <time>)
+    Some checks were skipped. For details, add --verbose or --html FOLDER.
     "
   `);
   expect(merged.status).toBe(1);
@@ -168,9 +179,8 @@ test('a shard that is given twice counts once', async () => {
   `);
   expect(status).toBe(0);
   expect(out).toMatchInlineSnapshot(`
-    "7 random runs: profile everything, seed 1, merged from 2 shards; what fails is saved in found
-
-    7 of 7 runs held  (180 ticks, hash 5802873b65d1b08b, <time>)
+    "✓ 7 runs on the built-in Raft: 7 passed  (2 shards, seed 1, hash 2db4e9777d35dc4c, <time>)
+    Some checks were skipped. For details, add --verbose.
     "
   `);
 });
