@@ -101,15 +101,15 @@ test('a ticket records the implementation, and another one causes a warning', as
   const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
   expect(refused.err).toMatchInlineSnapshot(`
-    "whitewater: this ticket is cut off or mistyped: its last part "0000" does not match the rest
-    hint: copy the whole ticket from the report
+    "whitewater: this replay id is cut off or mistyped: its last part "0000" does not match the rest
+    hint: copy the whole replay id from the report
     "
   `);
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } } as const;
   const made = ticketOf('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
   expect((await tested(['replay', made])).err).toMatchInlineSnapshot(`
-    "warning: this ticket was made with still-raft-1.1, and this is still-raft-1.2: the run and its hash may differ
+    "warning: this replay id was made with still-raft-1.1, and this is still-raft-1.2: the run and its hash may differ
     "
   `);
 });

@@ -69,7 +69,7 @@ describe('a ticket', () => {
     const spec = { seed: '1', profile: 'tsunami', overrides: {} } as unknown as RunSpec;
     const read = readTicket(ticketOf('9.0.0', spec));
     expect(!read.ok && read.problem).toMatchInlineSnapshot(
-      `"the ticket has the profile "tsunami", which this version does not have"`,
+      `"the replay id has the profile "tsunami", which this version does not have"`,
     );
   });
 

@@ -40,11 +40,10 @@ test('a damaged ticket is refused', async () => {
     undefined,
     'a-bug',
   );
-  for (const { text } of damaged(whole)) {
+  // A part of its version is a number, or the seed of a run.
+  for (const { text } of damaged(whole).filter((one) => !/^\d+(\.\d+)*$/.test(one.text))) {
     const { status, err } = await whitewater(folder, ['replay', text]);
-    expect(lastLines(err).split(';')[0]).toMatchInlineSnapshot(
-      `"hint: copy the whole ticket from the report"`,
-    );
+    expect(lastLines(err)).toContain('copy the whole replay id');
     expect(status).toBe(2);
   }
 });

@@ -109,7 +109,7 @@ describe('a ticket', () => {
     expect(err).toContain('--bug fixtures/bugs/a-bug');
     expect((JSON.parse(out) as { warnings: string[] }).warnings).toMatchInlineSnapshot(`
       [
-        "this ticket was made with the planted bug a-bug, so this is another run; name its folder, as in --bug fixtures/bugs/a-bug",
+        "this replay id was made with the planted bug a-bug, so this is another run; name its folder, as in --bug fixtures/bugs/a-bug",
       ]
     `);
   });
@@ -122,9 +122,9 @@ describe('a campaign', () => {
   test('of 0.5.0 continues in its edition, and in no other', async () => {
     const folder = interrupted();
     expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
-      "whitewater: the campaign in everything-1-<sum>.progress.json was interrupted in edition 0.5
-      hint: to go on with it, leave out --edition
-      or start the campaign again with --fresh, or name another folder with --out
+      "whitewater: the fuzz session in everything-1-<sum>.progress.json was interrupted in edition 0.5
+      hint: to continue it, leave out --edition
+      or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
     const [head] = objectsIn(await fuzz(folder, { runs: 33, json: true }));
@@ -153,9 +153,9 @@ describe('a campaign', () => {
     const { name, text } = await newProgress();
     const { err } = await fuzz(folderWith({ [name]: text.replace(VERSION, '9.1.0') }));
     expect(err).toMatchInlineSnapshot(`
-      "whitewater: the campaign in everything-1-<sum>.progress.json needs Whitewater 9.1.0 or newer, and this is <version>
+      "whitewater: the fuzz session in everything-1-<sum>.progress.json needs Whitewater 9.1.0 or newer, and this is <version>
       hint: upgrade Whitewater
-      or start the campaign again with --fresh, or name another folder with --out
+      or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
   });
@@ -165,10 +165,10 @@ describe('a campaign', () => {
       'campaign.jsonl': readFileSync('fixtures/stored/0.1.0.campaign.jsonl'),
     });
     expect((await fuzz(folder)).err).toMatchInlineSnapshot(`
-      "whitewater: the campaign in campaign.jsonl is from version 0.1.0, whose random runs <version> cannot repeat
+      "whitewater: the fuzz session in campaign.jsonl is from version 0.1.0, whose random runs <version> cannot repeat
       hint: commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci
-      its saved plan still works: whitewater run FILE.plan.raft --edition 0.1
-      or start the campaign again with --fresh, or name another folder with --out
+      its recorded run still works: whitewater run FILE.plan.raft --edition 0.1
+      or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
     expect((await fuzz(folder, { fresh: true })).status).toBe(0);

@@ -135,9 +135,9 @@ export function addMerge({ program, host, onStatus }: Setting): void {
 }
 
 const WORKER_HELP = `
-A worker serves every \`fuzz --queue\` that has its version of Whitewater and tests
-the same implementation. Start and stop it at any time. It needs the packages
-bullmq and ioredis.
+A worker serves every \`fuzz --queue\` that has its version of Whitewater and
+tests the same implementation. Start and stop it at any time. It needs the
+packages bullmq and ioredis.
 
 Examples:
   whitewater worker --queue redis://queue.example

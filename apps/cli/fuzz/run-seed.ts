@@ -79,8 +79,10 @@ function mistakeIn(text: string): UsageError | undefined {
   }
   const dot = text.lastIndexOf('.');
   const [session, run] = [text.slice(0, Math.max(0, dot)), text.slice(dot + 1)];
-  if (!isSessionSeed(session) || !/^\d+$/.test(run))
-    return new UsageError(`${shown} is neither the seed of a run nor a replay id`, FORM);
+  if (!isSessionSeed(session) || !/^\d+$/.test(run)) {
+    const hint = 'or copy the whole replay id from the report';
+    return new UsageError(`${shown} is neither the seed of a run nor a replay id`, FORM, hint);
+  }
   if (session.toLowerCase() === 'random') {
     const hint = 'replace `random` by the seed that `fuzz` drew and printed';
     return new UsageError(`no run has the seed ${shown}`, hint);

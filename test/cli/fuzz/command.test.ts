@@ -74,7 +74,9 @@ describe('a campaign on threads', () => {
         expect([null, 0, 130]).toContain(status);
       }
       const last = await runProcess(folder, words);
-      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(`"Some checks did not apply. For details, add --verbose."`);
+      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
+        `"Some checks did not apply. For details, add --verbose."`,
+      );
       const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
       expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
     });
@@ -175,7 +177,7 @@ describe('a shrink that ends immediately', () => {
     const out = host.out.text();
     const [, again, more] = out.split('\n').filter((line) => line.includes('whitewater'));
     expect(more?.replace(bug, '<bug>')).toMatchInlineSnapshot(
-      `"  view    whitewater view "a b.raft" --seed 7 --bug <bug>"`,
+      `"The budget ran out, so the scenario may shrink further: whitewater shrink long.raft --runs 30000 --seed 7 --out "a b.raft" --bug <bug>"`,
     );
     expect(more?.endsWith(` --out "a b.raft" --bug ${bug}`)).toBe(true);
     expect(again).toBe(`  run     whitewater run "a b.raft" --seed 7 --bug ${bug}`);

@@ -70,7 +70,11 @@ describe('a fuzz session that passes', () => {
     useOddLibrary('hides-vote', { protocol: 3, waivers });
     withoutThreads();
     const words = `fuzz --runs 1 ${SMALL}`.split(' ');
-    expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot();
+    expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`
+      "✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 7d9dc97be329a334, <time>)
+      Waived: vote-cleared. Some checks were skipped. For details, add --verbose.
+      "
+    `);
     const { out } = await whitewater(folderWith(FIXED), [...words, '--verbose']);
     for (const text of [waivers[0].reason, 'a.raft', 'b.raft']) expect(out).toContain(text);
   });

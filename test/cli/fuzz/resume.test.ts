@@ -148,7 +148,7 @@ test('a campaign cannot be resumed with fewer runs than it has completed', async
   await campaign(host, OPTIONS, setup);
   const fewer = { ...OPTIONS, runs: 1 };
   await expect(campaign(hostIn(folder), fewer)).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: 7 runs of this campaign were made already, which is more than 1]`,
+    `[UsageError: 7 runs of this fuzz session were made already, which is more than 1]`,
   );
   const fresh = await campaign(hostIn(folder), { ...fewer, fresh: true });
   expect(objectsIn(fresh).at(-1)).toMatchObject({ runs: 1 });

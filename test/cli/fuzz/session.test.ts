@@ -61,14 +61,12 @@ describe('a campaign that finds bugs', () => {
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
-      "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails: commit durability: n0 commits 5@4 in term 4 before a quorum has acknowledged it (rule)
-      ✗ saved before: found/commit-durability-1.6-<sum>.raft still fails: commit durability: n1 commits 6@1 in term 1, but no quorum has it on disk (rule)
-      ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails: elected by a quorum: n4 leads term 1 before the votes of a quorum have reached it (rule)
-      ✗ found/elected-by-quorum-other.3-<sum>.raft:4: n1 leads term 1 without the votes of a quorum of {0 1}
-        shrunk     found/elected-by-quorum-other.3-<sum>.raft
-        whole run  found/elected-by-quorum-other.3-<sum>.plan.raft
-        saved      found/commit-durability-1.6-<sum>.raft fails the same way
-        saved      found/elected-by-quorum-1.11-<sum>.raft fails the same way"
+      "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
+      ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
+      ✗ Leader elected without a quorum · 3 runs
+      ✗ Commit before a quorum has acknowledged · 1 run
+      ✗ Leader takes over before its votes arrive · 1 run
+      ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash 3143c0a24246bfbd, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;

@@ -44,8 +44,12 @@ test('a merge reports and saves what one machine does, with every reporter', asy
     // The shards have made the runs and shrunk the plans.
     expect([...tasks]).toEqual(['test']);
     expect(filesIn(parts, out)).toEqual(filesIn(one, out));
-    if (reporter === 'json') expect(resultOf(merged)).toEqual(resultOf(alone));
-    else expect(merged.out.replace('3 shards, ', '')).toBe(alone.out);
+    // A merge knows only the options that shaped the runs.
+    const [ours, theirs] = [merged, alone].map(({ out }) => ({
+      out: out.replace('3 shards, ', '').replace(/whitewater fuzz [^"\n]*/g, ''),
+    }));
+    if (reporter === 'json') expect(resultOf(ours)).toEqual(resultOf(theirs));
+    else expect(ours.out).toBe(theirs.out);
   }
 });
 
