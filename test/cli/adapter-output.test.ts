@@ -153,9 +153,7 @@ if (IS_LONG)
       setup,
     );
     expect(status).toBe(1);
-    expect(lastLines(out)).toMatchInlineSnapshot(
-      `"0 of 3 runs of odd 1 held, 3 failed by 1 bug  (0 ticks, hash ed7fe227af650942, <time>)"`,
-    );
+    expect(out).toContain('3 runs on odd 1: 3 failed, 1 bug');
     expect(err).toMatchInlineSnapshot(`
       "stopped early, because the adapter did not answer in 3 runs in a row
       "

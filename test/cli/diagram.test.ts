@@ -193,11 +193,11 @@ describe('whitewater diagram', () => {
              ┆     ┆     │     ┃     ◆    n2 votes for n1 in term 1
              ┆     ┆     │     ◆     │    n1 becomes leader in term 1"
     `);
-    expect((await draw({}, [`${ticket}0`])).err).toMatch(/ticket/);
+    expect((await draw({}, [`${ticket}0`])).err).toMatch(/replay id/);
     expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatchInlineSnapshot(`
-      "whitewater: this ticket is from version 0.0.9, whose random runs <version> cannot repeat
+      "whitewater: this replay id is from version 0.0.9, whose random runs <version> cannot repeat
       hint: run it with version 0.0.9
-      its saved plan still works: whitewater run FILE.plan.raft
+      its recorded run still works: whitewater run FILE.plan.raft
       "
     `);
   });

@@ -49,7 +49,7 @@ test('a ticket with any parts and a right checksum is read or refused', () => {
     .map(([version, seed]) => ticketOf(version, { seed, profile: 'disk', overrides: {} }));
   const property = fc.property(fc.oneof(damagedText(whole), made), (text) => {
     const read = readTicket(text);
-    expect(read.ok ? read.spec.profile : read.problem).toMatch(/^disk$|ticket/);
+    expect(read.ok ? read.spec.profile : read.problem).toMatch(/^disk$|replay id/);
   });
   fc.assert(property, SEEDED);
 });

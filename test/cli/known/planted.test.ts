@@ -193,12 +193,12 @@ if (IS_LONG)
     const { summary } = await fuzz(folder, { ...options, out: 'json' });
     const { continued, failed, accepted } = summary as Record<string, number>;
     expect(continued).toBeGreaterThan(0);
-    const words = `, ${continued} went on past known findings`;
+    const words = ` ${continued} went on past known findings`;
     for (const reporter of ['text', 'markdown'] as const) {
       const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
       const { out } = await campaign(hostIn(folder), typed, SETUP);
       expect(out).toContain(words);
       if (reporter === 'text')
-        expect(out).toContain(`\n${10 - failed - accepted - continued} of 10 runs`);
+        expect(Number(/(\d+) passed/.exec(out)?.[1] ?? 0)).toBe(10 - failed - accepted - continued);
     }
   });
