@@ -59,7 +59,7 @@ function withoutText(edits: readonly Edit[], failure: Failure): string {
 }
 
 function chanceText({ tried, passing }: NonNullable<Cause['seeds']>): string {
-  return `the test passes with ${passing.length} of ${tried} other seeds, such as ${passing[0]}`;
+  return `the test passes with ${passing.length} of ${tried} other seeds, such as \`seed ${passing[0]}\``;
 }
 
 function factsOf(findings: Findings, failure: Failure): Cause['facts'] {

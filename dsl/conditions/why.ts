@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
-import type { Condition } from '../syntax/ast.ts';
+import type { Condition, Predicate } from '../syntax/ast.ts';
 import { predicateKind } from './condition.ts';
 import { holds } from './evaluate.ts';
 import type { EventMarks, Explanation } from './predicate-kind.ts';
@@ -26,21 +26,9 @@ export function why(
   const { world } = scope;
   const hasBegun = world.now > 0 || world.nodes.some(({ campaigned }) => campaigned !== null);
   if (!hasBegun) return [[clause('no-time', [])]];
-  const explanations: Explanation[] = [];
-  const visit = (each: Condition, its: boolean): void => {
-    switch (each.kind) {
-      case 'and':
-      case 'or':
-        return each.terms.forEach((predicate) => visit(predicate, its));
-      case 'not':
-        return visit(each.term, !its);
-      default:
-        if (holds(each, scope, its ? 'never' : 'check', marks) === its) {
-          explanations.push(predicateKind(each).explain(each, scope, its));
-        }
-    }
-  };
-  visit(condition, value);
+  const explanations = decisive(condition, value, scope, marks).map(([each, its]) =>
+    predicateKind(each).explain(each, scope, its),
+  );
   const reasons = explanations.flatMap(({ facts }) => facts);
   const depends = (on: Explanation['cause']): boolean =>
     explanations.some(({ cause }) => cause === on);
@@ -50,6 +38,39 @@ export function why(
     reasons.push(...whyNoLeader(world));
   }
   return distinct(reasons);
+}
+
+/** What the parts of a condition find that give it an unexpected value. The other parts are as they should be. */
+export function unexpected(
+  condition: Condition,
+  value: boolean,
+  scope: Scope,
+  marks: EventMarks = new Map(),
+): string {
+  const sentences = decisive(condition, value, scope, marks).flatMap(([each]) =>
+    predicateKind(each).observe(each, scope, marks),
+  );
+  return [...new Set(sentences)].join('; ');
+}
+
+/** The predicates that give a condition a value, each with its own. */
+function decisive(
+  condition: Condition,
+  value: boolean,
+  scope: Scope,
+  marks: EventMarks,
+): (readonly [Predicate, boolean])[] {
+  switch (condition.kind) {
+    case 'and':
+    case 'or':
+      return condition.terms.flatMap((term) => decisive(term, value, scope, marks));
+    case 'not':
+      return decisive(condition.term, !value, scope, marks);
+    default:
+      return holds(condition, scope, value ? 'never' : 'check', marks) === value
+        ? [[condition, value]]
+        : [];
+  }
 }
 
 /** Why a client has no answer. */

@@ -7,8 +7,8 @@ export function explained(
   problem: Problem,
   hints: readonly string[],
   world: World,
-): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom'> {
-  const { symptom, node = -1 } = problem;
+): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
+  const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
   const all = [...(typeof given === 'function' ? given() : given), ...hints];
   const about = problem.about ?? subjectsOf(all.find((each) => typeof each !== 'string') ?? []);
@@ -22,5 +22,6 @@ export function explained(
       nodes: [...new Set([node, ...(about.nodes ?? [])])].filter((id) => id >= 0),
     },
     ...(symptom === undefined ? {} : { symptom }),
+    ...(unexpected === undefined ? {} : { unexpected }),
   };
 }

@@ -51,6 +51,7 @@ export interface Problem {
   readonly why?: Why | (() => Why);
   /** See `Failure`. `node` is where a property broke. */
   readonly symptom?: string;
+  readonly unexpected?: string;
   readonly about?: Subjects;
   readonly node?: number;
   /** Whether the state of the cluster explains the problem, so that the report contains its diagnosis. */
@@ -99,6 +100,8 @@ export interface Failure {
   readonly about?: Subjects;
   /** If a condition failed: the message with that condition in place of `this`. */
   readonly symptom?: string;
+  /** If a condition failed: the part of `observed` that makes it fail. */
+  readonly unexpected?: string;
   /** The violated property; absent for other failures. */
   readonly property?: {
     readonly name: string;

@@ -462,13 +462,18 @@ export class TestRun {
     const isStalled = progress === 'stalled' && world.checker.checks('convergence');
     if (!isStalled) return this.outcome.checkHistory();
     const ticks = convergence.deadline - convergence.startedAt;
-    this.outcome.violate('stalled', 'convergence', {
-      message: `the cluster did not recover within ${ticks} ticks after the last statement`,
-      expected: propertyOf('convergence').statement,
-      observed: convergence.missing(),
-      why: convergence.reasons(),
-      ...convergence.cause(),
-    });
+    this.outcome.violate(
+      'stalled',
+      'convergence',
+      {
+        message: `the cluster did not recover within ${ticks} ticks after the last statement`,
+        expected: propertyOf('convergence').statement,
+        observed: convergence.missing(),
+        why: convergence.reasons(),
+        ...convergence.cause(),
+      },
+      { world: convergence.stalledWorld },
+    );
   }
 }
 

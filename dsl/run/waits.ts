@@ -12,7 +12,7 @@ import {
 } from '../../sim/index.ts';
 import { holds, markEvents, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
-import { why, whyUnanswered } from '../conditions/why.ts';
+import { unexpected, why, whyUnanswered } from '../conditions/why.ts';
 import type { Condition, Operand } from '../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
 import { errorOf } from './pending.ts';
@@ -55,6 +55,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
       symptom: `\`${expected}\` ${verdict}`,
       expected,
       observed: observe(condition, scope, marks).join('; '),
+      unexpected: unexpected(condition, false, scope, marks),
       why: why(condition, false, scope, marks),
     };
   };

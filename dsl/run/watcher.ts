@@ -3,7 +3,7 @@
 import { type Asker, markEvents, question, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
 import type { EventMarks } from '../conditions/predicate-kind.ts';
-import { why } from '../conditions/why.ts';
+import { unexpected, why } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';
 import type { Outcome } from './outcome.ts';
@@ -229,6 +229,7 @@ export class Watcher {
       symptom: `\`${text}\` ${verdict}`,
       expected: isAlways ? text : `never ${text}`,
       observed: observe(condition, scope, marks).join('; '),
+      unexpected: unexpected(condition, !isAlways, scope, marks),
       why: why(condition, !isAlways, scope, marks),
     });
     // It was only a warning, which is given once.

@@ -1,7 +1,7 @@
 import { recoversAlone } from '../conditions/alone.ts';
 import { holds, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
-import { why } from '../conditions/why.ts';
+import { unexpected, why } from '../conditions/why.ts';
 import { condition, laterFlag, several, statement } from '../syntax/index.ts';
 import { cannot, unclear } from '../syntax/wordings/wording.ts';
 
@@ -34,6 +34,7 @@ export const check = statement({
       symptom: `\`${expected}\` is false`,
       expected,
       observed: observe(condition, run).join('; '),
+      unexpected: unexpected(condition, false, run),
       why: why(condition, false, run),
     });
   },

@@ -20,6 +20,7 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
+import { findRule } from '../checks/catalogue.ts';
 import { CatchUp } from './catch-up.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
 import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
@@ -280,6 +281,12 @@ export class Convergence {
     const facts = stallFacts(this.world, this.catchUp?.owed ?? this.target, this.limit.traffic);
     // Users see a stall, even if its rule is only a convention before the recovery.
     return { rule: this.lack().rule, facts, evidence: 'outcome' };
+  }
+
+  /** The world whose nodes and events show the stall. Reads are tried in a copy. */
+  get stalledWorld(): World {
+    const isOfReads = findRule(this.lack().rule)?.parts?.includes('final-reads') === true;
+    return (isOfReads ? this.unread?.world : undefined) ?? this.world;
   }
 
   private lack(): { readonly rule: string; readonly message: string } {

@@ -22,6 +22,8 @@ export interface MissingRead {
   /** Otherwise, there was no answer. */
   readonly isRefused: boolean;
   readonly why: string;
+  /** The copy of the world in which it was sent. */
+  readonly world: World;
 }
 
 /**
@@ -73,7 +75,8 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
       node: server.id,
       isAtLeader: server.id === leader.id,
       isRefused: false,
-      why: `${why}: tried in a copy of the world, for ${copy.now - world.now} ticks`,
+      world: copy,
+      why: `${why}: tried by the final check for ${copy.now - world.now} ticks`,
     };
   }
   if (reads[0]() === 'ok') return undefined;
@@ -81,6 +84,7 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
     node: leader.id,
     isAtLeader: true,
     isRefused: true,
+    world: copy,
     why: `${leader.name} leads term ${currentTerm}`,
   };
 }

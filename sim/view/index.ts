@@ -11,6 +11,7 @@ export {
   type FailureLook,
   failureSections,
   headlineOf,
+  LEVELS,
   reasonsOf,
   stepsOf,
 } from './text/failure.ts';

@@ -18,7 +18,13 @@ const FAILING = 'cluster of 3\ncrash 0 1\ntick 50\ncheck one leader\n';
 test.each(REPORTERS)('run as %s has the level, and counts excuses', async (reporter) => {
   const lost = 'cluster of 3\ntick 50\nwipe 0 1\n';
   const folder = folderWith({ 'a.raft': lost, 'b.raft': lost, 'c.raft': FAILING });
-  const { out } = await whitewater(folder, ['run', '--no-cause', '--reporter', reporter]);
+  const { out } = await whitewater(folder, [
+    'run',
+    '--no-cause',
+    '--verbose',
+    '--reporter',
+    reporter,
+  ]);
   expect(out).toContain('expectation');
   if (reporter === 'json') expect(out).toMatch(/"kind":"excused","code":"convergence[^}]*"runs":2/);
   else expect(linesWith(out, 'convergence')).toMatchSnapshot();

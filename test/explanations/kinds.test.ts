@@ -127,7 +127,7 @@ test('the replay of a ticket has steps and a cause, in the lines of a file that 
     '--bug',
     resolve('fixtures/bugs/ack-append-before-fsync'),
   ]);
-  const [, file, statement, line] = /✗ (\S+):\d+: .*? the triggers? \w+ `(.*?)` at line (\d+)/.exec(
+  const [, file, statement, line] = /where +(\S+):\d+[^]*passes without `(.*?)` \(line (\d+)/.exec(
     out,
   )!;
   expect(readFileSync(join(folder, file), 'utf8').split('\n')[Number(line) - 1]).toBe(statement);

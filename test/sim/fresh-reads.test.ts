@@ -34,11 +34,11 @@ describe('a cluster that recovered', () => {
 
   test('does not while no node can answer', () => {
     const world = worldOf('cluster of 3\ncampaign 0\nsettle\nisolate 0\n');
-    expect(missingReads(world, 5)).toEqual({
+    expect(missingReads(world, 5)).toMatchObject({
       node: 0,
       isAtLeader: true,
       isRefused: false,
-      why: 'n0 does not know yet which entry it must apply before it answers; it leads: tried in a copy of the world, for 5 ticks',
+      why: 'n0 does not know yet which entry it must apply before it answers; it leads: tried by the final check for 5 ticks',
     });
   });
 });
@@ -69,5 +69,7 @@ describe('a mistake', () => {
     expect(verdict).toBe('stalled');
     expect(failure?.observed).toMatchSnapshot();
     expect(failure?.why[0]).toMatchSnapshot();
+    // The events are those of the copy in which the read was sent.
+    expect(failure?.events.some(({ text }) => text.includes('read of converged'))).toBe(true);
   });
 });

@@ -8,7 +8,11 @@ import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
 
-export const GAP_LABELS = { skipped: 'skipped', excused: 'did not apply', unchecked: 'not checked' } as const;
+export const GAP_LABELS = {
+  skipped: 'skipped',
+  excused: 'did not apply',
+  unchecked: 'not checked',
+} as const;
 
 /** The most subjects of a brief line. */
 const NAMED_MAX = 2;
@@ -89,7 +93,9 @@ export function accountSentences(account: Account): string[] {
 export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Account): string[] {
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
-    ...gaps.map(({ kind, runs, text }) => `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${text}`),
+    ...gaps.map(
+      ({ kind, runs, text }) => `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${text}`,
+    ),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ];

@@ -67,7 +67,9 @@ export class JunitReporter implements Reporter {
     const { result, difference, path } = outcome;
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
-    const gaps = (result.gaps ?? []).map(({ kind, text }) => printable(`${GAP_LABELS[kind]}: ${text}`));
+    const gaps = (result.gaps ?? []).map(({ kind, text }) =>
+      printable(`${GAP_LABELS[kind]}: ${text}`),
+    );
     const inconclusive = [inconclusiveText(outcome) ?? []]
       .flat()
       .map((text) => `inconclusive: ${text}`);

@@ -2,10 +2,10 @@
 // they come, then one `end`, also when the run was interrupted.
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
-import type { Implementation, RequestPath, TraceEvent } from '../../../sim/index.ts';
+import type { Implementation, Level, RequestPath, TraceEvent } from '../../../sim/index.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
-import type { Replay, TraceStart } from '../../../sim/view/index.ts';
+import { LEVELS, type Replay, type TraceStart } from '../../../sim/view/index.ts';
 import type { SeedRange } from '../run/options.ts';
 import type { Account } from './account.ts';
 
@@ -70,7 +70,7 @@ export interface SuiteSummary {
   readonly topics: readonly TopicScore[];
   readonly failures: readonly (SuitePlace & {
     readonly test: string;
-    readonly level: string | undefined;
+    readonly level: Level | undefined;
     /** Whether it has failed only because a line could not be done. */
     readonly inconclusive?: true;
   })[];
@@ -159,5 +159,6 @@ export function isAccepted({ known, difference }: TestOutcome): boolean {
 
 /** What a report says about such a test. */
 export function acceptedText({ known, result }: TestOutcome): string {
-  return `known ${result.failure?.level ?? 'finding'}: ${known?.reasons.at(-1) ?? ''}`;
+  const level = result.failure?.level;
+  return `known ${level === undefined ? 'finding' : LEVELS[level]}: ${known?.reasons.at(-1) ?? ''}`;
 }

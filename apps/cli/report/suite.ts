@@ -5,6 +5,7 @@ import {
   counted,
   hanging,
   indented,
+  LEVELS,
   printable,
   renderTable,
   type Style,
@@ -63,7 +64,7 @@ function failureLines({ failures, topics }: SuiteSummary): string[] {
   if (failures.length <= FAILURES_MAX) {
     return failures.map(
       ({ topic, test, source, level, inconclusive }) =>
-        `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level].filter(Boolean).join('; ')})`,
+        `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level && LEVELS[level]].filter(Boolean).join('; ')})`,
     );
   }
   return topics.flatMap(({ topic, failed }) => {

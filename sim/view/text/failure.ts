@@ -49,6 +49,7 @@ export interface ShownFailure extends Ending {
   readonly story?: string;
   readonly after?: readonly Tolerated[];
   readonly symptom?: string;
+  readonly unexpected?: string;
   readonly reasons?: readonly (readonly ToldClause[])[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
@@ -76,7 +77,7 @@ type Edit = Record<
 /** The most reasons beside a known cause. `--json` has them all. */
 const REASONS_MAX = 2;
 
-const LEVELS: Readonly<Record<Level, string>> = {
+export const LEVELS: Readonly<Record<Level, string>> = {
   harm: 'user-visible failure',
   rule: 'invariant violation',
   expectation: 'unmet expectation',
@@ -90,9 +91,14 @@ export function headlineOf({ file, span, message, symptom, refusal, cause }: Sho
 }
 
 /** What went wrong, in one sentence. The message about a condition only points at its line. */
-export function symptomOf({ message, symptom, observed }: ShownFailure): string {
+export function symptomOf({
+  message,
+  symptom,
+  observed,
+  unexpected = observed,
+}: ShownFailure): string {
   if (symptom === undefined) return message;
-  return observed === '' || observed.includes('\n') ? symptom : observed;
+  return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
 
 /** The way to a failure, in at most five steps. */

@@ -23,7 +23,8 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
   const hasOutput = finding?.rule === 'crash' || (property ?? failure.level) === undefined;
   const facts = factsOf(failure, `${title} ${symptom}`).flatMap(([label, text]): Fact[] => {
     if (label === 'compare' && text === short.comparison) return [];
-    if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label))) return [];
+    if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label)))
+      return [];
     if (label === 'violates') return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
     if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
     // The story is about the same two requests.
@@ -57,6 +58,7 @@ function isOfSearch(label: string, { cause }: ShownFailure): boolean {
 /** The prompt has no file. */
 function placeOf({ file, span, statement, inFinalCheck }: ShownFailure): readonly Fact[] {
   const place = file === '' ? `line ${span.line}` : `${file}:${span.line}`;
-  if (inFinalCheck !== true) return [['where', statement === '' ? place : `${place}: ${statement}`]];
+  if (inFinalCheck !== true)
+    return [['where', statement === '' ? place : `${place}: ${statement}`]];
   return [['where', `${place}: after the last line, when no line had failed`]];
 }
