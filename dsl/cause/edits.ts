@@ -104,7 +104,14 @@ export class Editor {
         if (file === path && lines !== undefined) lines[line - 1] = change(lines[line - 1] ?? '');
       return lines?.join('\n');
     };
-    const parsed = parseFile(test.file, read(test.file) ?? '', { read }, test.limits);
+    const parsed = parseFile(
+      test.file,
+      read(test.file) ?? '',
+      { read },
+      test.limits,
+      undefined,
+      test.edition,
+    );
     const again = parsed.tests.at(test.index);
     if (again === undefined)
       return placeOf(parsed.diagnostics.find(({ severity }) => severity === 'error'));
