@@ -54,7 +54,7 @@ test('a report finds the panic between megabytes and a stack, and the file has e
   const { run, read } = project(LOG + PANIC);
   const { out } = await run('--bail', '--trace', '--verbose', '--stderr-out', 'all.log');
   expect(linesWith(out, /level|panic: no entry 7|--stderr-out/)).toMatchInlineSnapshot(`
-    "  level     harm
+    "  level     user-visible failure
       observed  panic: no entry 7
                   (this is a part of its standard error; to keep all of it, add --stderr-out stderr.log)"
   `);

@@ -35,7 +35,7 @@ test('a rule that fails most tests leads, with the smallest case and the line to
       To try without the rule:
         whitewater run . --adapter odd --waive vote-cleared
 
-    ✗ c.raft:2: n0 voted for n0 in term 1 and now has no vote"
+    ✗ Vote forgotten within its term · the built-in Raft passes"
   `);
   expect(out.match(/^ {2}reproduce .*/gm)).toEqual([expect.stringContaining('c.raft')]);
   const objects = objectsOf(await whitewater(folder, [...RUN, '--json']));

@@ -82,7 +82,7 @@ test('in a pipe, first lines, tables and names are not broken', async () => {
     `"  some/long/folder/fails.raft:1  a cluster that is cut off commits nothing"`,
   );
   expect(linesWith(out, /^✗ Unexpected/)).toMatchInlineSnapshot(
-    `"✗ some/long/folder/fails.raft:7: \`check 0.commitIndex >= 30 and 1.commitIndex >= 30 and 2.commitIndex >= 30\` fails: the cause is line 7 itself, which fails whichever other line you remove"`,
+    `"✗ Unexpected: n0.commitIndex is 2; n1.commitIndex is 2; n2.commitIndex is 2"`,
   );
   expect(out).toMatch(/^ +node {2}state +term {2}log {2}commit/m);
   expect(out).toContain(`asks n0: ${KEY} = 5`);

@@ -90,7 +90,7 @@ describe('a defect', () => {
     expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
     expect(lastLines(out, 4)).toMatchInlineSnapshot(`
       "did not pass:
-        commit: Figure 8: an entry of an older term may still be replaced (paper 5.4.2, Figure 8; rule)
+        commit: Figure 8: an entry of an older term may still be replaced (paper 5.4.2, Figure 8; invariant violation)
 
       0 passed, 1 violated  (12 files, default seed 1, <time>)"
     `);

@@ -33,7 +33,7 @@ test('--update-known starts a list, and a second time changes nothing', async ()
   expect((await run()).err).toContain('add --update-known');
   expect((await run('--update-known')).out).toMatchInlineSnapshot(`
     "-      0 ticks  seed 1   e05d1506e272ab51  a.raft  failed: early
-        known expectation: Not explained yet: \`check one leader\` fails
+        known unmet expectation: Not explained yet: \`check one leader\` fails
 
     known in 1 run: Not explained yet: \`check one leader\` fails
     wrote known.json with 1 new case; give each its reason there
@@ -192,7 +192,7 @@ test('a test without a name stays known below a new comment', async () => {
   writeFileSync(join(folder, 'a.raft'), `# Too early.\n${text}`);
   expect((await run()).out).toMatchInlineSnapshot(`
     "-      0 ticks  seed 1   e05d1506e272ab51  a.raft  failed: test at line 2
-        known expectation: it is slow
+        known unmet expectation: it is slow
 
     known in 1 run: it is slow
 
