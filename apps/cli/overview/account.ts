@@ -2,19 +2,17 @@
 
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
-import { type Account, accountLines, nextStepLine } from '../report/account.ts';
+import { type Account, accountLines, GAP_LABELS, nextStepLine } from '../report/account.ts';
 import { command, type Markup, markup, type Part, prose, type Section } from './markup.ts';
 import type { Overview } from './model.ts';
 
 /** Warnings about lines that are listed. */
 const WARNINGS_MAX = 200;
 
-const GAP_KINDS = { skipped: 'skipped', excused: 'does not apply', unchecked: 'not checked' };
-
 const RULE_GROUPS = {
   off: 'not checked in any run',
-  waived: 'checked, but did not apply in some runs',
-  checked: 'checked in every run',
+  waived: 'on, but did not apply in some runs',
+  checked: 'on in every run, and never waived',
 };
 
 export function warningSection({ account: { ruleWarnings = [] }, warnings }: Overview): Section {
@@ -30,7 +28,7 @@ export function warningSection({ account: { ruleWarnings = [] }, warnings }: Ove
         markup`<p>${message}</p><small>To make it fail</small>${command(line)}`,
       ),
     ),
-    ...warnings.slice(0, WARNINGS_MAX).map((text) => markup`<li><p>${text}</p></li>`),
+    ...warnings.slice(0, WARNINGS_MAX).map((text) => markup`<li><p>${prose(text)}</p></li>`),
     rest > 0 && markup`<li><p>… and ${counted(rest, 'more warning')}</p></li>`,
   ];
   return { title: 'Warnings', count: ruleWarnings.length + warnings.length, body: card(rows) };
@@ -40,8 +38,8 @@ export function knownSection({ knownFindings: known }: Account): Section {
   const seen = known?.seen.toSorted((one, other) => other.runs - one.runs) ?? [];
   const others = accountLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
   const rows = [
-    ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), reason)),
-    ...others.map((text) => markup`<li><p>${text}</p></li>`),
+    ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), prose(reason))),
+    ...others.map((text) => markup`<li><p>${prose(text)}</p></li>`),
   ];
   return {
     title: 'Known findings',
@@ -52,7 +50,7 @@ export function knownSection({ knownFindings: known }: Account): Section {
 
 export function gapSection({ gaps, nextStep }: Account): Section {
   const rows = gaps.map(({ kind, runs, text }) =>
-    pair(markup`<small>${GAP_KINDS[kind]} in ${counted(runs, 'run')}</small>`, prose(text)),
+    pair(markup`<small>${GAP_LABELS[kind]} in ${counted(runs, 'run')}</small>`, prose(text)),
   );
   const next = nextStep && markup`<li><p>${prose(nextStepLine(nextStep))}</p></li>`;
   return { title: 'Not checked', count: rows.length + (next ? 1 : 0), body: card([...rows, next]) };

@@ -4,8 +4,9 @@ import { counted } from '../../../sim/view/index.ts';
 import { type CommonCause, headlineOf, remediesOf } from '../report/common-cause.ts';
 import { addressOf, command, type Markup, markup, type Part, prose } from './markup.ts';
 import type { Bug, Labelled, Line } from './model.ts';
+import { isComment } from './outcome.ts';
 
-/** Cards that are open at first. */
+/** Of more cards, only the first is open, so that their headlines read as a list. */
 const OPEN_MAX = 3;
 /** Of a longer scenario, only the first lines and those with a mark are shown. */
 const LINES_MAX = 60;
@@ -19,11 +20,12 @@ export function bugCards(bugs: readonly Bug[]): Part {
   return bugs.map((bug, place) => {
     const { title, subtitle, count, tags, story, steps, facts, commands, page } = bug;
     const viewer = page && markup`<a class="open" href="${addressOf(page)}">Open in the viewer</a>`;
+    const isOpen = place === 0 || bugs.length <= OPEN_MAX;
     const more = markup`<details><summary>More</summary>${labelled(facts)}</details>`;
     return markup`
-      <details class="card bug" id="${bugId(place)}"${place < OPEN_MAX && ' open'}>
+      <details class="card bug" id="${bugId(place)}"${isOpen && ' open'}>
         <summary>
-          <span class="number">${place + 1}</span><h3>${title}${subtitle && markup`<small>${subtitle}</small>`}</h3>
+          <span class="number">${place + 1}</span><h3>${prose(title)}${subtitle && markup`<small>${subtitle}</small>`}</h3>
           <span class="tags">
             <span class="tag failed">${count}</span>
             ${tags.map((tag) => markup`<span class="tag">${tag}</span>`)}
@@ -31,7 +33,7 @@ export function bugCards(bugs: readonly Bug[]): Part {
         </summary>
         <div class="columns">
           <div>
-            ${story.map((sentence) => markup`<p>${sentence}</p>`)}
+            ${story.map((sentence) => markup`<p>${prose(sentence)}</p>`)}
             ${labelled(steps)}${facts.length > 0 && more}${viewer}
           </div>
           <div>
@@ -75,10 +77,12 @@ function scenario({ caption, scenario: all }: Bug): Markup {
     </figure>`;
 }
 
-function scenarioLine({ number, text, mark, isFailing = false }: Line): Markup {
+function scenarioLine(line: Line): Markup {
+  const { number, text, mark, isFailing = false } = line;
   const note = mark ?? (isFailing ? 'fails here' : undefined);
   return markup`
     <li value="${number}"${note && markup` class="${isFailing ? 'failed' : 'cause'}"`}>
-      <code>${text.replaceAll('\t', '  ')}</code>${note && markup`<em>${note}</em>`}
+      <code${isComment(line) && markup` class="comment"`}>${text.replaceAll('\t', '  ')}</code>
+      ${note && markup`<em>${note}</em>`}
     </li>`;
 }

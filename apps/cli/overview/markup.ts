@@ -29,7 +29,7 @@ function htmlOf(part: Part): string {
   return printable(short).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-/** One of our sentences, with what it has in backticks as code. */
+/** A sentence, with what it has in backticks as code. */
 export function prose(text: string): Part {
   return text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? markup`<code>${part}</code>` : part));
 }

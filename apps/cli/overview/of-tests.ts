@@ -57,8 +57,8 @@ export class OverviewReporter implements Reporter {
   }
 
   diagnosed({ diagnostics }: Diagnosed): void {
-    for (const { file, span, severity, message } of diagnostics) {
-      const text = `${file}:${span.line}: ${message}`;
+    for (const { file, span, severity, message, hint } of diagnostics) {
+      const text = `${file}:${span.line}: ${message}${hint === undefined ? '' : `; ${hint}`}`;
       if (severity === 'error') this.problems.push(text);
       else this.warnings.add(text);
     }
@@ -69,6 +69,8 @@ export class OverviewReporter implements Reporter {
     const row = rowOf(outcome, outcome.suite?.topic ?? dirname(file));
     const isFailed = isFailure(outcome) && verdict !== 'interrupted';
     this.rows.push({ row, file, ...(isFailed && { failed: outcome }) });
+    // The lines of the suite are not the user's to change.
+    if (outcome.suite !== undefined) return;
     for (const { file: its, span, statement, message, hint } of doubts)
       this.warnings.add(`${its}:${span.line}: \`${statement}\` ${message}; ${hint}`);
   }
@@ -83,7 +85,7 @@ export class OverviewReporter implements Reporter {
 
   private overview(summary: RunSummary): Overview {
     const { options, engine, command } = this.tools;
-    const failed = this.rows.flatMap((one) => one.failed ?? []).sort(bySize);
+    const failed = this.rows.flatMap((one) => one.failed ?? []);
     const all = [...groupedBy(failed, (outcome) => outcome.group ?? outcome).values()];
     const groups = all.sort((one, other) => other.length - one.length).slice(0, CARDS_MAX);
     const cards = new Map(groups.flatMap((group, at) => group.map((outcome) => [outcome, at])));
@@ -117,7 +119,7 @@ export class OverviewReporter implements Reporter {
           `Failures shows ${CARDS_MAX} of ${grouped(all.length)}; Tests lists every test`,
         ...this.problems,
       ].filter((text) => typeof text === 'string'),
-      bugs: groups.map((group) => this.cardOf(group)),
+      bugs: groups.map((group) => this.cardOf(group.toSorted(bySize))),
       tests,
       warnings: [...this.warnings],
       account: summary,
@@ -167,17 +169,17 @@ export class OverviewReporter implements Reporter {
 function titleOf(counts: readonly Count[], summary: RunSummary): string {
   const { badFiles, interrupted, status } = summary;
   const all = counts.reduce((sum, { count }) => sum + count, 0);
-  const [failed, passed] = ['failed', 'passed'].map(
-    (name) => counts.find((one) => one.status === name)?.count ?? 0,
+  const failed = counts.find((one) => one.status === 'failed')?.count ?? 0;
+  const share = `${failed === all ? '' : `${grouped(failed)} of `}${counted(all, 'test')}`;
+  const each = counts.map(
+    ({ count, label }, at) => `${at === 0 ? counted(count, 'test') : grouped(count)} ${label}`,
   );
-  const share = (count: number): string =>
-    `${count === all ? '' : `${grouped(count)} of `}${counted(all, 'test')}`;
-  const result = failed > 0 ? `${share(failed)} failed` : `${share(passed)} passed`;
+  const result = failed > 0 ? `${share} failed` : each.join(', ');
   const isInconclusive = status === EXIT.failed && failed === 0;
   return [
     all === 0 ? 'No test ran' : result,
     ...(isInconclusive ? ['too many inconclusive'] : []),
     ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
-    ...(interrupted ? ['interrupted'] : []),
+    ...(interrupted && !result.endsWith('interrupted') ? ['interrupted'] : []),
   ].join(', ');
 }

@@ -86,7 +86,7 @@ export function bugOf(
 }
 
 function wayTo(failure: Failure): Labelled[] {
-  if (failure.difference !== undefined) return [['- golden, + now', failure.difference.join('\n')]];
+  if (failure.difference !== undefined) return [['difference', failure.difference.join('\n')]];
   return stepsOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
 }
 

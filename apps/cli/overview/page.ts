@@ -8,7 +8,15 @@ import { packageVersion } from '../../system/version.ts';
 import { gapSection, knownSection, ruleSection, warningSection } from './account.ts';
 import { bugCards, causeCard } from './bugs.ts';
 import { growthPlots } from './growth.ts';
-import { addressOf, command, type Markup, markup, type Part, type Section } from './markup.ts';
+import {
+  addressOf,
+  command,
+  type Markup,
+  markup,
+  type Part,
+  prose,
+  type Section,
+} from './markup.ts';
 import type { Overview } from './model.ts';
 import { SCRIPT } from './script.ts';
 import { STYLE } from './style.ts';
@@ -97,7 +105,7 @@ function problemList({ problems }: Overview): Part {
   const lines = [
     ...problems.slice(0, PROBLEMS_MAX),
     ...(rest > 0 ? [`… and ${grouped(rest)} more`] : []),
-  ].map((line) => markup`<li>${line}</li>`);
+  ].map((line) => markup`<li>${prose(line)}</li>`);
   return lines.length > 0 && markup`<ul class="problems failed">${lines}</ul>`;
 }
 

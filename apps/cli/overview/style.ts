@@ -36,6 +36,7 @@ h2 { font-size: 1.125rem; margin: 2rem 0 .75rem }
 h3 { font-size: inherit }
 small, dt { color: var(--soft); font-size: .8125rem; font-weight: 400 }
 code { font: .8125rem/1.6 var(--mono) }
+:is(p, h3, .problems) code { padding: 0 .2em; border-radius: 3px; background: #8882; font-size: .93em; font-weight: inherit }
 a { color: inherit; text-underline-offset: .2em; text-decoration-color: var(--soft) }
 button, input { font: inherit; color: inherit }
 :focus-visible, label:has(:focus-visible) { outline: 2px solid var(--blue); outline-offset: -2px }
@@ -46,6 +47,7 @@ header > p, section > p { color: var(--soft) }
 header .counts { margin-top: .5rem }
 header .bar { height: .5rem; margin-bottom: .5rem }
 h1::before, aside p::before { content: var(--sign) ' '; color: var(--tone) }
+aside small { white-space: nowrap }
 nav { position: sticky; top: 0; z-index: 2; background: var(--paper); box-shadow: 0 1px var(--hair) }
 nav div { display: flex; gap: 1.5rem; overflow-x: auto; scrollbar-width: none }
 nav a { flex: none; padding: .7rem 0; text-decoration: none; font-weight: 500 }
@@ -53,7 +55,7 @@ nav a:hover { box-shadow: inset 0 -2px var(--ink) }
 main { padding-bottom: 4rem }
 section > p { margin-bottom: .5rem }
 .problems { display: grid; gap: .4rem; padding: .75rem 1rem; border-left: 3px solid var(--tone) }
-.problems, .tag, .scenario [class] { background: color-mix(in srgb, var(--tone) 9%, var(--paper)) }
+.problems, .tag, .scenario li[class] { background: color-mix(in srgb, var(--tone) 9%, var(--paper)) }
 
 .counts { display: flex; flex-wrap: wrap; gap: 0 1rem; color: var(--soft) }
 .counts b { color: var(--tone) }
@@ -103,7 +105,7 @@ summary { cursor: pointer }
 .bug h3 small { display: block }
 .bug:target { border-color: var(--bad) }
 .columns, .plots { display: grid; grid-template-columns: 1fr 1fr; gap: 0 .5rem }
-.columns { gap: 1rem 2rem; padding: 1rem }
+.columns { grid-template-columns: 5fr 7fr; gap: 1rem 2rem; padding: 1rem }
 .columns > div > * + *:not(.command) { margin-top: .6rem }
 .columns > div > small { display: block }
 .columns summary { color: var(--soft) }
@@ -126,7 +128,8 @@ dd { white-space: pre-wrap }
   font: .75rem/1.3rem var(--mono); text-align: right; white-space: nowrap;
 }
 .scenario code { white-space: pre-wrap }
-.scenario em { color: var(--tone); font-size: .75rem; font-style: normal }
+.comment { color: var(--soft) }
+.scenario em { margin-left: auto; color: var(--tone); font-size: .75rem; font-style: normal }
 
 .filter, .filter div { display: flex; flex-wrap: wrap; gap: .4rem }
 .filter { margin-bottom: .6rem }

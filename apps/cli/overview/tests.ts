@@ -2,7 +2,7 @@
 
 import { grouped } from '../../../sim/view/index.ts';
 import { bugId } from './bugs.ts';
-import { addressOf, type Markup, markup, type Part } from './markup.ts';
+import { addressOf, type Markup, markup, type Part, prose } from './markup.ts';
 import { type Count, type Status, STATUSES, type Test } from './model.ts';
 
 /** Topics are open at first if all tests, or the topics with failures, have at most so many rows. */
@@ -87,7 +87,8 @@ function topicCard(name: string, tests: readonly Test[], isOpen: boolean): Marku
 }
 
 function row({ name, place, status, note, bug, page }: Test): Markup {
-  const why = bug === undefined ? note : markup`<a href="#${bugId(bug)}">${note}</a>`;
+  const text = prose(note ?? '');
+  const why = bug === undefined ? text : markup`<a href="#${bugId(bug)}">${text}</a>`;
   const viewer = page && markup` · <a href="${addressOf(page)}">viewer</a>`;
   return markup`
     <li class="${status}">

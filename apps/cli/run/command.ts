@@ -51,7 +51,10 @@ export async function runCommand(
     const overviews = [];
     if (options.html !== undefined) {
       const { OverviewReporter } = await import('../overview/of-tests.ts');
-      const command = commandLine(paths, options, testedIn(options));
+      const command = typedLine(commandLine(paths, options, testedIn(options)), {
+        strict: options.strict,
+        checkDeterminism: options.checkDeterminism,
+      });
       overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
     }
     const { reporter, close } = openReporter(options, engine, host, ...overviews);
