@@ -55,7 +55,7 @@ export function causeCard(cause: CommonCause): Markup {
   return markup`
     <details class="card advice">
       <summary><h3>${prose(headlineOf(cause))}</h3><small>what to try</small></summary>
-      <div>${seen}<p>The smallest case is ${cause.smallest.place}: ${cause.message}</p>${remedies}</div>
+      <div>${seen}<p>The smallest case is ${cause.smallest.place}.</p>${remedies}</div>
     </details>`;
 }
 

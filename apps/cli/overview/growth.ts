@@ -24,7 +24,7 @@ export function growthPlots(growth: Growth, bugs: readonly Bug[]): Markup {
   const found = plot({ title: 'Distinct bugs', noun: 'bug', finds }, runs, true);
   if (firstReached === undefined) {
     const advice = prose(
-      'Some of these runs did not record coverage points. For this plot, start the fuzz session, or each shard, with `--html`.',
+      'Some of these runs did not record coverage points: they were made without `--html`, or by an older Whitewater.',
     );
     return markup`
       <div class="plots">

@@ -110,17 +110,23 @@ function countsOf({ totals }: FuzzSessionSummary): Count[] {
 function foundBug(
   { runs, firstRun, smallest, shrunk, plan, known }: BugReport,
   outcome: SavedOutcome | undefined,
-  { options, folder }: Tools,
+  { options, folder, examiner }: Tools,
 ): Bug {
   const file = shrunk ?? plan ?? known;
   const lines = statementsOf(folder.textOf(file) ?? '');
   const replay = { file: file ?? '', seed: null, line: null, name: null, tested: options };
   const rule = smallest.finding?.rule;
+  // Shrinking changes the numbers of nodes, so the message is not about the scenario beside it.
+  const story = [`In the whole run: ${smallest.message.split('\n', 1)[0]}`];
+  if (examiner.engine === undefined)
+    story.push(
+      'For the steps and the viewer, give `merge` the `--adapter`, `--bug` and `--known` of the shards.',
+    );
   const bug = outcome
     ? bugOf(outcome, lines)
     : {
         title: findRule(rule)?.headline ?? smallest.property,
-        ...{ story: [smallest.message.split('\n', 1)[0]], rule },
+        ...{ story, rule },
         ...{ scenario: lines, tags: [], steps: [], facts: [] },
         commands: file === null ? [] : [['Run this scenario', reproduceLine(replay)] as const],
       };
