@@ -1,6 +1,6 @@
 // Distinct bugs and coverage points over the runs of a fuzz session. A curve that still rises says that more runs would pay.
 
-import { counted, grouped } from '../../../sim/view/index.ts';
+import { counted, grouped, shortCount } from '../../../sim/view/index.ts';
 import { bugId } from './bugs.ts';
 import { type Markup, markup, type Part, prose } from './markup.ts';
 import type { Bug, Growth } from './model.ts';
@@ -65,7 +65,7 @@ function plot(curve: Curve, runs: number, isOfBugs = false): Markup {
   const level = (count: number): Markup =>
     markup`<hr style="top:${y(count)}%"><small class="y" style="top:${y(count)}%">${count}</small>`;
   const tick = (run: number): Markup =>
-    markup`<small class="x" style="left:${x(run)}%">${grouped(run)}</small>`;
+    markup`<small class="x" style="left:${x(run)}%">${(runs < 100_000 ? grouped : shortCount)(run)}</small>`;
   const amount = `${grouped(finds.length)}${possible === undefined ? '' : ` of ${possible}`}`;
   return markup`
     <figure class="card plot ${isOfBugs && finds.length > 0 ? 'failed' : 'covered'}">
