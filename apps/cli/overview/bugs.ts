@@ -37,7 +37,7 @@ export function bugCards(bugs: readonly Bug[]): Part {
             ${labelled(steps)}${facts.length > 0 && more}${viewer}
           </div>
           <div>
-            ${bug.scenario.length > 0 && scenario(bug)}
+            ${bug.scenario.length > 0 && scenario(bug)}${bug.shrunk && scenario(bug.shrunk)}
             ${commands.map(([label, line]) => [markup`<small>${label}</small>`, command(line)])}
           </div>
         </div>
@@ -67,7 +67,7 @@ function labelled(pairs: readonly Labelled[]): Part {
   return rows.length > 0 && markup`<dl>${rows}</dl>`;
 }
 
-function scenario({ caption, scenario: all }: Bug): Markup {
+function scenario({ caption, scenario: all }: Pick<Bug, 'caption' | 'scenario'>): Markup {
   const lines = all.filter(({ mark, isFailing }, at) => at < LINES_MAX || isFailing || mark);
   const rest = all.length - lines.length;
   return markup`

@@ -55,6 +55,8 @@ export interface Bug {
   /** Where the scenario is, and whether it was shrunk. */
   readonly caption: string;
   readonly scenario: readonly Line[];
+  /** With `--seeds`: the shrunk test. Everything else is about the original. */
+  readonly shrunk?: Pick<Bug, 'caption' | 'scenario'>;
   readonly steps: readonly Labelled[];
   /** What only a closer look needs. */
   readonly facts: readonly Labelled[];

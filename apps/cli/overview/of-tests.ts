@@ -142,12 +142,11 @@ export class OverviewReporter implements Reporter {
       facts: [...bug.facts, ...(also === '' ? [] : [['also fails', also] as const])],
     };
     if (shrunk === undefined) return card;
-    const run: Labelled[] = shrunk.command ? [['Run this scenario', shrunk.command]] : [];
+    const run: Labelled[] = shrunk.command ? [['Run the shrunk test', shrunk.command]] : [];
     return {
       ...card,
-      caption: `Shrunk from ${card.caption}`,
-      scenario: statementsOf(shrunk.text),
-      commands: [...run, ...bug.commands.map(([, line]) => ['Run the whole test', line] as const)],
+      shrunk: { caption: 'Shrunk', scenario: statementsOf(shrunk.text) },
+      commands: [...bug.commands, ...run],
     };
   }
 
