@@ -7,6 +7,7 @@ import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkKit, checkSteps } from './kits.ts';
+import { checkLab } from './lab.ts';
 import { checkClone, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
@@ -60,6 +61,7 @@ const PACKAGE: Parts = {
 
 const ADAPTERS: Parts = {
   action: async () => checkAction(await withCommand('action')),
+  lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(
     Object.keys(LANGUAGES).map((name) => [

@@ -1,0 +1,105 @@
+// `whitewater lab` from the installed package, on the course-shaped repository in fixtures/lab.
+
+import assert from 'node:assert/strict';
+import { chmodSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { FindingItem, Item, Summary } from '../../apps/cli/lab/report.ts';
+import type { Change } from '../lab/changes.ts';
+import { type Layout, layOut } from '../lab/course.ts';
+import type { Shell } from './shell.ts';
+
+/** The topic under which each planted bug must be reported. */
+const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>])[] = [
+  ['2025', { 'snapshot-keeps-tail': 'snapshot-keeps-conflict' }],
+  ['2021', { 'snapshot-ahead-rejects': 'rejects-before-snapshot' }],
+  ['2025', { 'backs-up-for-ever': 'backs-up-for-ever' }],
+  ['2021', { 'snapshot-lost': 'snapshot-lost', panic: 'panic' }],
+  ['2025', { deadlock: 'deadlock' }],
+  ['2021', { 'busy-loop': 'endless-loop' }],
+];
+
+export async function checkLab(shell: Shell, packed: readonly string[]): Promise<void> {
+  assert.deepEqual(packed.filter((path) => path.startsWith('fixtures/')), []);
+  await checkFix(shell.in('my course'));
+  await checkCorrect(shell.in('correct'));
+  await checkBugs(shell.in('bugs'));
+  await checkBadInput(shell.in('bad'));
+}
+
+async function itemsOf(shell: Shell, options: string, status: number) {
+  const { out, err, status: actual } = await shell.ended(`whitewater lab --json ${options}`);
+  assert.equal(actual, status, out + err);
+  const items = out.trim().split('\n').map((line) => JSON.parse(line) as Item);
+  const findings = items.filter((item): item is FindingItem => item.type === 'finding');
+  return { items, findings, summary: items.at(-1) as Summary };
+}
+
+/** A student finds a bug, looks at it, and fixes it, in a path with spaces. */
+async function checkFix(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['vote-not-saved']);
+  await shell.run('git init -q && git add -A');
+  const said = await shell.in('src/raft1').run('whitewater lab --runs 20', 1);
+  assert.match(said, /✗ A vote is sent before persist\(\)[^]*Figure 2[^]*cluster of 3[^]* ms .*RequestVote/);
+  assert.match(said, /prints: S\d votes for/);
+  const trace = /^ +trace +(.*)/m.exec(said)?.[1] ?? '';
+  assert.match(await shell.in('src/raft1').run(trace, 1), /vote-not-durable|its vote/);
+  assert.equal(await shell.run('git diff --name-only && git ls-files --others --exclude-standard'), '');
+
+  layOut(shell.folder, '2025');
+  const { items, findings, summary } = await itemsOf(shell, '', 0);
+  assert.deepEqual(items.flatMap((item) => (item.type === 'fixed' ? item.id : [])), ['vote-not-saved']);
+  assert.deepEqual([findings, summary.part], [[], 'D']);
+  const adapter = '--adapter whitewater-out/lab/adapter';
+  await shell.run(`whitewater fuzz --runs 10 --seed 2 --jobs 1 ${adapter}`);
+  await shell.run(`whitewater replay 2.3 ${adapter}`);
+  await shell.run(`whitewater view whitewater-out/lab/fixed/vote-not-saved.raft --out page.html ${adapter}`);
+}
+
+async function checkCorrect(shell: Shell): Promise<void> {
+  for (const [changes, options, part] of [
+    [[], '', 'D'],
+    [['only-a'], '', 'A'],
+    [['only-a-b'], '', 'B'],
+    [['snapshot-lost'], '--part C', 'C'],
+  ] as const) {
+    layOut(shell.folder, '2021', changes);
+    const { findings, summary } = await itemsOf(shell, `--runs 20 ${options}`, 0);
+    assert.deepEqual([findings, summary.part, summary.runs], [[], part, 20]);
+  }
+}
+
+async function checkBugs(home: Shell): Promise<void> {
+  for (const [at, [layout, bugs]] of BUGS.entries()) {
+    const shell = home.in(`${at}`);
+    layOut(shell.folder, layout, Object.keys(bugs) as Change[]);
+    const { findings } = await itemsOf(shell, '', 1);
+    for (const topic of Object.values(bugs)) {
+      const finding = findings.find(({ id }) => id.split('_')[0] === topic);
+      assert(finding?.file !== undefined, `no scenario for ${topic}: ${JSON.stringify(findings)}`);
+      if (/panic|deadlock|loop/.test(topic)) assert.match(finding.place ?? '', /^\w+\.go:\d+$/);
+    }
+  }
+}
+
+async function checkBadInput(home: Shell): Promise<void> {
+  const refuses = async (shell: Shell, sentence: RegExp): Promise<void> => {
+    const said = await shell.run('whitewater lab', 2);
+    assert.match(said, sentence);
+    assert.doesNotMatch(said, /\{"|goroutine \d/);
+  };
+  await refuses(home.in('empty'), /course/);
+  assert.equal(await home.run('ls -A empty'), '');
+  for (const [change, sentence] of [
+    ['does-not-compile', /election\.go:\d+:\d+: undefined: one/],
+    ['skeleton', /skeleton|part A/],
+    ['start-changed', /Start/],
+  ] as const) {
+    layOut(home.path(change), '2021', [change]);
+    await refuses(home.in(change), sentence);
+  }
+  home.write('old/go', '#!/bin/sh\necho go version go1.22.3 linux/amd64\n');
+  chmodSync(home.path('old/go'), 0o755);
+  await refuses(home.withPath(dirname(home.path('old/go'))), /needs Go 1\.25 to .* says go1\.22\.3\n.*go\.dev/);
+  await home.run('mkdir none && ln -s "$(command -v node)" "$(command -v whitewater)" none');
+  assert.match(await home.run('PATH=$PWD/none whitewater lab', 2), /no `go` on the PATH/);
+}
