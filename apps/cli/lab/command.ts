@@ -18,8 +18,8 @@ import { Search, type Tools } from './search.ts';
 import { topicIn } from './sightings.ts';
 import { storyOf, titleOf } from './story.ts';
 
-/** How many of the student's own log lines a finding shows. */
-const PRINTED = { usual: 6, verbose: 60 };
+/** How many milestones a timeline has, and how many of the student's own log lines. */
+const MOMENTS = { usual: 5, verbose: 60 };
 
 interface Lab extends Tools {
   readonly options: LabOptions;
@@ -158,7 +158,7 @@ function saveFinding(
   { built, options, results }: Lab,
 ): FindingItem {
   const { key, level, place, rule, runs, scenario, inSuite } = finding;
-  const story = storyOf(finding, built, options.verbose ? PRINTED.verbose : PRINTED.usual);
+  const story = storyOf(finding, built, options.verbose ? MOMENTS.verbose : MOMENTS.usual);
   if (scenario !== undefined) results.save(key, story.title, scenario.text);
   const file = scenario && results.shown(results.fileOf(key));
   // The value of --adapter is a command line itself, and a bare name would be looked for on the PATH.

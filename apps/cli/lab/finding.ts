@@ -2,6 +2,7 @@
 
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
+import type { Listener } from '../../../sim/index.ts';
 import { breathe } from '../../system/host.ts';
 import type { Example, Found, Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
@@ -17,8 +18,9 @@ export interface Finding extends Sighting {
   readonly inSuite?: string | undefined;
 }
 
-/** Runs for shrinking one scenario. */
+/** The bounds of shrinking one scenario, which come to a few seconds: runs, and about the calls of the adapter in them. */
 const SHRINK_RUNS = 400;
+const SHRINK_WORK = 150_000;
 const LEVELS = ['bug', 'error', 'warning'];
 
 /** The most severe first. */
@@ -32,7 +34,10 @@ export async function findingOf({ runs, examples }: Found, tools: Tools): Promis
   for (const example of examples) {
     const { level, topic } = example.sighting;
     if (level === 'warning' || topic === CLAIM || tools.host.interrupted.aborted) break;
-    const text = endingAt(example);
+    const whole = endingAt(example);
+    // The final recovery is easier to understand than that of a majority alone.
+    const plain = whole.replace(/^check .* recover alone\n/m, '');
+    const text = plain !== whole && traced(plain, example, tools) ? plain : whole;
     const small = example.isSmall || level === 'error' ? text : await shrunk(text, tools);
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
     if (finding !== undefined) return { ...finding, runs };
@@ -57,13 +62,39 @@ function endingAt({ text, sighting, result, isSmall }: Example): string {
 }
 
 async function shrunk(text: string, { raft, host, progress }: Tools): Promise<string> {
+  const meter = new Meter();
+  class TestRun extends language.TestRun {
+    constructor(...given: ConstructorParameters<typeof language.TestRun>) {
+      super(...given);
+      this.scope.world.listen(meter);
+    }
+  }
   // With a list of known findings, even an empty one, the result breaks the same rule.
-  const shrinker = new Shrinker(language, text, { raft, known: [], budgetRuns: SHRINK_RUNS });
-  while (!shrinker.advance(5) && !host.interrupted.aborted) {
-    progress.update(shrinker.progress.runs / SHRINK_RUNS, () => 'shrinking a scenario');
+  const options = { raft, known: [], budgetRuns: SHRINK_RUNS };
+  const shrinker = new Shrinker({ ...language, TestRun }, text, options);
+  while (meter.work < SHRINK_WORK && !host.interrupted.aborted && !shrinker.advance(1)) {
+    const share = Math.max(shrinker.progress.runs / SHRINK_RUNS, meter.work / SHRINK_WORK);
+    progress.update(share, () => 'shrinking a scenario');
     await breathe();
   }
   return host.interrupted.aborted ? text : shrinker.best.text;
+}
+
+/** Counts work instead of time, so that the same code always gets the same scenario. */
+class Meter implements Listener {
+  work = 0;
+
+  sent(): void {
+    this.work += 1;
+  }
+
+  tickEnded(): void {
+    this.work += 3;
+  }
+
+  copy(): Listener {
+    return this;
+  }
 }
 
 /** Undefined unless the scenario fails with the topic of the example. */

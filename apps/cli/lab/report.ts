@@ -59,6 +59,8 @@ const PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' 
 /** Without `--verbose`, later bugs get their title and their command. */
 const STORIES_MAX = 3;
 const SCENARIO_LINES_MAX = 20;
+/** Letters of a line that the student's code has printed. */
+const PRINTED_MAX = 160;
 
 export class LabReport {
   private readonly out: Output;
@@ -155,7 +157,7 @@ export class LabReport {
   private timelineLines({ timeline }: Story): string[] {
     const width = Math.max(0, ...timeline.map(({ time }) => time.length));
     return timeline.flatMap(({ time, text, isPrinted }) =>
-      this.wrap(text, width + 6).map((line, at) => {
+      this.wrap(isPrinted && !this.options.verbose ? shortened(text, PRINTED_MAX) : text, width + 6).map((line, at) => {
         const said = isPrinted ? this.style.faint(line) : line;
         return `${(at === 0 ? time : '').padStart(width)}  ${said}`;
       }),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import {
   departureOf,
   lacksFor,
+  parseFile,
   reachable,
   recordingText,
   type TestCase,
@@ -21,7 +22,7 @@ import { packageRoot } from '../../system/version.ts';
 import { statementsIn } from '../fuzz/tasks.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
-import { type Sighting, sightingsIn, SILENT } from './sightings.ts';
+import { failedClaim, NEVER_SETTLES, type Sighting, sightingsIn, SILENT } from './sightings.ts';
 
 export interface Tools {
   readonly engine: Engine;
@@ -39,7 +40,7 @@ export interface Example {
   /** Whether that is shrunk already. */
   readonly isSmall?: boolean;
   /** For a test of the suite, what `whitewater suite` takes to run it. */
-  readonly inSuite?: string;
+  readonly inSuite?: string | undefined;
 }
 
 export interface Found {
@@ -118,9 +119,31 @@ export class Search {
       const result = await this.finish(run);
       if (result === undefined) return;
       if (result.ticks > 0 || result.verdict !== 'skipped') this.counts.tests += 1;
-      const inSuite = `${placeOf(test, host.folder).scenario}:${test.line}`;
-      this.count(sightingsIn(result, true), () => ({ result, text: planOf(test, run), inSuite }));
+      await this.countTest(test, run, result);
     }
+  }
+
+  /**
+   * The suite's time limits are tighter than the course's, and some of its lines fit only one design. So a test with a failed line
+   * is run to its end without that line, where the cluster must recover.
+   */
+  private async countTest(test: TestCase, run: TestRun, result: TestResult): Promise<void> {
+    const inSuite = `${placeOf(test, this.tools.host.folder).scenario}:${test.line}`;
+    const { failure, verdict } = result;
+    if (verdict !== 'failed' || failure === undefined)
+      return this.count(result, () => planOf(test, run), inSuite);
+    const text = planOf(test, run, failure.span.line);
+    const before = this.counts.failed;
+    await this.countPlan(text, inSuite);
+    const isForOneDesign = test.cluster.options.some((one) => one.kind === 'setting' && !one.isOptional);
+    if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually')) return;
+    this.counts.failed += 1;
+    this.keep({ sighting: failedClaim(failure), result, text, inSuite }, 1);
+  }
+
+  private async countPlan(text: string, inSuite?: string): Promise<void> {
+    const result = await this.finish(this.start(parseFile('plan.raft', text).tests[0], '1'));
+    if (result !== undefined) await this.count(result, () => text, inSuite);
   }
 
   /** The same runs as those of `whitewater fuzz`. */
@@ -133,7 +156,7 @@ export class Search {
       const result = await this.finish(run);
       if (result === undefined) return;
       if (result.verdict !== 'skipped') this.counts.runs += 1;
-      this.count(sightingsIn(result), () => ({ result, text: run.planText() }));
+      await this.count(result, () => run.planText());
     }
   }
 
@@ -164,9 +187,14 @@ export class Search {
     return interrupted.aborted ? undefined : result;
   }
 
-  private count(sightings: readonly Sighting[], example: () => Omit<Example, 'sighting'>): void {
+  private async count(result: TestResult, textOf: () => string, inSuite?: string): Promise<void> {
+    const sightings = sightingsIn(result);
+    if (sightings.length === 0) return;
+    const text = textOf();
+    for (const sighting of sightings) this.keep({ sighting, result, text, inSuite }, 1);
     if (sightings.some(({ level }) => level === 'bug')) this.counts.failed += 1;
-    for (const sighting of sightings) this.keep({ sighting, ...example() }, 1);
+    else if (sightings.some(({ rule }) => rule === NEVER_SETTLES) && /^settle\b/m.test(text))
+      await this.countPlan(text.replace(/^settle\b.*/gm, 'tick 4'), inSuite);
   }
 
   private keep(example: Example, more: number): void {
@@ -183,7 +211,7 @@ function costOf({ text, result, isSmall, sighting }: Example): number {
   return sighting.level === 'warning' ? cost + 1e12 : cost;
 }
 
-function planOf(test: TestCase, { recording }: TestRun): string {
-  const statements = recording.statements.filter(({ action }) => !CHECKS.includes(action.kind));
+function planOf(test: TestCase, { recording }: TestRun, withoutLine?: number): string {
+  const statements = recording.statements.filter(({ action, span }) => !CHECKS.includes(action.kind) && span.line !== withoutLine);
   return recordingText(test, { ...recording, statements });
 }

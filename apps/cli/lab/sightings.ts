@@ -25,30 +25,31 @@ export const SILENT = 'no-answer';
 /** The topic of a line of the suite that says what must be true, and is not. */
 export const CLAIM = 'suite-test';
 
-export function sightingsIn(result: TestResult, isOfSuite = false): Sighting[] {
+export function sightingsIn(result: TestResult): Sighting[] {
   const { failure, warnings = [] } = result;
   const all = [
-    ...(failure === undefined ? [] : ofFailure(result, failure, isOfSuite)),
+    ...(failure === undefined ? [] : ofFailure(result, failure)),
     ...warnings.flatMap(ofWarning),
   ];
   return all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
 }
 
+/** A line of the suite that says what must never be, and has failed. */
+export function failedClaim({ message }: Failure): Sighting {
+  return { key: CLAIM, topic: CLAIM, level: 'bug', rule: undefined, message, wasTolerated: false };
+}
+
+/** `settle` lets no time pass, so it never ends if a leader retries at once while its follower waits for a timer. */
+export const NEVER_SETTLES = 'endless-exchange';
+
 /** The adapter's own findings begin with their kind. */
 const OF_ADAPTER = /\b(panic|deadlock|endless loop|lost snapshot|applyCh|persist|Start): ([^]*)/;
 
-function ofFailure(
-  { verdict, test }: TestResult,
-  failure: Failure,
-  isOfSuite: boolean,
-): Sighting[] {
+function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
+  // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
+  if (verdict === 'failed') return [];
   const { finding, message, property } = failure;
   const plain = { rule: undefined, message, wasTolerated: false };
-  if (verdict === 'failed') {
-    // Elsewhere, such a line only says how to get into a state, which need not be possible.
-    if (!isOfSuite) return [];
-    return [{ ...plain, key: `${CLAIM}_${slug(test)}`, topic: CLAIM, level: 'bug' }];
-  }
   if (property === undefined || finding === undefined) {
     const topic = verdict === 'stalled' ? SILENT : 'not-run';
     return [{ ...plain, key: topic, topic, level: 'error' }];
@@ -58,7 +59,8 @@ function ofFailure(
   const topic = topicOf([...(verdict === 'stalled' ? facts : []), kind]) ?? rule;
   const place = rule === 'crash' ? /[\w./-]+\.go:\d+/.exec(said)?.[0] : undefined;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
-  const level = failure.evidence === 'convention' && !guardsSafety(rule) ? 'warning' : 'bug';
+  const isMild = rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
+  const level = isMild ? 'warning' : 'bug';
   return [{ ...plain, key, topic, level, rule, message: said, place }];
 }
 

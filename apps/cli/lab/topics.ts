@@ -69,7 +69,7 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   'endless-rpcs': {
     title: 'RPCs or entries never end',
     rule: 'Figure 2, Leaders: each retry of AppendEntries must make progress, and an idle leader sends only heartbeats.',
-    shownBy: ['endless-exchange', 'endless-tick', 'endless-call', 'endless-log', 'flood'],
+    shownBy: ['endless-tick', 'endless-call', 'endless-log', 'flood'],
   },
   'rejects-before-snapshot': {
     title: 'A follower with a snapshot rejects AppendEntries for ever',
@@ -176,6 +176,11 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     title: 'Start returns a wrong index or term',
     rule: 'Figure 2, Leaders: a leader appends a command to its log. The course’s Start returns that entry’s index and term.',
     shownBy: ['Start'],
+  },
+  'busy-rpcs': {
+    title: 'RPCs go back and forth without a pause',
+    rule: 'Figure 2, Leaders: a retry of AppendEntries has a lower nextIndex, and an idle leader sends only heartbeats. The course’s tests count RPCs.',
+    shownBy: ['endless-exchange'],
   },
   'candidate-stays': {
     title: 'A candidate stays one after it has heard the leader',

@@ -8,17 +8,16 @@ import type { Built } from './build.ts';
 const RPCS = { vote: 'RequestVote', append: 'AppendEntries', snapshot: 'InstallSnapshot' };
 
 const WORDS: readonly (readonly [RegExp, string])[] = [
-  [/\bafter (\d+)@(\d+):/g, 'prevLogIndex $1, prevLogTerm $2:'],
   [/\b(?:entry )?(\d+)@(\d+)\b/g, 'entry $1 (term $2)'],
-  [/, commit (\d+)\)/g, ', leaderCommit $1)'],
+  [/\b(is|are) frozen\b/g, '$1 cut off'],
   [/\b(is|are) not on its disk\b/g, '$1 not saved'],
   [/\bits disk had\b/g, 'it had saved'],
   [/\b(?:on|from) its disk\b/g, 'in its saved state'],
   [/\bhas it on disk\b/g, 'has saved it'],
   [/\bquorum\b/g, 'majority'],
   [/\bmember(s?)\b|\bnode(s?)\b/g, 'server$1$2'],
-  [/\bRefus|\brefus(?=e|ing)/g, 'reject'],
-  [/\breject(e)(?=s\b)|\brejecte\b/g, 'reject'],
+  [/\brefuse(s?)\b/g, 'reject$1'],
+  [/\brefused\b/g, 'rejected'],
   [/\bnew write\b/g, 'new command'],
   [/ after the last statement\b/g, ' after all faults had ended'],
 ];
