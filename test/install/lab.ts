@@ -19,7 +19,10 @@ const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>])[] = [
 ];
 
 export async function checkLab(shell: Shell, packed: readonly string[]): Promise<void> {
-  assert.deepEqual(packed.filter((path) => path.startsWith('fixtures/')), []);
+  assert.deepEqual(
+    packed.filter((path) => path.startsWith('fixtures/')),
+    [],
+  );
   await checkFix(shell.in('my course'));
   await checkCorrect(shell.in('correct'));
   await checkBugs(shell.in('bugs'));
@@ -29,7 +32,10 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
 async function itemsOf(shell: Shell, options: string, status: number) {
   const { out, err, status: actual } = await shell.ended(`whitewater lab --json ${options}`);
   assert.equal(actual, status, out + err);
-  const items = out.trim().split('\n').map((line) => JSON.parse(line) as Item);
+  const items = out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Item);
   const findings = items.filter((item): item is FindingItem => item.type === 'finding');
   return { items, findings, summary: items.at(-1) as Summary };
 }
@@ -39,20 +45,31 @@ async function checkFix(shell: Shell): Promise<void> {
   layOut(shell.folder, '2025', ['vote-not-saved']);
   await shell.run('git init -q && git add -A');
   const said = await shell.in('src/raft1').run('whitewater lab --runs 20', 1);
-  assert.match(said, /✗ A vote is sent before persist\(\)[^]*Figure 2[^]*cluster of 3[^]* ms .*RequestVote/);
+  assert.match(
+    said,
+    /✗ A vote is sent before persist\(\)[^]*Figure 2[^]*cluster of 3[^]* ms .*RequestVote/,
+  );
   assert.match(said, /prints: S\d votes for/);
   const trace = /^ +trace +(.*)/m.exec(said)?.[1] ?? '';
   assert.match(await shell.in('src/raft1').run(trace, 1), /vote-not-durable|its vote/);
-  assert.equal(await shell.run('git diff --name-only && git ls-files --others --exclude-standard'), '');
+  assert.equal(
+    await shell.run('git diff --name-only && git ls-files --others --exclude-standard'),
+    '',
+  );
 
   layOut(shell.folder, '2025');
   const { items, findings, summary } = await itemsOf(shell, '', 0);
-  assert.deepEqual(items.flatMap((item) => (item.type === 'fixed' ? item.id : [])), ['vote-not-saved']);
+  assert.deepEqual(
+    items.flatMap((item) => (item.type === 'fixed' ? item.id : [])),
+    ['vote-not-saved'],
+  );
   assert.deepEqual([findings, summary.part], [[], 'D']);
   const adapter = '--adapter whitewater-out/lab/adapter';
   await shell.run(`whitewater fuzz --runs 10 --seed 2 --jobs 1 ${adapter}`);
   await shell.run(`whitewater replay 2.3 ${adapter}`);
-  await shell.run(`whitewater view whitewater-out/lab/fixed/vote-not-saved.raft --out page.html ${adapter}`);
+  await shell.run(
+    `whitewater view whitewater-out/lab/fixed/vote-not-saved.raft --out page.html ${adapter}`,
+  );
 }
 
 async function checkCorrect(shell: Shell): Promise<void> {
@@ -99,7 +116,10 @@ async function checkBadInput(home: Shell): Promise<void> {
   }
   home.write('old/go', '#!/bin/sh\necho go version go1.22.3 linux/amd64\n');
   chmodSync(home.path('old/go'), 0o755);
-  await refuses(home.withPath(dirname(home.path('old/go'))), /needs Go 1\.25 to .* says go1\.22\.3\n.*go\.dev/);
+  await refuses(
+    home.withPath(dirname(home.path('old/go'))),
+    /needs Go 1\.25 to .* says go1\.22\.3\n.*go\.dev/,
+  );
   await home.run('mkdir none && ln -s "$(command -v node)" "$(command -v whitewater)" none');
   assert.match(await home.run('PATH=$PWD/none whitewater lab', 2), /no `go` on the PATH/);
 }

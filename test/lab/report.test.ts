@@ -22,7 +22,10 @@ function wordingFor(cluster: string): Wording {
 test.each([
   ['n1 refuses the append-request in tick 12', 'n1 rejects the Replicate at 360 ms'],
   ['no vote-response within 1,000 ticks', 'no RequestVote reply within 30,000 ms'],
-  ['n0 commits 3@2, but no quorum has it on disk', 'n0 commits entry 3 (term 2), but no majority has saved it'],
+  [
+    'n0 commits 3@2, but no quorum has it on disk',
+    'n0 commits entry 3 (term 2), but no majority has saved it',
+  ],
 ])('a student reads “%s” in other words', (ours, theirs) => {
   expect(wordingFor('cluster of 3').sentence(ours)).toBe(theirs);
 });
@@ -32,7 +35,9 @@ test('a tick is a share of the election timeout that the scenario names', () => 
 });
 
 test('each topic names a figure or the course, and only rules and facts that exist', () => {
-  const facts = readdirSync('sim/liveness').map((file) => readFileSync(`sim/liveness/${file}`, 'utf8'));
+  const facts = readdirSync('sim/liveness').map((file) =>
+    readFileSync(`sim/liveness/${file}`, 'utf8'),
+  );
   for (const { rule, shownBy } of Object.values(TOPICS)) {
     expect(rule).toMatch(/Figures? (2|13)|course/);
     const codes = shownBy.filter((code) => code.includes('-') && findRule(code) === undefined);
@@ -41,7 +46,8 @@ test('each topic names a figure or the course, and only rules and facts that exi
 });
 
 test('the versions of Go are those of the kit', () => {
-  const [line = ''] = /^var versions = .*/m.exec(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')) ?? [];
+  const [line = ''] =
+    /^var versions = .*/m.exec(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')) ?? [];
   expect(line.match(/1\.\d+/g)).toEqual(GO_VERSIONS);
 });
 

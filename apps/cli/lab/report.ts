@@ -6,6 +6,7 @@ import {
   indented,
   printable,
   quoted,
+  shortened,
   type Style,
   wrapped,
 } from '../../../sim/view/index.ts';
@@ -101,7 +102,7 @@ export class LabReport {
     const why = unwritten[0]?.why ? `: ${unwritten[0].why}` : '';
     const names = unwritten.map((one) => `${one.part} (${PART_NAMES[one.part]})`).join(', ');
     const sentences = [
-      `Testing ${partsText(part)} of ${raftFolder}.`,
+      `Testing ${partsText(part)} in ${raftFolder === '.' ? 'this folder' : raftFolder}.`,
       ...(unwritten.length === 0
         ? []
         : [`Not written yet: part${unwritten.length > 1 ? 's' : ''} ${names}${why}.`]),
@@ -157,7 +158,10 @@ export class LabReport {
   private timelineLines({ timeline }: Story): string[] {
     const width = Math.max(0, ...timeline.map(({ time }) => time.length));
     return timeline.flatMap(({ time, text, isPrinted }) =>
-      this.wrap(isPrinted && !this.options.verbose ? shortened(text, PRINTED_MAX) : text, width + 6).map((line, at) => {
+      this.wrap(
+        isPrinted && !this.options.verbose ? shortened(text, PRINTED_MAX) : text,
+        width + 6,
+      ).map((line, at) => {
         const said = isPrinted ? this.style.faint(line) : line;
         return `${(at === 0 ? time : '').padStart(width)}  ${said}`;
       }),

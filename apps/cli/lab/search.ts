@@ -135,8 +135,11 @@ export class Search {
     const text = planOf(test, run, failure.span.line);
     const before = this.counts.failed;
     await this.countPlan(text, inSuite);
-    const isForOneDesign = test.cluster.options.some((one) => one.kind === 'setting' && !one.isOptional);
-    if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually')) return;
+    const isForOneDesign = test.cluster.options.some(
+      (one) => one.kind === 'setting' && !one.isOptional,
+    );
+    if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually'))
+      return;
     this.counts.failed += 1;
     this.keep({ sighting: failedClaim(failure), result, text, inSuite }, 1);
   }
@@ -212,6 +215,8 @@ function costOf({ text, result, isSmall, sighting }: Example): number {
 }
 
 function planOf(test: TestCase, { recording }: TestRun, withoutLine?: number): string {
-  const statements = recording.statements.filter(({ action, span }) => !CHECKS.includes(action.kind) && span.line !== withoutLine);
+  const statements = recording.statements.filter(
+    ({ action, span }) => !CHECKS.includes(action.kind) && span.line !== withoutLine,
+  );
   return recordingText(test, { ...recording, statements });
 }

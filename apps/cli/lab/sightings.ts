@@ -59,7 +59,8 @@ function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   const topic = topicOf([...(verdict === 'stalled' ? facts : []), kind]) ?? rule;
   const place = rule === 'crash' ? /[\w./-]+\.go:\d+/.exec(said)?.[0] : undefined;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
-  const isMild = rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
+  const isMild =
+    rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
   const level = isMild ? 'warning' : 'bug';
   return [{ ...plain, key, topic, level, rule, message: said, place }];
 }

@@ -12,28 +12,45 @@ export interface Moment {
 }
 
 /** `most`: how many milestones to show, and how many printed lines. */
-export function timelineOf(events: readonly TraceEvent[], isStall: boolean, wording: Wording, most: number): Moment[] {
+export function timelineOf(
+  events: readonly TraceEvent[],
+  isStall: boolean,
+  wording: Wording,
+  most: number,
+): Moment[] {
   const milestones = firstOfEach(events, (event) => {
     const { change } = event;
     // Followers repeat each commit of their leader.
     return change?.kind === 'commit' ? `commit ${change.to}` : milestoneText(event) && `${event.i}`;
   });
   // A stalled cluster prints the same lines again and again, and its clients keep trying.
-  const printed = firstOfEach(events, ({ said, node, text, i }) => said === 'log' && (isStall ? `${node} ${text}` : `${i}`));
+  const printed = firstOfEach(
+    events,
+    ({ said, node, text, i }) => said === 'log' && (isStall ? `${node} ${text}` : `${i}`),
+  );
   const rpcs = isStall ? repeatedExchange(events) : lastExchange(events);
   const shown = [...withoutRetries(milestones).slice(-most), ...printed.slice(-most), ...rpcs];
   return shown
     .sort((one, other) => one.i - other.i)
     .map((event) => {
       const isPrinted = event.said === 'log';
-      const deed = isPrinted ? `prints: ${event.text}` : (milestoneText(event) ?? rpcText(event, wording));
+      const deed = isPrinted
+        ? `prints: ${event.text}`
+        : (milestoneText(event) ?? rpcText(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
-      return { time: wording.ms(event.tick), text: `${endpointName(event.node)} ${deed}${again}`, isPrinted };
+      return {
+        time: wording.ms(event.tick),
+        text: `${endpointName(event.node)} ${deed}${again}`,
+        isPrinted,
+      };
     });
 }
 
 /** The first event with each key, of those that have one. */
-function firstOfEach(events: readonly TraceEvent[], keyOf: (event: TraceEvent) => string | false | undefined): TraceEvent[] {
+function firstOfEach(
+  events: readonly TraceEvent[],
+  keyOf: (event: TraceEvent) => string | false | undefined,
+): TraceEvent[] {
   const firsts = new Map<string, TraceEvent>();
   for (const event of events) {
     const key = keyOf(event);
@@ -44,7 +61,9 @@ function firstOfEach(events: readonly TraceEvent[], keyOf: (event: TraceEvent) =
 
 /** Of several calls of Start in a row, the first. */
 function withoutRetries(milestones: readonly TraceEvent[]): TraceEvent[] {
-  return milestones.filter(({ kind }, at) => kind !== 'append' || milestones[at - 1]?.kind !== 'append');
+  return milestones.filter(
+    ({ kind }, at) => kind !== 'append' || milestones[at - 1]?.kind !== 'append',
+  );
 }
 
 function milestoneText({ change, tick, text }: TraceEvent): string | undefined {
@@ -60,20 +79,26 @@ function milestoneText({ change, tick, text }: TraceEvent): string | undefined {
     case 'install':
       return `installs a snapshot up to index ${change.index} (term ${change.term})`;
     case 'core':
-      return change.event.kind === 'snapshot-taken' ? `saves a snapshot up to index ${change.event.index}` : undefined;
+      return change.event.kind === 'snapshot-taken'
+        ? `saves a snapshot up to index ${change.event.index}`
+        : undefined;
     case 'fault':
       if (!change.code.startsWith('crash') || !text.startsWith('crashes')) return undefined;
       return text.includes('frozen') ? 'is cut off for good' : 'crashes';
     case 'start':
       if (tick === 0) return undefined;
-      return change.unreported ? 'restarts' : `restarts in term ${change.term}, with a log up to index ${change.end.index}`;
+      return change.unreported
+        ? 'restarts'
+        : `restarts in term ${change.term}, with a log up to index ${change.end.index}`;
     default:
       return undefined;
   }
 }
 
 function isRpc({ kind, message }: TraceEvent): boolean {
-  return (kind === 'send' || kind === 'deliver') && /^(vote|append|snapshot)-/.test(message?.kind ?? '');
+  return (
+    (kind === 'send' || kind === 'deliver') && /^(vote|append|snapshot)-/.test(message?.kind ?? '')
+  );
 }
 
 /** What the failing server was handling, and the first thing that it sent then. */
@@ -88,7 +113,9 @@ function lastExchange(events: readonly TraceEvent[]): TraceEvent[] {
 /** The last request that was rejected, or else the last snapshot, if that was not its first time. */
 function repeatedExchange(events: readonly TraceEvent[]): TraceEvent[] {
   const late = events.slice(events.length >> 1);
-  const replies = late.filter(({ kind, message }) => kind === 'send' && message !== null && isSetback(message));
+  const replies = late.filter(
+    ({ kind, message }) => kind === 'send' && message !== null && isSetback(message),
+  );
   const reply = replies.at(-1);
   const request = late.find(({ i }) => i === reply?.cause);
   return reply && request && isRpc(request) && replies.length > 2 ? [request, reply] : [];
@@ -102,7 +129,10 @@ function isSetback(packet: Packet): boolean {
 function rpcText({ kind, message }: TraceEvent, wording: Wording): string {
   if (message === null || !('term' in message)) return '';
   const what = wording.sentence(message.kind);
-  const how = kind === 'send' ? `sends ${what} to ${endpointName(message.to)}` : `gets ${what} from ${endpointName(message.from)}`;
+  const how =
+    kind === 'send'
+      ? `sends ${what} to ${endpointName(message.to)}`
+      : `gets ${what} from ${endpointName(message.from)}`;
   return `${how}: ${[`term ${message.term}`, ...fieldsOf(message)].join(', ')}`;
 }
 

@@ -18,6 +18,10 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/\bmember(s?)\b|\bnode(s?)\b/g, 'server$1$2'],
   [/\brefuse(s?)\b/g, 'reject$1'],
   [/\brefused\b/g, 'rejected'],
+  [
+    /^messages go in circles: after (\S+) deliveries (.*), the cluster has not settled/i,
+    'the servers exchange $1 requests and replies $2, and none of them waits',
+  ],
   [/\bnew write\b/g, 'new command'],
   [/ after the last statement\b/g, ' after all faults had ended'],
 ];
