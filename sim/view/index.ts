@@ -10,7 +10,6 @@ export {
   factsOf,
   type FailureLook,
   failureSections,
-  headlineOf,
   LEVELS,
   reasonsOf,
   stepsOf,
@@ -39,6 +38,7 @@ export { type ShortForm, shortFormOf, titleOf } from './text/short-form.ts';
 export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
 export { renderRuleCoverage } from './text/rule-coverage.ts';
 export { renderState } from './text/state-table.ts';
+export { testTitle } from './text/test-title.ts';
 export { PLAIN, type Style } from './text/style.ts';
 export { renderPath } from './text/request-path.ts';
 export { eventObject, TRACE_FORMAT, traceHeader, type TraceStart } from './text/trace-json.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { SaxesParser } from 'saxes';
 import { describe, expect, test } from 'vitest';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { clusterSetup, parseFile, runTest } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import {
   type Diagram,
@@ -72,6 +72,7 @@ interface Run {
   readonly events: readonly TraceEvent[];
   readonly ticks: number;
   readonly name: string;
+  readonly first: { readonly voters: number; readonly learners: number };
 }
 
 const runs = new Map<string, Run>();
@@ -84,17 +85,18 @@ function run(text: string): Run {
   const [first] = parsed.tests;
   if (first === undefined) throw new Error(parsed.diagnostics.map((each) => each.message).join());
   const { trace = [], ticks } = runTest(first, { trace: true });
-  const fresh = { events: trace, ticks, name: first.name };
+  const { nodes: voters, learners = 0 } = clusterSetup(first);
+  const fresh = { events: trace, ticks, name: first.name, first: { voters, learners } };
   runs.set(text, fresh);
   return fresh;
 }
 
 const file = (path: string): Run => run(readFileSync(path, 'utf8'));
 
-function diagramOf({ events, ticks, name }: Run, window = ALL, heartbeats = false): Diagram {
+function diagramOf({ events, ticks, name, first }: Run, window = ALL, heartbeats = false): Diagram {
   const survey = new DiagramSurvey();
   for (const each of events) survey.add(each);
-  const options = { window, heartbeats, latecomers: survey.latecomers };
+  const options = { window, heartbeats, latecomers: survey.latecomers, first };
   const collector = new DiagramCollector(options, 10_000);
   for (const each of events) collector.add(each);
   const diagram = collector.finish(name, survey.lanes(window), ticks);
@@ -112,6 +114,20 @@ const SPLIT = 'scenarios/network/three-way-split.raft';
 const NASTY = 'fixtures/diagrams/nasty-names.raft';
 
 describe('what a diagram shows', () => {
+  test.each([
+    ['from the start', 'cluster of 3 with 1 learner', '', 'learner'],
+    ['after a restart', 'cluster of 3 with 1 learner', 'crash 3\nrestart 3', 'learner'],
+    ['that was added', 'cluster of 3', 'add 3 as learner', 'learner'],
+    ['that has heard nothing yet', 'cluster of 3', 'add 3 as learner\nisolate 3', 'learner'],
+    ['only until its promotion', 'cluster of 3 with 1 learner', 'promote 3', 'follower'],
+  ])('a learner %s', (_, cluster, change, role) => {
+    const traced = run(`${cluster}\nelect 0\nsettle\n${change}\ntick 9\nno convergence`);
+    const { start } = diagramOf(traced, { from: traced.ticks, to: Infinity });
+    expect([1, 3].map((id) => start.of(id).role)).toEqual(['follower', role]);
+    expect(textOf(diagramOf(traced), 100).join()).toContain('¦');
+    expect(renderSvg(diagramOf(traced))).toMatch(/<rect class="learner"/);
+  });
+
   test('a message is shown when its fate is known, with the tick it was sent in', () => {
     const events = [
       ...sent(vote(1), 3, { kind: 'deliver', tick: 8 }),
@@ -234,8 +250,10 @@ describe('what a diagram shows', () => {
   });
 
   test('crashes, pauses and healed links change the lanes', () => {
-    const { events } = run('no convergence\ncluster of 3\ncrash 1\npause 2\nisolate 0\ntick 2\n');
-    const survey = diagramOf({ events, ticks: 2, name: '' }, { from: 1, to: 9 });
+    const { events, first } = run(
+      'no convergence\ncluster of 3\ncrash 1\npause 2\nisolate 0\ntick 2\n',
+    );
+    const survey = diagramOf({ events, ticks: 2, name: '', first }, { from: 1, to: 9 });
     expect([1, 2].map((id) => survey.start.of(id).mode)).toEqual(['down', 'paused']);
     expect(survey.start.division.size).toBe(1);
     const healed = run('no convergence\ncluster of 3\nisolate 0\nheal\ntick 2\n');

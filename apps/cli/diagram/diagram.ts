@@ -1,7 +1,7 @@
 // `whitewater diagram`: runs a test twice, once to find its nodes, clients and end, and once to draw it. The
 // second run is the first one again; neither is kept.
 
-import type { TestResult } from '../../../dsl/index.ts';
+import { clusterSetup, type TestResult } from '../../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { replaceFile } from '../../system/files/replace.ts';
@@ -26,6 +26,7 @@ import {
   renderSvg,
   ShivizLog,
   TextDiagram,
+  testTitle,
   textLegend,
 } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
@@ -182,8 +183,15 @@ function draw(drawing: Drawing, canvas: Canvas): Promise<boolean> {
   }
 }
 
-function readerOptions({ window, options, survey }: Drawing): ReaderOptions {
-  return { window, heartbeats: options.heartbeats ?? false, latecomers: survey.latecomers };
+function readerOptions({ window, options, survey, subject }: Drawing): ReaderOptions {
+  const { nodes: voters, learners = 0 } = clusterSetup(subject.test);
+  const { latecomers } = survey;
+  return {
+    window,
+    heartbeats: options.heartbeats ?? false,
+    latecomers,
+    first: { voters, learners },
+  };
 }
 
 /** Runs the test again. Answers whether it came to its end. */
@@ -293,8 +301,8 @@ function tooLong(
   );
 }
 
-function titleOf({ options, subject }: Drawing): string {
-  return options.title ?? subject.test.name;
+function titleOf({ options, result }: Drawing): string {
+  return options.title ?? testTitle(result);
 }
 
 /** The diagram shows only what happened, so this adds what the test expected. */

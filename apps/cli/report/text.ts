@@ -111,7 +111,7 @@ export class TextReporter implements Reporter {
     const { style, out, traceForm } = this.options;
     if (start !== this.drawn) {
       this.drawn = start;
-      this.drawing = traceDrawing(start.nodes, traceForm, out, style);
+      this.drawing = traceDrawing(start, traceForm, out, style);
       this.print(
         hanging(`trace of ${printable(start.file)}  ${printable(start.test)}`, this.width),
       );
@@ -301,14 +301,14 @@ const INDENT_FROM = 60;
 
 /** The drawing for an output. */
 function traceDrawing(
-  nodes: number,
+  { nodes, learners }: TraceStart,
   form: TraceForm | undefined,
   out: Output,
   style: Style,
 ): TraceDrawing {
   const width = lineWidth(out);
   const isDiagram = form === undefined ? out.terminal : form === 'columns';
-  return isDiagram ? new TraceDiagram(nodes, { width, style }) : linesOf(width, style);
+  return isDiagram ? new TraceDiagram(nodes, { width, style }, learners) : linesOf(width, style);
 }
 
 function linesOf(width: number, style: Style): TraceDrawing {

@@ -1,6 +1,6 @@
 // Where the events of a running test go: to the reporter, to the file of `--trace-out`, and to the path of a request.
 
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { clusterSetup, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../../sim/index.ts';
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import type { RunListener } from '../../system/execute.ts';
@@ -53,7 +53,8 @@ export class Tracing {
   private take(events: readonly TraceEvent[], { seed, nodes }: RunningTest): void {
     if (this.start === undefined) {
       const { file, name: test } = this.test;
-      this.start = { version: packageVersion(), file, test, seed, nodes };
+      const { learners = 0 } = clusterSetup(this.test);
+      this.start = { version: packageVersion(), file, test, seed, nodes, learners };
       this.write([traceHeader(this.start)]);
     }
     this.events += events.length;

@@ -1,5 +1,6 @@
 // Turns an event into a fact: its text, how to draw it, and how it changes its lane.
 
+import type { Configuration } from '../../../core/index.ts';
 import type { Endpoint, TraceEvent } from '../../index.ts';
 
 /** Whether a node runs. */
@@ -10,6 +11,8 @@ export type LaneChange =
   | { readonly kind: 'role'; readonly role: string; readonly term: number }
   | { readonly kind: 'term'; readonly term: number }
   | { readonly kind: 'mode'; readonly mode: Mode }
+  /** The node goes by this configuration from now on. */
+  | { readonly kind: 'configure'; readonly configuration: Configuration }
   /** A partition into groups. Nodes in none of them form another group. */
   | { readonly kind: 'divide'; readonly groups: readonly (readonly Endpoint[])[] }
   | { readonly kind: 'isolate' }
@@ -58,6 +61,9 @@ type Drawing = Omit<Fact, 'event'>;
 function drawingOf(event: TraceEvent): Drawing | null {
   const { kind, text, change } = event;
   if (change?.kind === 'start' && change.unreported !== undefined) return faultOf(event);
+  const told = change?.kind === 'core' ? change.event : undefined;
+  if (told?.kind === 'configuration-adopted' || told?.kind === 'configuration-rolled-back')
+    return { sort: 'note', text, change: { kind: 'configure', configuration: told.configuration } };
   switch (kind) {
     case 'send':
     case 'deliver':

@@ -1,16 +1,23 @@
 // The state of the lanes of a diagram: roles, terms, whether nodes run, and partitions.
 
+import type { Configuration } from '../../../core/index.ts';
 import { type Endpoint, isClient } from '../../index.ts';
 import type { LaneChange, Mode } from './facts.ts';
 import type { DiagramItem } from './model.ts';
 
 /** The state of one lane. */
 export interface LaneState {
-  /** Empty if it is not reported. */
+  /** Empty if it is not reported. A follower without a vote is a `learner`. */
   readonly role: string;
   /** -1 while unknown. */
   readonly term: number;
   readonly mode: Mode;
+}
+
+/** How many nodes a cluster starts with. The learners have the higher numbers. */
+export interface FirstNodes {
+  readonly voters: number;
+  readonly learners: number;
 }
 
 const UNKNOWN: LaneState = { role: 'follower', term: -1, mode: 'up' };
@@ -25,10 +32,21 @@ export type Division = ReadonlyMap<Endpoint, number>;
 export class LaneStates {
   private states = new Map<Endpoint, LaneState>();
   private groups = new Map<Endpoint, number>();
+  private learners: Set<Endpoint>;
+  /** The nodes that have seen themselves in a configuration, or were there from the start. */
+  private informed: Set<Endpoint>;
+
+  constructor({ voters, learners }: FirstNodes = { voters: 0, learners: 0 }) {
+    const ids = Array.from({ length: voters + learners }, (_, id) => id);
+    this.informed = new Set(ids);
+    this.learners = new Set(ids.slice(voters));
+  }
 
   /** The state of a lane. */
   of(endpoint: Endpoint): LaneState {
-    return this.states.get(endpoint) ?? UNKNOWN;
+    const state = this.states.get(endpoint) ?? UNKNOWN;
+    if (state.role !== 'follower' && state.role !== 'learner') return state;
+    return { ...state, role: this.learners.has(endpoint) ? 'learner' : 'follower' };
   }
 
   /** The groups of the current partition, including isolated nodes. Empty if there is none. */
@@ -72,6 +90,9 @@ export class LaneStates {
         this.states.set(node, { ...state, role, mode: change.mode });
         return;
       }
+      case 'configure':
+        this.configure(node, change.configuration);
+        return;
       case 'divide':
         this.groups = new Map();
         for (const [place, members] of change.groups.entries()) {
@@ -86,10 +107,22 @@ export class LaneStates {
     }
   }
 
+  /** A node is what its own configuration says. Until it has heard that it was added, those of the others count. */
+  private configure(node: Endpoint, { voters, outgoing, learners }: Configuration): void {
+    const members = [...voters, ...outgoing, ...learners];
+    if (members.includes(node)) this.informed.add(node);
+    for (const id of members.filter((each) => each === node || !this.informed.has(each))) {
+      if (learners.includes(id) && !outgoing.includes(id)) this.learners.add(id);
+      else this.learners.delete(id);
+    }
+  }
+
   copy(): LaneStates {
     const copy = new LaneStates();
     copy.states = new Map(this.states);
     copy.groups = new Map(this.groups);
+    copy.learners = new Set(this.learners);
+    copy.informed = new Set(this.informed);
     return copy;
   }
 }

@@ -4,7 +4,7 @@
 import { type Endpoint, fateOf, isHeartbeat, type TraceEvent, WORLD } from '../../index.ts';
 import { type Fact, factOf } from './facts.ts';
 import { dropFirst, HeartbeatFilter } from '../text/heartbeats.ts';
-import { LaneStates } from './lane-states.ts';
+import { type FirstNodes, LaneStates } from './lane-states.ts';
 import type {
   DiagramItem,
   DiagramWindow,
@@ -28,6 +28,8 @@ export interface ReaderOptions {
   readonly storage?: boolean;
   /** Nodes that start later than the trace. */
   readonly latecomers: readonly Endpoint[];
+  /** No event says which nodes start as learners. Default: none does. */
+  readonly first?: FirstNodes;
 }
 
 /** A message that has not arrived. */
@@ -70,7 +72,7 @@ export class DiagramReader {
   start = new LaneStates();
   private readonly options: ReaderOptions;
   private readonly sink: (item: DiagramItem) => void;
-  private readonly states = new LaneStates();
+  private readonly states: LaneStates;
   private readonly underWay = new Map<number, UnderWay>();
   /** Null if each heartbeat is drawn. */
   private readonly filter: HeartbeatFilter | null;
@@ -87,6 +89,7 @@ export class DiagramReader {
   constructor(options: ReaderOptions, sink: (item: DiagramItem) => void) {
     this.options = options;
     this.sink = sink;
+    this.states = new LaneStates(options.first);
     this.filter = options.heartbeats ? null : new HeartbeatFilter();
     for (const id of options.latecomers) this.states.change(id, { kind: 'mode', mode: 'down' });
   }

@@ -69,7 +69,15 @@ function entriesOf(diagram: Diagram): readonly Entry[] {
   ];
 }
 
-const BARS = ['leader', 'candidate', 'pre-candidate', 'follower', 'paused'] as const;
+const BARS = [
+  'leader',
+  'candidate',
+  'pre-candidate',
+  'follower',
+  'learner',
+  'read-only',
+  'paused',
+] as const;
 
 function barEntry(name: string): Entry {
   return { text: name, draw: (x, y) => rect(name, x + 10, y - 7, SIZE.bar, 14, 2) };

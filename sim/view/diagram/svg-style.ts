@@ -18,6 +18,7 @@ const RULES: readonly Rule[] = [
   ['.life', 'stroke:#8c959f;stroke-width:1.2', 'stroke:#6e7681'],
   ['.gone', 'stroke:#8c959f;stroke-width:1.2;stroke-dasharray:2 4', 'stroke:#6e7681'],
   ['.follower', 'fill:#b6c6d8', 'fill:#3b4b5e'],
+  ['.learner,.read-only', 'fill:#ffffff;stroke:#6f8fb3', 'fill:#0d1117;stroke:#7d99b8'],
   ['.pre-candidate', 'fill:#f3d37a', 'fill:#7a5c12'],
   ['.candidate', 'fill:#e8a33d', 'fill:#b7791f'],
   ['.leader', 'fill:#2da44e', 'fill:#3fb950'],

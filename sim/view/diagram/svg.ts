@@ -148,12 +148,14 @@ class Picture {
     for (const { item, top, foot: below } of layout.placed) {
       states.take(item);
       if (!isOwnNote(item, diagram.lanes)) continue;
-      const state = states.of(item.node);
-      const life = begun.get(item.node);
-      if (life === undefined || looksAs(life.state) === looksAs(state)) continue;
-      const at = (top + below) / 2;
-      end(item.node, at);
-      begun.set(item.node, { state, since: at });
+      // A configuration can also change the role of another node.
+      for (const [lane, life] of begun) {
+        const state = states.of(lane);
+        if (looksAs(life.state) === looksAs(state)) continue;
+        const at = (top + below) / 2;
+        end(lane, at);
+        begun.set(lane, { state, since: at });
+      }
     }
     for (const lane of diagram.lanes) end(lane, foot);
     return elements.filter((element) => element !== '');

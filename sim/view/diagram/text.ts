@@ -234,7 +234,8 @@ function lifeSign(lane: Endpoint, { role, mode }: LaneState): string {
   if (mode === 'paused') return '╎';
   if (isClient(lane)) return '┆';
   if (role === 'leader') return '█';
-  return role === 'follower' ? '│' : '┃';
+  if (role === 'learner' || role === 'read-only') return '¦';
+  return role.endsWith('candidate') ? '┃' : '│';
 }
 
 function signOf({ facts }: NoteItem): string {
@@ -247,6 +248,7 @@ function signOf({ facts }: NoteItem): string {
 
 /** Explains the signs of the lanes, in lines of at most `width` cells. */
 export function textLegend(width: number): string[] {
-  const signs = '█ leader, ┃ candidate, │ follower, ╎ paused, · down, ┆ client; ✗ lost, ‖ held';
+  const signs =
+    '█ leader, ┃ candidate, │ follower, ¦ learner, ╎ paused, · down, ┆ client; ✗ lost, ‖ held';
   return brokenAt(signs, width);
 }

@@ -20,11 +20,15 @@ export class TraceDiagram {
 
   /**
    * `nodes` is the number of nodes at the start. Later ones and clients get a lane when they
-   * appear.
+   * appear. The last `learners` of them start as learners.
    */
-  constructor(nodes: number, look: TextLook) {
+  constructor(nodes: number, look: TextLook, learners = 0) {
     const lanes = Array.from({ length: nodes }, (_, id) => id);
-    const diagram = new TextDiagram(lanes, new LaneStates(), look);
+    const diagram = new TextDiagram(
+      lanes,
+      new LaneStates({ voters: nodes - learners, learners }),
+      look,
+    );
     this.reader = new DiagramReader(EVERYTHING, (item) => this.lines.push(...diagram.row(item)));
   }
 

@@ -34,7 +34,7 @@ export function shortMessage(packet: Packet): readonly string[] {
     }
     case 'pre-vote-response':
     case 'vote-response': {
-      const what = packet.kind.replace('-response', packet.granted ? ' granted' : ' refused');
+      const what = packet.kind.replace('-response', packet.granted ? ' granted' : ' rejected');
       return [`${what} t${packet.term}`];
     }
     case 'append-request':
@@ -44,7 +44,7 @@ export function shortMessage(packet: Packet): readonly string[] {
         return [`${packetDetails(packet)} t${packet.term}`];
       return packet.success
         ? [`ack t${packet.term}`, `up to ${packet.matchIndex}`]
-        : [`refused at ${packet.rejectedIndex} t${packet.term}`, packet.refusal];
+        : [`rejected at ${packet.rejectedIndex} t${packet.term}`, packet.refusal];
     case 'client-request':
     case 'client-response':
     case 'read-request':

@@ -19,6 +19,8 @@ export interface TraceStart {
   readonly test: string;
   readonly seed: string;
   readonly nodes: number;
+  /** How many of them, the last ones, start as learners. */
+  readonly learners?: number;
 }
 
 /** The first line of a trace. */
