@@ -50,7 +50,7 @@ export async function loadScenario(path: string): Promise<string> {
 /** Starts worker.ts; in the playground, optionally with a bug of the gallery. Errors: rejects with a sentence for the user. */
 export async function startEngine(bug?: string): Promise<EngineWorker> {
   if (bug !== undefined && !BUILD.bugs.includes(bug)) {
-    throw new Error(`The museum has no bug called ${bug}.`);
+    throw new Error(`The bug gallery has no bug called ${bug}.`);
   }
   const program = (await loadPart(bug === undefined ? 'page' : `museum/${bug}`)) as Program;
   try {

@@ -1,4 +1,4 @@
-// The stories can be read and solved, and every exhibit of the museum shows its bug.
+// The stories can be read and solved, and every scenario of the bug gallery shows its bug.
 
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';

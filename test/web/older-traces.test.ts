@@ -20,9 +20,9 @@ test('events get back the data that was only in their sentences', () => {
 });
 
 test('a failure keeps its words, and links the faults that it dates', () => {
-  const { symptom, facts } = explain(failureOf(older(failure))!, events, failure.file);
-  expect(symptom.text).toMatchInlineSnapshot(`"\`1 has a\` is false"`);
-  const down = facts
+  const { headline, evidence } = explain(failureOf(older(failure))!, events, failure.file);
+  expect(headline).toMatchInlineSnapshot(`"Unexpected: n1 has not a"`);
+  const down = evidence
     .flatMap(({ clauses }) => clauses)
     .find(({ text }) => text.includes('down since'));
   expect(events[down!.row].text).toBe('crashes');
@@ -33,6 +33,8 @@ test.each([
   { reasons: [[{ code: '', text: '', event: { verbs: 1 } }]] },
   { about: null },
   { symptom: 1 },
+  { headline: 1 },
+  { cause: { sentence: '', facts: [], lines: [], steps: [], edits: [{}] } },
 ])('a failure with %j is damaged', (damage) =>
   expect(failureOf({ ...failure, ...damage })).toBeUndefined(),
 );

@@ -60,7 +60,8 @@ function pictureOf(timeline: Timeline, row: number): string {
       const { state, isPaused, term, vote, commit, base } = node;
       if (['down', 'wiped', 'corrupt', 'fenced'].includes(state)) return state;
       return [
-        state,
+        // The simulator has only the node's own view.
+        state === 'learner' && node.isAddedAsLearner ? 'follower' : state,
         [node.isApplyPaused, node.pending, node.pendingFrom],
         isPaused,
         term,
@@ -188,6 +189,13 @@ describe('a failure in a partition', () => {
   });
 });
 
+it('draws a new learner as one before it has heard of that', () => {
+  const timeline = compared(
+    'cluster of 3\nelect 0\nadd 3 as learner\nisolate 3\ntick 9\nno convergence',
+  );
+  expect(statusOf(nodesAt(timeline, timeline.end.row)[3], 3)).toEqual(['learner']);
+});
+
 describe('two runs', () => {
   const text = 'cluster of 3\nelect 0\ntick 20\n';
   const differenceWith = (line: string): string | undefined => {
@@ -229,7 +237,7 @@ check 0.term is 9 or 1.term is 9 or 2.commitIndex is 9`).failure!;
       reason.map((each) => ({ ...each, text: 'it rains' })),
     );
     const links = explain({ ...failure, reasons }, failure.events, 'a.raft')
-      .facts.flatMap(({ clauses }) => clauses)
+      .evidence.flatMap(({ clauses }) => clauses)
       .flatMap(({ row }) => failure.events[row] ?? []);
     expect(links.map(({ node, text }) => `n${node} ${text}`)).toEqual([
       'n0 becomes leader in term 1',

@@ -24,6 +24,7 @@ import {
   replayOf,
   type Tested,
   testedOptions,
+  testTitle,
 } from '../../../sim/view/index.ts';
 import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
@@ -72,7 +73,10 @@ export async function viewCommand(
       hash,
       warnings: [...warnings, ...run.notices],
     });
-  else host.out.write(`${printable(`wrote ${page}: ${test} (${verdict}, seed ${seed})`)}\n`);
+  else
+    host.out.write(
+      `${printable(`wrote ${page}: ${testTitle(result)} (${verdict}, seed ${seed})`)}\n`,
+    );
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
   return EXIT.ok;
 }

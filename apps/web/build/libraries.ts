@@ -9,7 +9,7 @@ type Packages = Record<string, { readonly version?: string; readonly optional?: 
 /** Installs what the lock file in `folder` lists, unless it is there. Errors: throws if npm fails. */
 export function installLibraries(folder: string): void {
   if (isInstalled(folder)) return;
-  console.error('installing the libraries of the page, once: npm ci --prefix apps/web');
+  console.error('installing the libraries of the viewer, once: npm ci --prefix apps/web');
   // Two commands can get here at once, and `npm ci` would delete what the other one reads.
   const draft = join(folder, `../.whitewater/libraries-${process.pid}`);
   mkdirSync(draft, { recursive: true });

@@ -52,7 +52,7 @@ function html({ script, style, licences }: Contents, sources: string, run: strin
 </head>
 <body>
 <div id="app"></div>
-<noscript>This page needs JavaScript to show its Raft cluster.</noscript>
+<noscript>The viewer needs JavaScript to show its Raft cluster.</noscript>
 <template id="whitewater-licences">${licences.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</template>
 ${run}<script>${code}</script>
 </body>

@@ -18,6 +18,7 @@ import {
 } from './harness.ts';
 
 const SPLIT = read('fixtures/page/split.raft');
+const LOCAL_READS = 'fixtures/bugs/leader-local-read-no-quorum';
 
 async function assertUncovered(page: Page): Promise<void> {
   const nodes = await page.locator('.node').evaluateAll((all) =>
@@ -60,7 +61,44 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE }))
     },
     device,
   );
+
+  check(
+    `a ${name} opens a stale read at the read, with the partition and both operations`,
+    async (page) => {
+      await visit(page, viewerOf('fixtures/page/stale-read.raft', '--bug', LOCAL_READS));
+      await sees(page, 'header .title', 'Stale read');
+      await sees(page, '.caption', /Stale read.*n0 answers in tick/);
+      await sees(page, '.voters', 'Partition: n0 | n1 n2');
+      await sees(page, '.faults', 'n0 is cut off');
+      assert.equal(await page.locator('.node', { hasText: 'leader' }).count(), 2);
+      assert.deepEqual(await page.locator('.client text').allTextContents(), [
+        'client 1',
+        'c2: read of x',
+      ]);
+      await sees(page, '.why .told', /acknowledged x = 5.*x is unset/);
+      await sees(page, '.why > dl', /x = 5, sent.*read of x, sent/);
+      const underlined = await page
+        .locator('.why *')
+        .evaluateAll((all) =>
+          all.flatMap((each) =>
+            getComputedStyle(each).textDecorationLine === 'none' ? [] : [each.textContent],
+          ),
+        );
+      for (const text of underlined) assert.match(text, /^tick \d+$/);
+      await assertAccessible(page);
+    },
+    device,
+  );
 }
+
+check('the traces of earlier releases open at their failure', async (page) => {
+  for (const release of ['0.5.0', '0.6.0']) {
+    await visit(page, viewerOf(`fixtures/released/${release}/failing.trace.jsonl`));
+    await sees(page, '.facts', `version ${release}`);
+    await sees(page, '.caption', '✕');
+    await sees(page, '.steps .bad', '✕');
+  }
+});
 
 check('lines that never ran are dimmed', async (page) => {
   await visit(page, await linkTo(SPLIT));

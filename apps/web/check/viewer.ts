@@ -51,28 +51,33 @@ check(
   OFFLINE,
 );
 
-check('a library’s log lines and views are shown as text', async (page) => {
-  const trace = scratchFile('plain.jsonl');
-  whitewater('run', scratchFile('failing.raft', FAILING), '--trace-out', trace);
-  const text = '<img src=x onerror=alert(1)>';
-  const lines = readFileSync(trace, 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => {
-      const event = JSON.parse(line) as { kind: string };
-      const said = { timer: 'log', sync: 'view' }[event.kind];
-      return said === undefined
-        ? line
-        : JSON.stringify({ ...event, kind: 'note', change: null, said, text });
-    });
-  await visit(page, viewerOf(scratchFile('talking.jsonl', `${lines.join('\n')}\n`)));
-  await sees(page, '.steps samp', `n2 logs: ${text}`);
-  await page.locator('#filter').fill('logs:');
-  await sees(page, '.list [data-kind=log]', text);
-  await page.locator('.tabs button', { hasText: 'state' }).click();
-  assert.deepEqual(await page.locator('.state samp').allTextContents(), [text]);
-  await assertAccessible(page);
-});
+check(
+  'a library’s log lines are folded, and they and its views are shown as text',
+  async (page) => {
+    const trace = scratchFile('plain.jsonl');
+    whitewater('run', scratchFile('failing.raft', FAILING), '--trace-out', trace);
+    const text = '<img src=x onerror=alert(1)>';
+    const lines = readFileSync(trace, 'utf8')
+      .trim()
+      .split('\n')
+      .map((line) => {
+        const event = JSON.parse(line) as { kind: string };
+        const said = { timer: 'log', sync: 'view' }[event.kind];
+        return said === undefined
+          ? line
+          : JSON.stringify({ ...event, kind: 'note', change: null, said, text });
+      });
+    await visit(page, viewerOf(scratchFile('talking.jsonl', `${lines.join('\n')}\n`)));
+    assert.equal(await page.locator('.steps samp, .list [data-kind=log]').count(), 0);
+    await page.locator('#filter').fill('logs:');
+    await sees(page, '.list [data-kind=log]', text);
+    await page.getByRole('checkbox', { name: 'logs' }).check();
+    await sees(page, '.steps samp', `n2 logs: ${text}`);
+    await page.locator('.tabs button', { hasText: 'state' }).click();
+    assert.deepEqual(await page.locator('.state samp').allTextContents(), [text]);
+    await assertAccessible(page);
+  },
+);
 
 check('a trace file shows the same logs as its scenario', async (page) => {
   const [scenario, trace] = [

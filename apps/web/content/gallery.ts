@@ -46,10 +46,10 @@ const BUGS = [
   },
   {
     bug: 'up-to-date-componentwise',
-    title: 'Two nodes refuse each other',
+    title: 'Two nodes reject each other',
     project: 'hashicorp/raft',
     url: 'https://github.com/hashicorp/raft/issues/94',
-    mistake: 'A voter refuses every candidate with a shorter log, even if that log is newer.',
+    mistake: 'A voter rejects every candidate with a shorter log, even if that log is newer.',
     cost: 'Diego Ongaro, one of the authors of Raft, reported in 2016 that a single failure could leave three servers unable to elect a leader. It was fixed within four days.',
   },
   {

@@ -1,5 +1,5 @@
-// Up to version 0.5.0, traces had some facts only in their sentences. Those sentences can no longer
-// change, so this file alone reads them, and gives the page the same data as a new trace.
+// Up to version 0.6.0, traces had some facts only in their sentences. Those sentences can no longer
+// change, so this file alone reads them, and gives the viewer the same data as a new trace.
 
 import type { Failure } from '../../../dsl/index.ts';
 import { FATES, type MessageFate, type TraceEvent } from '../../../sim/index.ts';
@@ -24,16 +24,25 @@ export function completeEvent(event: TraceEvent): TraceEvent {
 }
 
 export function completeFailure(failure: Failure): Failure {
+  const completed = withReasons(failure);
+  const { cause } = completed;
+  if (cause?.symptom === undefined || cause.blame !== undefined) return completed;
+  const blame = cause.sentence.slice(cause.symptom.length + 2);
+  return blame === '' ? completed : { ...completed, cause: { ...cause, blame } };
+}
+
+function withReasons(failure: Failure): Failure {
   if (failure.reasons !== undefined) return failure;
   const { message, expected, why, cause } = failure;
   const [index] = numbersIn(message, /(?:entry |index |\b(?=\d+@))(\d+)/g);
   const [term] = numbersIn(message, /\bterm (\d+)/g);
   const symptom =
     cause && /^(.*)[:;] (?=[^:;]*\bline \d)/.exec(cause.sentence.slice(0, 2_000))?.[1];
+  const condition = message.replace(/^this(?= is | was )/, () => `\`${expected}\``);
   return {
     ...failure,
     about: { nodes: numbersIn(message, NODE), index, term },
-    symptom: message.replace(/^this(?= is | was )/, () => `\`${expected}\``),
+    ...(condition !== message && { symptom: condition }),
     reasons: why.map((reason) =>
       reason.split('; ').map((text) => {
         const nodes = numbersIn(text, NODE);

@@ -59,6 +59,7 @@ const CAUSE = {
   lines: [{ line: 0, text: '' }],
   steps: [{ event: 0, tick: 0, text: '' }],
 };
+const EDIT = { lines: CAUSE.lines, options: CAUSE.lines, dependent: CAUSE.lines };
 
 /** The event in a line. Undefined if the line is none. */
 export function eventOf(line: Line): TraceEvent | undefined {
@@ -96,9 +97,13 @@ export function failureOf(value: unknown): Failure | undefined {
 }
 
 /** Checks the fields that older traces lack. */
-function hasSoundData({ reasons = [], about = {}, symptom = '', cause }: Failure): boolean {
+function hasSoundData(failure: Failure): boolean {
+  const { reasons = [], about = {}, symptom = '', headline = '', story = '', cause } = failure;
+  const { symptom: start = '', blame = '', edits = [], otherEdits = [], reference } = cause ?? {};
+  const { text: comparison = '' } = reference ?? {};
   return (
-    fits([symptom, cause?.symptom ?? ''], ['']) &&
+    fits([symptom, headline, story, start, blame, comparison], ['']) &&
+    fits([edits, otherEdits], [[EDIT]]) &&
     fits(cause?.covered ?? [], ['']) &&
     fits(cause?.others ?? [], CAUSE.lines) &&
     fits(about, {}) &&

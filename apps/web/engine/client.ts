@@ -49,7 +49,7 @@ export class Engine {
     );
     this.worker = null;
     const error =
-      'This is too much work for the page, so it was stopped. Make the scenario smaller, or download it and use `whitewater run`.';
+      'This is too much work for the viewer, so it was stopped. Make the scenario smaller, or download it and use `whitewater run`.';
     for (const [id, answer] of this.waiting) answer({ id, error });
   }
 

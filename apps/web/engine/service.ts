@@ -15,7 +15,7 @@ import {
 import type { Exploration } from '../../../sim/explore/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
-import { printable, replayLine, replayOf } from '../../../sim/view/index.ts';
+import { printable, replayLine, replayOf, testTitle } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
@@ -28,6 +28,7 @@ import {
   type Scenario as Source,
 } from '../fork/index.ts';
 import { testOf } from '../fork/scenario.ts';
+import { isProbeEndpoint } from '../model/decisive-event.ts';
 import { explain } from '../model/explanation.ts';
 import { Recorder } from '../model/recorder.ts';
 import { LANES_MAX } from '../model/timeline.ts';
@@ -185,18 +186,23 @@ function timerPercentage({ core }: Server): number {
 }
 
 function shownRun(result: TestResult, recorder: Recorder, file: string): Omit<Run, 'reproduce'> {
-  const { test, seed, verdict, ticks, hash, notes, output, failure, skipped } = result;
+  const { seed, verdict, ticks, hash, notes, output, failure, skipped } = result;
   const timeline = recorder.finish(ticks);
+  const explanation = failure === undefined ? null : explain(failure, recorder.events, file);
+  // The pictures show only clients that the test has, unless the failure is about the final check's.
+  const flights = timeline.flights.filter(
+    ({ from, to }) => explanation?.concernsProbe === true || ![from, to].some(isProbeEndpoint),
+  );
   return {
-    test: printable(test),
+    test: testTitle(result),
     seed,
     verdict,
     ticks,
     hash,
-    timeline,
+    timeline: { ...timeline, flights },
     notes: [skipped?.reason ?? [], notes].flat().map(printable),
     output: output.slice(0, 100),
-    explanation: failure === undefined ? null : explain(failure, recorder.events, file),
+    explanation,
     narration: NO_NARRATION,
     hasOwnSeed: true,
     tests: [],

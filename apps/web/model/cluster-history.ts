@@ -25,6 +25,7 @@ const ABSENT: NodeState = {
   base: 0,
   head: -1,
   members: null,
+  isAddedAsLearner: false,
   membersIndex: 0,
   view: '',
 };
@@ -51,6 +52,7 @@ export class ClusterHistory {
     this.row = row;
     this.changeNode(event);
     if (event.change?.kind === 'fault') this.changeLinks(event.node, event.change);
+    if (event.change?.kind === 'core') this.changeNewcomers(event.change.event);
   }
 
   /** A node after the last event. */
@@ -77,6 +79,18 @@ export class ClusterHistory {
     if (isCounted && this.writes[id].take(change)) update = { ...update, ...this.writes[id].state };
     if (update !== undefined)
       supersede(this.lanes[id].states, withRole({ ...node, ...update, row }, id));
+  }
+
+  /** A new node has the role that the others give it, until it has their configuration. */
+  private changeNewcomers(event: CoreEvent): void {
+    if (event.kind !== 'configuration-adopted') return;
+    for (const [id, { states }] of this.lanes.entries()) {
+      const node = this.current(id);
+      const isNews = event.index > node.membersIndex && !isListed(node.members, id);
+      const isAddedAsLearner = isNews && event.configuration.learners.includes(id);
+      if (isAddedAsLearner !== node.isAddedAsLearner && (isNews || isListed(node.members, id)))
+        supersede(states, withRole({ ...node, isAddedAsLearner, row: this.row }, id));
+    }
   }
 
   private grow(nodes: number, state: NodeState): void {
@@ -210,8 +224,13 @@ export class ClusterHistory {
 function withRole(node: NodeState, id: number): NodeState {
   if (node.state !== 'follower' && node.state !== 'learner') return node;
   const { learners = [], outgoing = [] } = node.members ?? {};
-  const state = learners.includes(id) && !outgoing.includes(id) ? 'learner' : 'follower';
+  const isLearner = learners.includes(id) && !outgoing.includes(id);
+  const state = isLearner || node.isAddedAsLearner ? 'learner' : 'follower';
   return state === node.state ? node : { ...node, state };
+}
+
+function isListed(members: Configuration | null, id: number): boolean {
+  return [members?.voters, members?.outgoing, members?.learners].some((ids) => ids?.includes(id));
 }
 
 function supersede<Item extends { readonly row: number }>(list: Item[], item: Item): void {

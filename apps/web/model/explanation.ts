@@ -1,23 +1,36 @@
 // The report of a failure, with each clause linked to the event that it speaks of.
 
+import type { RequestId } from '../../../core/index.ts';
 import type { Failure } from '../../../dsl/index.ts';
 import {
+  answerText,
+  askText,
+  endpointName,
   findEvent,
   isClient,
+  isProbe,
   isSameRequest,
+  requestName,
   sentenceOf,
   type Step,
   type TraceEvent,
 } from '../../../sim/index.ts';
 import {
-  factsOf,
-  headlineOf,
   logsBeside,
   logText,
+  openingOf,
   printable,
   reasonsOf,
+  shortFormOf,
   stepsOf,
 } from '../../../sim/view/index.ts';
+import {
+  answerRow,
+  chainOf,
+  concernsProbe,
+  type DecisiveRows,
+  decisiveRows,
+} from './decisive-event.ts';
 
 /** A part of a sentence, and the row of its event; -1 for none. */
 export interface Clause {
@@ -25,11 +38,24 @@ export interface Clause {
   readonly row: number;
 }
 
+export interface Fact {
+  /** Empty if it continues the fact before it. */
+  readonly label: string;
+  readonly clauses: readonly Clause[];
+}
+
 export interface Explanation {
-  /** What went wrong, and which lines did it. */
-  readonly symptom: Clause;
-  readonly blame: readonly Clause[];
-  readonly facts: readonly { readonly label: string; readonly clauses: readonly Clause[] }[];
+  /** What happened, in a few words, and in full. The story is empty if the headline has all of it. */
+  readonly headline: string;
+  readonly story: string;
+  /** The operations that no order explains, or the reasons. */
+  readonly evidence: readonly Fact[];
+  /** What changed tests have shown. */
+  readonly trials: readonly Fact[];
+  /** All other facts. */
+  readonly details: readonly Fact[];
+  /** What the implementation wrote as it crashed, if that is more than a line. */
+  readonly output: string;
   readonly steps: readonly (Clause & { readonly tick: number; readonly logs: readonly string[] })[];
   readonly property: Failure['property'];
   /** Golden lines, and what `show` printed instead. */
@@ -37,8 +63,14 @@ export interface Explanation {
   /** The line that failed, or 0 if it is in another file, and the lines that are responsible. */
   readonly line: number;
   readonly blamed: readonly number[];
-  /** The row of the violation or the wrong answer; -1 if the failure is at the end. */
+  readonly inFinalCheck: boolean;
+  /** The row at which the viewer opens; -1 if the failure is at the end. */
   readonly row: number;
+  /** The row of the violation or the wrong answer. If that is a later one, `outlook` says so. */
+  readonly outcomeRow: number;
+  readonly outlook: string;
+  /** Whether the client of the final check is a part of the failure. */
+  readonly concernsProbe: boolean;
   /** The indexes of the entries that the failure names, its nodes, and the node at which it shows (-1 for none). */
   readonly accused: {
     readonly indexes: readonly number[];
@@ -50,8 +82,11 @@ export interface Explanation {
 /** A message that takes this many ticks is worth a step of its own. */
 const LATE_TICKS = 8;
 const SENTENCE_MAX = 2_000;
+const OUTPUT_MAX = 20_000;
+/** The most requests whose answers become steps. */
+const ANSWERS_MAX = 3;
 
-/** Explains a failure of the test in file `path`. `events` are those that the page keeps. */
+/** Explains a failure of the test in file `path`. `events` are those that the viewer keeps. */
 export function explain(
   given: Omit<Failure, 'events'>,
   events: readonly TraceEvent[],
@@ -76,42 +111,62 @@ export function explain(
           ? clause(part)
           : clause(`\`${part}\``, startOf(lines.find((each) => each.text === part)?.line)),
       );
-  const reasons = reasonsOf(failure).map((reason) =>
-    reason
+  const reasons = [...reasonsOf(failure)];
+  const linked = (sentence: string): Clause[] => {
+    const at = reasons.findIndex((each) => each.map(({ text }) => text).join('; ') === sentence);
+    if (at < 0) return [clause(sentence)];
+    return reasons
+      .splice(at, 1)[0]
       .flatMap(({ text, event }) => [
         clause('; '),
         clause(text, event && findEvent(events, event)?.i),
       ])
-      .slice(1),
-  );
+      .slice(1);
+  };
   const clausesOf = (label: string, text: string): Clause[][] => {
-    if (label === 'why') return reasons.splice(0, 1);
-    if (label === `line ${span.line}`) return [[clause(`\`${text}\``)]];
-    if (label === 'observed') return text.split('\n').map((line) => [clause(line)]);
+    if (label === 'why') return [linked(text)];
+    if (label === 'observed')
+      return text.split('\n').map((line) => [clause(line.replace(/(?<=\S) {2,}/g, ' · '))]);
     if (label !== 'diverges') return [quoting(text)];
     const divergence =
       (cause?.reference?.passes === true && cause.reference.divergence) || cause?.divergence;
     return [[clause(text, divergence?.event)]];
   };
-  const answer = events.findLastIndex(
-    (event) =>
-      event.kind === 'client' && request && event.request && isSameRequest(event.request, request),
+  const { headline, comparison } = shortFormOf(failure);
+  const { sentence = '', facts: told } = openingOf(failure, { columns: Infinity, detail: 'all' });
+  const hasOutput = request === undefined && failure.observed.includes('\n');
+  const isCompared = comparison === undefined || told.some(([label]) => label === 'compare');
+  const facts = [...told, ...(isCompared ? [] : [['compare', comparison]])].filter(
+    ([label]) => label !== 'observed' || !hasOutput,
   );
-  const row = answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation');
-  const blame = cause?.symptom === undefined ? '' : cause.sentence.slice(cause.symptom.length + 2);
-  const steps = withDelays([...otherSide(failure, events, row), ...stepsOf(failure)], events, row);
+  // A story is about the last two requests. Other wrong answers need the whole table of operations.
+  const pair = failure.story === undefined ? [] : (about?.requests ?? []).slice(-2);
+  const operations = pair.flatMap((each): Fact[] => {
+    const { text, event } = operationOf(events, each) ?? {};
+    return text === undefined ? [] : [{ label: requestName(each), clauses: [clause(text, event)] }];
+  });
+  const table = operations.length === 2 ? [] : ['observed'];
+  const evidence = request === undefined ? ['observed', 'why'] : table;
+  const trials = ['tried', 'also', 'compare', 'hint'];
+  const factsWhere = (isWanted: (label: string) => boolean): Fact[] =>
+    facts
+      .filter(([label]) => isWanted(label))
+      .flatMap(([label, text]) =>
+        clausesOf(label, text).map((clauses, at) => ({ label: at === 0 ? label : '', clauses })),
+      );
+  const rows = decisiveRows(failure);
+  const { outcome, shown } = rows;
+  const hasProbe = concernsProbe(failure, outcome);
+  const steps = wayTo(failure, rows, hasProbe);
   const logs = logsBeside(steps, events);
+  const culprit = culpritOf(events, outcome);
   return {
-    symptom: clause(cause?.symptom ?? headlineOf({ ...failure, file: '' }), events.at(row)?.i),
-    blame:
-      blame === ''
-        ? []
-        : cause?.lines.length === 1
-          ? [clause(blame, startOf(cause.lines[0].line))]
-          : quoting(blame),
-    facts: factsOf(failure).flatMap(([label, text]) =>
-      clausesOf(label, text).map((clauses, at) => ({ label: at === 0 ? label : '', clauses })),
-    ),
+    headline,
+    story: clause(sentence).text,
+    evidence: [...operations, ...factsWhere((label) => evidence.includes(label))],
+    trials: factsWhere((label) => trials.includes(label)),
+    details: factsWhere((label) => ![...evidence, ...trials].includes(label)),
+    output: hasOutput ? printableLines(failure.observed.slice(0, OUTPUT_MAX)) : '',
     steps: steps.map(({ event, tick, text }, at) => ({
       ...clause(text, event),
       tick,
@@ -121,21 +176,63 @@ export function explain(
     difference: difference.map(printable),
     line: file === path && !/^cluster of/i.test(failure.statement) ? span.line : 0,
     blamed: cause?.lines.filter((each) => each.file === path).map(({ line }) => line) ?? [],
-    row,
+    inFinalCheck: failure.inFinalCheck === true,
+    row: shown,
+    outcomeRow: outcome,
+    outlook:
+      shown === outcome || culprit < 0
+        ? ''
+        : `${endpointName(culprit)} answers in tick ${events[outcome].tick}, after the faults have ended`,
+    concernsProbe: hasProbe,
     accused: {
       indexes: property === undefined || about?.index === undefined ? [] : [about.index],
       nodes: about?.nodes ?? [],
-      culprit: culpritOf(events, row),
+      culprit,
     },
   };
 }
 
-/** An event, its cause, the cause of that, and so on. */
-function chainOf(events: readonly TraceEvent[], row: number): TraceEvent[] {
-  const chain: TraceEvent[] = [];
-  for (let at = row; at >= 0; at = Math.min(at - 1, events[at].cause - events[0].i))
-    chain.push(events[at]);
-  return chain;
+function printableLines(text: string): string {
+  return text.replaceAll('\t', '  ').split(/\r?\n/).map(printable).join('\n');
+}
+
+/** `read of x, sent in tick 3; n2 answers in tick 4: …`. Undefined unless the events have both. */
+function operationOf(
+  events: readonly TraceEvent[],
+  request: RequestId,
+): Omit<Step, 'tick'> | undefined {
+  const sent = events.find(
+    ({ message }) => message?.kind === 'client-request' && isSameRequest(message.request, request),
+  );
+  const row = answerRow(events, request);
+  if (row < 0 || sent?.message?.kind !== 'client-request') return undefined;
+  const { i, node, tick, message } = events[row];
+  if (message?.kind !== 'client-response') return undefined;
+  const asked = `${askText(sent.message.ask)}, sent in tick ${sent.tick}`;
+  const answer = `${endpointName(node)} answers in tick ${tick}: ${answerText(message.answer)}`;
+  return { event: i, text: `${asked}; ${answer}` };
+}
+
+/** The steps of the report, with the answers that the failure is about, and the end of the faults. */
+function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] {
+  const { events, about, request } = failure;
+  const { outcome, healing, shown } = rows;
+  const requests = request === undefined ? [] : (about?.requests ?? []).slice(-ANSWERS_MAX);
+  const added = [
+    ...requests.map((each) => answerRow(events, each)),
+    healing,
+    shown === outcome ? -1 : shown,
+  ].flatMap((row) => (row < 0 ? [] : stepAt(events[row])));
+  const own = stepsOf(failure).filter(({ event }) => {
+    const row = event - (events.at(0)?.i ?? 0);
+    const isLate = request !== undefined && outcome >= 0 && row > outcome;
+    return !isLate && (hasProbe || !isProbe(events[row]?.request?.client ?? 0));
+  });
+  return withDelays([...added, ...otherSide(failure, events, outcome), ...own], events, outcome);
+}
+
+function stepAt(event: TraceEvent): Step {
+  return { event: event.i, tick: event.tick, text: sentenceOf(event) };
 }
 
 function culpritOf(events: readonly TraceEvent[], row: number): number {
@@ -160,16 +257,7 @@ function withDelays(steps: readonly Step[], events: readonly TraceEvent[], row: 
       tick: sent.tick,
       text: `${sent.text}, and arrives only in tick ${arrival.tick}`,
     };
-    return end === row
-      ? [late]
-      : [
-          late,
-          {
-            event: result.i,
-            tick: result.tick,
-            text: sentenceOf(result),
-          },
-        ];
+    return end === row ? [late] : [late, stepAt(result)];
   });
   return [...new Map([...added, ...steps].map((step) => [step.event, step])).values()].sort(
     (one, other) => one.event - other.event,
@@ -186,5 +274,5 @@ function otherSide({ about = {} }: Failure, events: readonly TraceEvent[], row: 
           ({ change }) => change?.kind === 'role' && change.to === 'leader' && change.term === term,
         )
       : (findEvent(own, { kind: 'commit', index }) ?? findEvent(own, { kind: 'append', index }));
-  return event === undefined ? [] : [{ event: event.i, tick: event.tick, text: sentenceOf(event) }];
+  return event === undefined ? [] : [stepAt(event)];
 }

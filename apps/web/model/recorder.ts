@@ -6,6 +6,7 @@ import { HeartbeatFilter, printable } from '../../../sim/view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
+import { faultKindOf } from './faults.ts';
 import { flightsOf } from './flights.ts';
 import { momentOf } from './queries.ts';
 import { timesOf } from './repetitions.ts';
@@ -22,11 +23,6 @@ import {
 
 /** The most characters of an event's text. */
 const TEXT_MAX = 600;
-
-const REPAIRS = /^(restart|resume|heal|calm|release|disk-ok|renew|start)/;
-/** What a scenario does without breaking anything. */
-const INSTRUCTIONS =
-  /^(campaign|elect|leaderTimeout|options|setting|snapshot|compact|attach|reseed|retry-reads|apply |disk-completes|no-host-help)/;
 
 /** A line starts in a tick, before the event with this number. */
 interface Start {
@@ -136,11 +132,11 @@ function lineStartsOf(noted: readonly Start[], events: readonly TraceEvent[]): S
     .filter(({ line }, at, all) => line !== all[at - 1]?.line);
 }
 
-function markOf({ change, node }: TraceEvent, history: ClusterHistory): Mark['kind'] | null {
+function markOf(event: TraceEvent, history: ClusterHistory): Mark['kind'] | null {
+  const { change, node } = event;
   if (change?.kind === 'role') return change.to === 'leader' ? 'election' : null;
   if (change?.kind === 'commit') return history.current(node).state === 'leader' ? 'commit' : null;
-  if (change?.kind !== 'fault' || INSTRUCTIONS.test(change.code)) return null;
-  return REPAIRS.test(change.code) ? 'repair' : 'fault';
+  return faultKindOf(event);
 }
 
 function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
@@ -173,7 +169,8 @@ function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
 
 function jointOf(event: TraceEvent): (typeof JOINTS)[number] {
   const { node, kind, message, said } = event;
-  if (node < 0) return null;
+  // A fault of a link names both of its ends.
+  if (node < 0 || (kind === 'fault' && subjectOf(event) === 'other')) return null;
   if (message === null) return said === 'log' || subjectOf(event) === 'node' ? ' ' : ': ';
   if (kind === 'deliver') return ' gets ';
   return (kind === 'send' || kind === 'lose') && node === message.from ? ' sends ' : null;

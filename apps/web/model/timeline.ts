@@ -40,7 +40,7 @@ export interface LogEntry {
 /** A node from the event in `row` until its next change. */
 export interface NodeState {
   readonly row: number;
-  /** Its role, or why it does not run. A follower that knows itself to be a learner is a `learner`. */
+  /** Its role, or why it does not run. A follower without a vote is a `learner`. */
   readonly state: string;
   /** What its adapter does not report, if that includes its writes. */
   readonly unreported?: readonly string[] | undefined;
@@ -60,6 +60,8 @@ export interface NodeState {
   /** The place of its last entry in `Timeline.entries`; -1 for none. */
   readonly head: number;
   readonly members: Configuration | null;
+  /** Whether others have added it as a learner, and it has not heard of that. */
+  readonly isAddedAsLearner: boolean;
   /** The index of the entry with these members. */
   readonly membersIndex: number;
   /** How its library describes it; empty if it does not. */

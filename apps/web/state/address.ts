@@ -73,7 +73,9 @@ async function openLink(link: Link): Promise<void> {
   const galleryBug = GALLERY.find(({ bug }) => bug === link.bug);
   const story = STORIES.find(({ id }) => id === link.story);
   if (link.bug !== galleryBug?.bug)
-    notify('The museum does not have the bug in this link, so the correct engine runs.');
+    notify(
+      'The bug gallery does not have the bug in this link, so the built-in Raft runs without it.',
+    );
   if (link.story !== story?.id) notify('This version does not have the story in this link.');
   const path = link.shipped ?? story?.path ?? galleryBug?.path ?? STORIES[0].path;
   const scenario = link.scenario ?? (await shippedScenario(path));

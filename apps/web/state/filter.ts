@@ -9,6 +9,11 @@ import { timeline } from './versions.ts';
 export const filterText = signal('');
 /** Whether the list also has heartbeats, retries, and the sending of lost messages. */
 export const showsRepeats = signal(false);
+/** Whether the list and the steps to a failure also have what the library logged. */
+export const showsLogs = signal(false);
+export const logCount = computed(
+  () => timeline.value.events.kind.filter((kind) => kind === 'log').length,
+);
 
 /**
  * The rows that pass the filter, and the number of repeats that would. An event must be at one of the nodes in the
@@ -31,6 +36,8 @@ export const filtered = computed(() => {
       continue;
     // The state panel has the views, which change with most messages.
     if (kind[at] === 'view' && words.length === 0) continue;
+    // A search also finds what is folded.
+    if (kind[at] === 'log' && words.length === 0 && !showsLogs.value) continue;
     const isRepeat = times[at] === 0;
     repeats += Number(isRepeat);
     if (!folds || !isRepeat) rows.push(at);

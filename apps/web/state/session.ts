@@ -99,7 +99,7 @@ function compute(
     const simulator = engineFor(subject.bug, seconds);
     if (!(await simulator.hasWorker()))
       notifyOnce(
-        'This browser allows no workers here, so the page responds slowly during long runs.',
+        'This browser allows no workers here, so the viewer responds slowly during long runs.',
       );
     const { run: made, diagnostics: found } = await simulator.call('run', subject, seconds);
     if (!isWanted()) return;

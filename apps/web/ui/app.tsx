@@ -101,7 +101,7 @@ function Notices() {
         <p>
           <span>
             This run was stopped at tick {grouped(run.value.ticks)}, because it takes too long. The
-            page shows what happened until then.
+            viewer shows what happened until then.
           </span>
           <button class="outlined" onClick={runLonger}>
             Run for a minute
@@ -111,7 +111,7 @@ function Notices() {
       {skipped > 0 && (
         <p>
           <span>
-            The page shows the last {grouped(end.row + 1)} events, from tick{' '}
+            The viewer shows the last {grouped(end.row + 1)} events, from tick{' '}
             {grouped(beats[0].tick)} on, and leaves out the {grouped(skipped)} before them.{' '}
             <code>--trace</code> prints all of them in the terminal.
           </span>

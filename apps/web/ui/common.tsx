@@ -177,9 +177,11 @@ export function verdictSign({ verdict, explanation }: Run): string {
   return explanation === null ? '○' : '✕';
 }
 
-export function verdictText({ verdict, explanation }: Run): string {
+/** The headline of a violation, unless the title has it already, or else the place of the failure. */
+export function verdictText({ test, verdict, explanation }: Run): string {
   if (explanation === null) return `test ${verdict}`;
-  if (verdict === 'stalled') return 'stalled: the cluster did not recover';
-  if (explanation.property !== undefined) return `${explanation.property.name} violated`;
-  return explanation.line > 0 ? `${verdict} at line ${explanation.line}` : verdict;
+  const { property, headline, line, inFinalCheck } = explanation;
+  if (property !== undefined && !test.startsWith(headline)) return headline;
+  if (line > 0) return `failed at line ${line}`;
+  return inFinalCheck ? 'failed in the final check' : 'failed';
 }

@@ -49,7 +49,7 @@ const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
   [<PendingDot />, 'pending: a write that is not durable, or a request without an answer'],
   [<Parcel kind="vote-request" isRefusal={false} />, 'request for a vote'],
   [<Parcel kind="vote-response" isRefusal={false} />, 'vote'],
-  [<Parcel kind="vote-response" isRefusal />, 'refusal'],
+  [<Parcel kind="vote-response" isRefusal />, 'rejection'],
   [<Parcel kind="append-request" isRefusal={false} />, 'heartbeat; an acknowledgement is hollow'],
   [<Parcel kind="client-request" isRefusal={false} />, 'request of a client, or its answer'],
   [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link'],
@@ -74,8 +74,8 @@ const GLOSSARY = {
   checkQuorum: 'a leader steps down if no majority answers it',
   tick: 'one step of simulated time',
   seed: 'decides all random choices; the same seed gives the same run',
-  engine: 'the implementation of Raft that the nodes run',
-  probe: 'a client that writes at the end, to check that the cluster works',
+  'final check': 'after the last line, every fault ends, and the cluster must recover',
+  probe: 'the client with which the final check writes',
 };
 
 const EDITOR_KEYS = [

@@ -2,9 +2,10 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { endpointName, grouped } from '../../../sim/index.ts';
+import { counted } from '../../../sim/view/index.ts';
 import { clamp, lastIndexOf, lastWhere, nodesAt, sentenceOf } from '../model/queries.ts';
 import type { NodeState, Timeline } from '../model/timeline.ts';
-import { filtered, filterText, showsRepeats } from '../state/filter.ts';
+import { filtered, filterText, logCount, showsLogs, showsRepeats } from '../state/filter.ts';
 import { tab } from '../state/preferences.ts';
 import { newsAfter, related, row, select, selected } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
@@ -36,6 +37,16 @@ export function Events() {
           />{' '}
           repeats
         </label>
+        {logCount.value > 0 && (
+          <label title={`${counted(logCount.value, 'line')} from the library`}>
+            <input
+              type="checkbox"
+              checked={showsLogs.value}
+              onChange={({ currentTarget }) => (showsLogs.value = currentTarget.checked)}
+            />{' '}
+            logs
+          </label>
+        )}
       </div>
       {rows.length === 0 ? (
         <p class="empty">

@@ -54,7 +54,7 @@ export function Header() {
         )}
         <IconButton
           icon="more"
-          label="Seed, engine and details"
+          label="Seed, Raft and details"
           class="expander"
           aria-expanded={isExpanded}
           onClick={() => setExpanded(!isExpanded)}
@@ -77,7 +77,7 @@ const SHELVES = [
     })),
   },
   {
-    name: 'Museum of real bugs',
+    name: 'Bug gallery',
     items: GALLERY.map(({ bug, title, path }) => ({ path, title, link: `bug=${bug}` })),
   },
   {
@@ -164,13 +164,13 @@ function Settings() {
       </label>
       {!isViewer.value && (
         <label>
-          engine{' '}
+          Raft{' '}
           <select
-            aria-label="engine"
+            aria-label="Raft"
             value={bug}
             onChange={({ currentTarget }) => void setBug(currentTarget.value || undefined)}
           >
-            <option value="">correct</option>
+            <option value="">built-in</option>
             <optgroup label="With a real bug">
               {GALLERY.map((each) => (
                 <option value={each.bug}>bug: {each.title}</option>

@@ -76,7 +76,7 @@ export function cutLinks(links: Link[], anchor: DOMRect): void {
 /** Why the run cannot be changed; null if it can. */
 function obstacle(): string | null {
   if (isRecorded.value)
-    return `This run is a recording, so the page cannot change it. Edit the scenario, and type \`${reproduce.value}\``;
+    return `This run is a recording, so the viewer cannot change it. Edit the scenario, and type \`${reproduce.value}\``;
   if (isStale.value) return 'The picture is that of an earlier text. Correct the scenario first.';
   return run.value?.verdict === 'interrupted'
     ? 'This run did not end. Shorten the scenario first.'

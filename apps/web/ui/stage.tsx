@@ -9,9 +9,10 @@ import { activity, isRecorded } from '../state/session.ts';
 import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
 import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts';
 import { run, shown, timeline, versions } from '../state/versions.ts';
-import { Icon, IconButton, Prose, verdictText } from './common.tsx';
+import { Icon, IconButton, Prose } from './common.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu, openNextMenu } from './menu.tsx';
+import { Faults } from './faults.tsx';
 import { Ring } from './ring/ring.tsx';
 import { Cell, PendingDot } from './symbols.tsx';
 
@@ -24,6 +25,7 @@ export function Stage() {
 
       {voters.value !== '' && <p class="voters">{voters.value}</p>}
       {partition.value !== '' && <p class="voters">{partition.value}</p>}
+      <Faults />
       <Key />
       <div class="stage-foot">
         <Versions />
@@ -169,12 +171,17 @@ function LatestEvent() {
     selected.value >= 0
       ? selected.value
       : (marks[lastWhere(marks, (mark) => mark.row <= row.value)]?.row as number | undefined);
-  const failed = hasFailedYet.value && selected.value < 0 ? run.value : undefined;
+  const failed = hasFailedYet.value && selected.value < 0 ? run.value?.explanation : null;
   return (
     <div class="story">
       <p class="caption latest" aria-live={isPlaying.value ? 'off' : 'polite'}>
-        {failed !== undefined ? (
-          <b class="bad">✕ {verdictText(failed)}</b>
+        {failed ? (
+          <>
+            <b class="bad">
+              ✕ <Prose text={failed.headline} />
+            </b>
+            {row.value < failed.outcomeRow && <small class="outlook">{failed.outlook}</small>}
+          </>
         ) : told === undefined ? (
           (run.value?.test ??
           (activity.value === 'idle'
@@ -204,10 +211,10 @@ function Goal() {
   const next = isViewer.value ? undefined : STORIES.find((_, at) => STORIES[at - 1]?.path === file);
   if (metAt === null) {
     return (
-      <p class="goal" role="status" title={`The page checks: ${condition}`}>
+      <p class="goal" role="status" title={`The viewer checks: ${condition}`}>
         <span>
           <b>○ Not yet</b>{' '}
-          <Prose text={isTold ? 'The page checks each change that you make.' : task} />
+          <Prose text={isTold ? 'The viewer checks each change that you make.' : task} />
         </span>
       </p>
     );

@@ -2,10 +2,12 @@
 
 import { computed } from '@preact/signals';
 import { grouped } from '../../../sim/index.ts';
+import { counted } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
-import type { Clause, Explanation } from '../model/explanation.ts';
+import type { Clause, Explanation, Fact } from '../model/explanation.ts';
 import { happensIn, sentenceOf } from '../model/queries.ts';
 import { visit } from '../state/address.ts';
+import { showsLogs } from '../state/filter.ts';
 import { activity, isRecorded, setBug, showVersion, switchLine } from '../state/session.ts';
 import { goToOutcome, select, selected } from '../state/time.ts';
 import {
@@ -44,13 +46,9 @@ export function Why() {
       ) : (
         <Headline {...explanation} />
       )}
-      {explanation?.property && <p>The rule: {explanation.property.statement}</p>}
       <GalleryBug />
       <Comparison />
-      {explanation !== null && (
-        <Failure {...explanation} verdict={verdictText(run.value)} ticks={run.value.ticks} />
-      )}
-
+      {explanation !== null && <Failure {...explanation} ticks={run.value.ticks} />}
       {notes.length > 0 && <h3>Notes</h3>}
       {notes.map((note) => (
         <p>
@@ -61,25 +59,36 @@ export function Why() {
   );
 }
 
-/** What went wrong, the line behind it, and the first event that a passing run does not have. */
-function Headline({ symptom, blame, facts }: Explanation) {
-  const diverges = facts.find(({ label }) => label === 'diverges');
+/** What happened, and what shows it. */
+function Headline({ headline, story, evidence }: Explanation) {
   return (
     <>
       <h2>
-        <Sentence clauses={[symptom]} />
+        <Prose text={headline} />
       </h2>
-      {blame.length > 0 && (
-        <p>
-          <Sentence clauses={blame} />
+      {story !== '' && (
+        <p class="told">
+          <Prose text={story} />
         </p>
       )}
-      {diverges && other.value === undefined && (
-        <p>
-          <b>Diverges</b> <Sentence clauses={diverges.clauses} />
-        </p>
-      )}
+      <Facts facts={evidence} />
     </>
+  );
+}
+
+function Facts({ facts }: { facts: readonly Fact[] }) {
+  if (facts.length === 0) return null;
+  return (
+    <dl>
+      {facts.map(({ label, clauses }) => (
+        <div>
+          <dt>{label}</dt>
+          <dd>
+            <Sentence clauses={clauses} />
+          </dd>
+        </div>
+      ))}
+    </dl>
   );
 }
 
@@ -103,15 +112,9 @@ function Sentence({ clauses }: { clauses: readonly Clause[] }) {
   );
 }
 
-function Failure({
-  facts,
-  steps,
-  difference,
-  blamed,
-  row,
-  verdict,
-  ticks,
-}: Explanation & { verdict: string; ticks: number }) {
+function Failure({ ticks, ...explanation }: Explanation & { ticks: number }) {
+  const { headline, trials, details, output, steps, difference, blamed, outcomeRow, property } =
+    explanation;
   if (difference.length > 0)
     return (
       <>
@@ -123,40 +126,35 @@ function Failure({
     );
   return (
     <>
-      {activity.value === 'explaining' && <p>Looking for the lines that cause it…</p>}
       <ol class="steps">
-        {steps.map((step) => (
+        {steps.map(({ tick, text, row, logs }) => (
           <li>
-            <small>tick {grouped(step.tick)}</small>
-            <span>
-              <Sentence clauses={[step]} />
-              {step.logs.map((line) => (
-                <samp>{line}</samp>
-              ))}
-            </span>
+            <a
+              class={classes({ chosen: selected.value === row })}
+              {...pressable(() => select(row))}
+            >
+              <small>tick {grouped(tick)}</small>{' '}
+              <span>
+                <Prose text={text} />
+              </span>
+            </a>
+            {showsLogs.value && logs.map((line) => <samp>{line}</samp>)}
           </li>
         ))}
         <li>
-          <small>tick {grouped(timeline.value.events.tick[row] ?? ticks)}</small>
-          <span>
-            <a class="bad" {...pressable(goToOutcome)}>
-              {verdict}
-            </a>
-          </span>
+          <a
+            class="bad"
+            {...pressable(() => (outcomeRow < 0 ? goToOutcome() : select(outcomeRow)))}
+          >
+            <small>tick {grouped(timeline.value.events.tick[outcomeRow] ?? ticks)}</small>{' '}
+            <span>
+              ✕ <Prose text={headline} />
+            </span>
+          </a>
         </li>
       </ol>
-      <dl>
-        {facts
-          .filter(({ label }) => label !== 'diverges')
-          .map(({ label, clauses }) => (
-            <div>
-              <dt>{label}</dt>
-              <dd>
-                <Sentence clauses={clauses} />
-              </dd>
-            </div>
-          ))}
-      </dl>
+      {activity.value === 'explaining' && <p>Looking for the lines that cause it…</p>}
+      <Facts facts={trials} />
       {!isRecorded.value && blamed.length > 0 && (
         <p class="actions">
           {blamed.map((line) => (
@@ -166,6 +164,17 @@ function Failure({
           ))}
         </p>
       )}
+      {output !== '' && (
+        <details>
+          <summary>Last output ({counted(output.split('\n').length, 'line')})</summary>
+          <pre>{output}</pre>
+        </details>
+      )}
+      <details>
+        <summary>Details</summary>
+        {property && <p>The rule: {property.statement}</p>}
+        <Facts facts={details} />
+      </details>
     </>
   );
 }
@@ -229,7 +238,7 @@ function GalleryBug() {
   const { bug, title, path, project, issue, url, mistake, cost } = galleryBug.value;
   return (
     <div class="exhibit">
-      <h3>From the museum: {title}</h3>
+      <h3>From the bug gallery: {title}</h3>
       <p>
         <Prose text={`${mistake} ${cost}`} />{' '}
         <a href={url} target="_blank" rel="noreferrer" title={project}>

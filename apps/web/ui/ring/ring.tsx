@@ -3,6 +3,7 @@
 import { computed } from '@preact/signals';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { endpointName, isClient } from '../../../../sim/index.ts';
+import { isProbeEndpoint } from '../../model/decisive-event.ts';
 import { cutsAt, requestsAt } from '../../model/queries.ts';
 import { linkKey } from '../../model/timeline.ts';
 import { isRecorded } from '../../state/session.ts';
@@ -163,11 +164,12 @@ function Client({ client, layout }: { client: number; layout: RingLayout }) {
   const { width, height } = CLIENT;
   const name = endpointName(client);
   const request = waiting.value.find((each) => each.client === client);
+  const own = request ? cut(`${name}: ${request.text}`) : name.replace(/^c/, 'client ');
   return (
     <g class="client" transform={`translate(${layout.spots.get(client)?.join() ?? ''})`}>
       {request && <title>{`${name} waits for an answer to ${request.text}`}</title>}
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx="4" />
-      <text y="4">{request ? cut(`${name}: ${request.text}`) : name.replace(/^c/, 'client ')}</text>
+      <text y="4">{isProbeEndpoint(client) ? 'final check' : own}</text>
       {request && <PendingDot x={width / 2 - 1} y={1 - height / 2} />}
     </g>
   );
