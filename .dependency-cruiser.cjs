@@ -242,7 +242,8 @@ module.exports = {
       from: {
         orphan: true,
         path: layers.map(filesOf),
-        pathNot: '\\.d\\.ts$',
+        // The bundler reaches small-lodash.ts by an alias.
+        pathNot: '(\\.d|/small-lodash)\\.ts$',
       },
       to: {},
     },

@@ -1,5 +1,6 @@
 // Bundles the application. The page and its worker are one script, so what both use is loaded once.
 
+import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import {
@@ -33,11 +34,23 @@ const UNUSED = [
   /chevrotain.lib.src.parse.(grammar.checks|cst.\w+)\.js$/,
 ];
 
+/** Files with sentences that only the manual and `--coverage` print, and where those are. */
+const UNPRINTED = [
+  [/sim.checks.rules.[\w-]+\.ts$/, /(?<=^ +(?:says|source):\s+)'[^'\n]*'(?=,$)/gm],
+  [/sim.coverage.catalogue\.ts$/, /(?<=^ {6}[\w'-]+:\s+)'[^'\n]*'(?=,$)/gm],
+];
+
 const withoutUnused: Plugin = {
   name: 'without-unused',
   setup(bundler) {
     for (const filter of UNUSED)
       bundler.onLoad({ filter }, () => ({ contents: '', loader: 'empty' }));
+    for (const [filter, sentence] of UNPRINTED) {
+      bundler.onLoad({ filter }, ({ path }) => ({
+        contents: readFileSync(path, 'utf8').replace(sentence, "''"),
+        loader: 'ts',
+      }));
+    }
   },
 };
 
@@ -88,8 +101,7 @@ async function bundle(options: BuildOptions): Promise<Bundle> {
     format: 'iife',
     target: 'es2022',
     loader: { '.raft': 'text' },
-    // Without `global`, lodash looks for the global object with `Function`, which the policy forbids.
-    define: { global: 'globalThis', ...options.define },
+    alias: { 'lodash-es': './apps/web/build/small-lodash.ts' },
     // tools/build/licences.ts collects the full texts.
     legalComments: 'none',
     logLevel: 'error',
