@@ -279,7 +279,7 @@ const OPTIONS: Readonly<
   batchEntriesMax: [['batch'], 'amount', 'the most entries in one append-request'],
   batchSizeMax: [['batchSize'], 'amount', 'the largest append-request, in characters'],
   inflightMax: [['window'], 'amount', 'the most unanswered append-requests to one node'],
-  jointConsensus: [['joint'], 'switch', 'whether members change through a joint configuration'],
+  jointConsensus: [['joint'], 'switch', 'whether membership changes use joint consensus'],
   snapshotChunkSize: [['snapshotChunk'], 'amount', 'the most characters of a snapshot per message'],
   leaseReads: [['leases'], 'switch', 'whether a leader can read without asking its quorum'],
   leaseDriftPercent: [

@@ -20,7 +20,7 @@ const OWN_REMOVAL: Lack = {
 /** The leader of the thesis (3.10) first brings the target up to date. An operator can wait for that as well. */
 const LAGGING_TARGET: Lack = {
   code: 'refuses-lagging-target',
-  reason: 'its leader refuses to hand over to a follower that is behind',
+  reason: 'its leader rejects a leadership transfer to a follower that is behind',
 };
 
 /** Call it in the tick in which the answer arrives. Undefined if the node had no such reason. */

@@ -181,6 +181,8 @@ function requiredPredicates(test: TestCase): readonly Predicate[] {
 
 function whyUnknown({ endedAt, refusal }: Ended, error: string): string {
   const last =
-    refusal === null || refusal.reason === error ? '' : ` (last refusal: ${refusedText(refusal)})`;
+    refusal === null || refusal.reason === error
+      ? ''
+      : ` (last rejection: ${refusedText(refusal)})`;
   return `it ended with ${error} at tick ${endedAt}${last}`;
 }

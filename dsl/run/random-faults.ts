@@ -502,7 +502,7 @@ const RECORDS = {
     drawnIf: 'variesHosts',
   },
   'unapplied-changes': {
-    help: 'Nodes campaign, lead and restart before they apply a change of the members.',
+    help: 'Nodes campaign, lead and restart before they apply a membership change.',
     family: 'operators',
     likelihood: 15,
     weight: 4,
@@ -555,7 +555,7 @@ const RECORDS = {
     drawnIf: 'variesHosts',
   },
   'bad-requests': {
-    help: 'Operators and clients ask for what a correct implementation must refuse.',
+    help: 'Operators and clients ask for what a correct implementation must reject.',
     family: 'operators',
     likelihood: 15,
     weight: 3,
@@ -571,7 +571,7 @@ const RECORDS = {
     drawnIf: 'variesHosts',
   },
   'second-terms': {
-    help: 'A leader loses its office with requests open, and soon leads again.',
+    help: 'A leader steps down with requests open, and soon leads again.',
     family: 'nodes',
     likelihood: 25,
     weight: 5,

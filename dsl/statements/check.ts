@@ -15,7 +15,7 @@ export const check = statement({
   family: 'conditions',
   syntax: ['check', { condition }, { isForCore: laterFlag('for core') }],
   help: 'Fails the test unless a condition holds now.',
-  options: { 'for core': 'checks only the implementation that ships' },
+  options: { 'for core': 'checks only the built-in Raft' },
   example: 'check all.log match',
   also: {
     '[CHECK] CONDITION [hold~] for/during TIME | for/during TIME [:/,] CHECK CONDITION':

@@ -36,7 +36,7 @@ export const clientReads = statement({
     'expecting VALUE': 'waits for the answer, and fails if it differs',
     'by index': 'is answered once a majority confirms the leader (default)',
     'by lease': 'is answered by the leader at once; needs `leaseReads on`',
-    stale: 'is answered with what the node has applied, unchecked',
+    stale: 'is answered with what the node has applied, which may be stale',
     'from NODE': 'asks this node first',
     ...REDIRECTS,
   },

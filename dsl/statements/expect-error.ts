@@ -13,7 +13,7 @@ const error = name('KIND', 'error', REQUEST_ERRORS);
 export const expectError = statement({
   family: 'clients',
   syntax: ['expect error', { error }, ':', { statement: line }],
-  help: 'Waits for an operation to be refused in this way.',
+  help: 'Waits for an operation to be rejected in this way.',
   example: 'expect error not-leader: client 1 sends foo to 2 without redirects',
   also: {
     'expect [error] WORD [:] STATEMENT': 'expect error WORD: STATEMENT',

@@ -75,7 +75,7 @@ function readEnd(tokens: readonly IToken[], accept: Accept): ParsedLine | undefi
 }
 
 const NO_CANCELLING =
-  'a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the members back';
+  'a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the configuration back';
 
 /** Refuses a line that begins with no statement. */
 function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: Accept): void {

@@ -229,5 +229,5 @@ function isCarriedOut({ raft: { about } }: World, fault: RandomFault, steps: Ste
 function noteCoverage(world: World): void {
   if (world.coverage === null) return;
   const { length } = world.coverage.coverage.missing();
-  world.notes.push(`${SITUATIONS.length - length} of ${SITUATIONS.length} situations occurred`);
+  world.notes.push(`${SITUATIONS.length - length} of ${SITUATIONS.length} coverage points reached`);
 }

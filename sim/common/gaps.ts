@@ -31,18 +31,19 @@ export interface Gap {
  * done better with the same design, faults and options.
  */
 export const EXCUSES = {
-  'no-majority': 'a majority of the committed members is gone',
+  'no-majority': 'a majority of the committed configuration is gone',
   'no-known-majority':
-    'a majority of the earlier members is gone, and no running node knows that later ones are committed',
+    'a majority of the earlier configuration is gone, and no running node knows that a later one is committed',
   'open-change':
-    'voters are gone during a change of the members, and the rules for votes let no other node win',
+    'voters are gone during a membership change, and the voting rules let no other node win',
   'damaged-leader': 'an entry is damaged in the memory of the leader',
   'removed-disturber': 'a former voter campaigns without pre-vote',
   'slow-messages': 'messages and writes are too slow for the election timeout',
   'equal-timeouts': 'election timeouts vary too little to decide an election',
   'short-terms': '`maxLeaderTicks` leaves a leader too little time',
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
-  'no-intact-majority': 'too few nodes are intact for a majority of all members that may count',
+  'no-intact-majority':
+    'too few nodes are intact for a majority of every configuration that may count',
   'no-source': 'a read-only peer has no intact source within reach',
   recovery: 'an operator restarted survivors as a new cluster',
   'broken-lease': 'the test broke what leases assume about clocks and timers',

@@ -14,10 +14,10 @@ import type { EvidenceKind, RuleWaiver } from './strictness.ts';
 export const CAPABILITIES = {
   campaign: 'start an election when told to',
   timeouts: 'wait for a given election timeout',
-  changes: 'change its members',
+  changes: 'make membership changes',
   'joint-consensus': 'change several voters in one step',
-  'members-on-append': 'count new members as soon as they are in the log',
-  learners: 'have members that do not vote',
+  'members-on-append': 'use a configuration as soon as it is in the log',
+  learners: 'have learners',
   transfer: 'transfer leadership',
   reads: 'confirm reads without writing to the log',
   snapshots: 'take snapshots',
@@ -58,7 +58,7 @@ export const CAPABILITIES = {
   'unreachable-peers': 'be told that a peer is unreachable',
   'aborted-transfers': 'say that it has given up a transfer',
   'inner-state': 'show its timers, pipelines and other inner state',
-  core: 'stand in for the implementation that ships',
+  core: 'stand in for the built-in Raft',
 } as const;
 
 /** Something that an implementation may be able to do. */

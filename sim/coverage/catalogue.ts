@@ -12,7 +12,7 @@ const CATALOGUE = {
         'A candidate hears from the leader of its own term and follows it.',
       'leader-returns': 'A node becomes leader again after another one.',
       'vote-refused-voted':
-        'A vote is refused because the voter has voted for another candidate in this term.',
+        'A vote is rejected because the voter has voted for another candidate in this term.',
       'vote-repeated': 'A request for a vote arrives twice, and the voter gives the same answer.',
       'vote-counted-once': 'A vote arrives twice at a candidate and counts once.',
     },
@@ -20,8 +20,8 @@ const CATALOGUE = {
       'candidate-meets-higher-term':
         'A candidate or pre-candidate learns about a higher term and becomes a follower.',
       'leader-meets-higher-term': 'A leader learns about a higher term and steps down.',
-      'old-leader-refused': 'A leader of an older term is refused and learns about the newer one.',
-      'vote-refused-term-over': 'A vote is refused because the candidate’s term is over.',
+      'old-leader-refused': 'A leader of an older term is rejected and learns about the newer one.',
+      'vote-refused-term-over': 'A vote is rejected because the candidate’s term is over.',
       'late-vote-ignored': 'A vote of an older term arrives and does not count.',
     },
     'thesis section 6.2': {
@@ -31,7 +31,7 @@ const CATALOGUE = {
       'two-leaders': 'A leader is elected while one of an older term is still active.',
     },
     'paper section 5.4.1': {
-      'vote-refused-log-behind': 'A vote is refused because the candidate’s log is behind.',
+      'vote-refused-log-behind': 'A vote is rejected because the candidate’s log is behind.',
     },
     'thesis section 4.2.3': {
       'vote-refused-hears-leader':
@@ -39,9 +39,9 @@ const CATALOGUE = {
     },
     'thesis section 9.6': {
       'pre-vote-refused-hears-leader':
-        'A pre-vote is refused because the voter is in contact with a leader.',
+        'A pre-vote is rejected because the voter is in contact with a leader.',
       'pre-vote-refused-log-behind':
-        'A pre-vote is refused because the pre-candidate’s log is behind.',
+        'A pre-vote is rejected because the pre-candidate’s log is behind.',
       'pre-vote-lost': 'A pre-candidate learns that it cannot win, and keeps its term.',
       'late-pre-vote-ignored':
         'An answer to an earlier round of pre-votes arrives and does not count.',
@@ -50,10 +50,10 @@ const CATALOGUE = {
   replication: {
     'paper section 5.3': {
       'log-mismatch-refused':
-        'A follower refuses entries because its log does not match before them.',
+        'A follower rejects entries because its log does not match before them.',
       'conflicting-suffix-overwritten':
         'A follower replaces entries that conflict with the leader’s.',
-      'late-refusal-ignored': 'A refusal arrives late and changes nothing.',
+      'late-refusal-ignored': 'A rejection arrives late and changes nothing.',
       'duplicate-answer-ignored': 'A confirmation arrives twice, and the copy changes nothing.',
     },
     'paper section 5.3, Figure 7': {
@@ -61,14 +61,14 @@ const CATALOGUE = {
         'A former leader removes entries that it had appended itself.',
     },
     'paper section 5.3 (conflict hints)': {
-      'index-falls-by-several': 'After one refusal, a leader goes back by several entries.',
+      'index-falls-by-several': 'After one rejection, a leader goes back by several entries.',
     },
     'thesis section 10.2.1': {
       'overtaken-answer-ignored': 'A confirmation arrives after one of a later request.',
       pipelined: 'Several append-requests with entries are in flight to one peer.',
       'window-full': 'An entry has to wait, because too many requests are unanswered.',
       'pipeline-falls-back':
-        'A peer refuses one of several requests in flight, and the leader probes again.',
+        'A peer rejects one of several requests in flight, and the leader probes again.',
     },
     'paper section 5.1': {
       'answer-to-former-leader': 'A confirmation reaches a node that is no longer the leader.',
@@ -135,7 +135,7 @@ const CATALOGUE = {
       'leader-restarts-in-its-term': 'A former leader restarts in its own term and follows.',
     },
     'paper Figure 2 (votedFor is persistent)': {
-      'restarted-voter-refuses': 'A voter restarts and refuses another candidate of the same term.',
+      'restarted-voter-refuses': 'A voter restarts and rejects another candidate of the same term.',
     },
     'thesis section 3.8; decision of this project': {
       'damaged-disk-refused': 'A node finds damaged durable data and refuses to start.',
@@ -148,7 +148,7 @@ const CATALOGUE = {
       'damaged-term-or-vote-read': 'A node restarts, and its term or vote is not what it wrote.',
     },
     'this project': {
-      'damaged-entry-not-taken': 'A follower refuses an entry with a wrong checksum.',
+      'damaged-entry-not-taken': 'A follower rejects an entry with a wrong checksum.',
     },
     'paper section 5.2 (votes must survive)': {
       'wiped-node-stays-out': 'A node restarts without its disk and stays out.',
@@ -175,10 +175,10 @@ const CATALOGUE = {
       'snapshot-confirms-log': 'A snapshot ends inside a matching log, and later entries stay.',
     },
     'paper Figure 13, step 1': {
-      'old-snapshot-refused': 'A snapshot from a leader of an older term is refused.',
+      'old-snapshot-refused': 'A snapshot from a leader of an older term is rejected.',
     },
     'paper section 7; thesis section 5.1': {
-      'snapshot-brings-configuration': 'A node learns about new members from a snapshot.',
+      'snapshot-brings-configuration': 'A node learns about a new configuration from a snapshot.',
     },
     'thesis section 5.1': {
       'compaction-unacknowledged': 'A follower compacts its log while its confirmations are lost.',
@@ -199,7 +199,7 @@ const CATALOGUE = {
     'thesis section 4.1': {
       'change-in-one-step': 'A single voter changes without a joint configuration.',
       'change-refused-in-progress':
-        'A membership change is refused because another one is in progress.',
+        'A membership change is rejected because another one is in progress.',
     },
     'paper section 6; thesis section 4.3': {
       'new-leader-in-joint-configuration':
@@ -234,9 +234,8 @@ const CATALOGUE = {
       'transfer-succeeds': 'The target of a leadership transfer is elected.',
       'transfer-aborted': 'A leadership transfer fails, and the old leader continues.',
       'transfer-waits-for-log': 'A leadership transfer waits until the target is up to date.',
-      'late-order-ignored':
-        'A node ignores an order to campaign that is late or not from its leader.',
-      'request-refused-in-transfer': 'A leader refuses a request because of a leadership transfer.',
+      'late-order-ignored': 'A node ignores a TimeoutNow that is late or not from its leader.',
+      'request-refused-in-transfer': 'A leader rejects a request because of a leadership transfer.',
       'leader-hands-over-by-itself': 'A leader transfers leadership by itself after a long time.',
     },
   },
@@ -287,7 +286,7 @@ const CATALOGUE = {
       'request-applied-once': 'A request is in the log twice and takes effect once.',
       'request-times-out': 'A client gives up and does not know whether its request took effect.',
       'effect-after-giving-up': 'A request takes effect after its client has given up.',
-      'session-expired': 'A request is refused because its session was forgotten.',
+      'session-expired': 'A request is rejected because its session was forgotten.',
       'late-answer-ignored': 'An answer reaches a client that no longer waits for it.',
     },
     'paper section 5.3; thesis section 6.3': {
@@ -332,7 +331,7 @@ const CATALOGUE = {
     },
     'paper section 2 (delays)': {
       'answer-just-in-time':
-        'An answer is held for most of an election timeout, and its receiver still waits for it.',
+        'An answer is delayed for most of an election timeout, and its receiver still waits for it.',
       'message-waits-for-paused-node': 'A message waits for a node that is paused.',
     },
   },

@@ -126,7 +126,7 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     return `has \`${both}\` in both \`options\` and \`fixed\`: keep it in \`options\` if a test can choose it, and otherwise in \`fixed\``;
   }
   if (contract.firstEntry === 'members' && contract.joiners === 'first-members') {
-    return 'says that the first members are in the first entry, but also that a node with an empty log knows them: leave out `contract.joiners`';
+    return 'says that the initial configuration is in the first entry, but also that a node with an empty log knows it: leave out `contract.joiners`';
   }
   if (fixed.jointConsensus === true && !can.includes('joint-consensus')) {
     return 'has `fixed.jointConsensus`, but `can` lacks `joint-consensus`: add the second, or remove the first';

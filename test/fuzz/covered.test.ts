@@ -33,7 +33,7 @@ test.runIf(IS_LONG)(
     const reached = Object.values(result.coverage?.situations ?? {}).filter((count) => count > 0);
     expect(reached.length).toBeGreaterThan(20);
     // The note is written before the cluster converges, which may add one more situation.
-    const ending = ` of ${SITUATIONS.length} situations occurred`;
+    const ending = ` of ${SITUATIONS.length} coverage points reached`;
     const [noted = ''] = result.notes.filter((note) => note.endsWith(ending));
     expect(parseInt(noted, 10)).toBeGreaterThan(20);
     expect(parseInt(noted, 10)).toBeLessThanOrEqual(reached.length);

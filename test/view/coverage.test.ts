@@ -19,7 +19,7 @@ describe('a picture of coverage', () => {
   it('counts the situations that occurred, in total and by family', () => {
     const lines = renderCoverage(data, { width: 120 });
     expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
-      `"2,000 runs: 3 of <all> situations occurred"`,
+      `"2,000 runs: 3 of <all> coverage points reached"`,
     );
     expect(lines.filter((line) => /^elections \(2 of \d+\)$/.test(line))).toHaveLength(1);
     for (const family of FAMILIES) {
@@ -84,7 +84,7 @@ describe('a picture of coverage', () => {
   it('can show a campaign without runs', () => {
     const lines = renderCoverage({ runs: 0, situations: {}, messages: {} }, { width: 80 });
     expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
-      `"0 runs: 0 of <all> situations occurred"`,
+      `"0 runs: 0 of <all> coverage points reached"`,
     );
     expect(lineOf('split-vote', lines)).toMatch(/0 +never$/);
   });

@@ -18,7 +18,7 @@ export function saveScenario(
   if (file === '') throw new UsageError('`save` needs a file', 'save my-test.raft');
   const { hash } = session.status;
   const path = targetPath(file, { option: 'save', folder: host.folder, ownOnly: true });
-  const text = `# typed at the prompt; hash ${hash}\n${scenario ?? ''}`;
+  const text = `# typed in the REPL; hash ${hash}\n${scenario ?? ''}`;
   replaceFile(path, text, file);
   const shown = shownPath(path, host.folder);
   const found = { path, shown };

@@ -59,7 +59,7 @@ export const PROMPT_WORDS: readonly PromptHelp[] = [
   {
     name: 'quit',
     forms: ['quit', 'exit', 'Ctrl-D'],
-    help: 'Leaves the prompt.',
+    help: 'Leaves the REPL.',
   },
 ];
 

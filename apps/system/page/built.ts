@@ -31,7 +31,7 @@ export async function builtPage(form: Form, root = packageRoot()): Promise<PageF
 }
 
 async function build(form: Form, root: string): Promise<void> {
-  process.stderr.write('building the page …\n');
+  process.stderr.write('building the viewer …\n');
   const builder = spawn(process.execPath, ['--import', 'tsx', BUILDER, form], {
     cwd: root,
     stdio: ['ignore', 2, 2],
@@ -39,7 +39,7 @@ async function build(form: Form, root: string): Promise<void> {
   await once(builder, 'close');
   if (builder.exitCode === 0) return;
   throw new UsageError(
-    'the page could not be built; its first build downloads libraries',
+    'the viewer could not be built; its first build downloads libraries',
     `to try again, type npm run page in ${root}`,
   );
 }

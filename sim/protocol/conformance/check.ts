@@ -129,7 +129,7 @@ export function mayAskForVote(host: ConformanceHost, message: SentMessage): bool
 }
 
 export function ensureTaken(refusal: string | undefined): void {
-  if (refusal !== undefined) throw new Mismatch(`the leader refused: ${refusal}`);
+  if (refusal !== undefined) throw new Mismatch(`the leader rejected it: ${refusal}`);
 }
 
 /** Asks a leader until it agrees. Errors: a `Mismatch` if it goes on refusing. */
@@ -224,7 +224,7 @@ export function change(host: ConformanceHost, leader: ConformanceNode, members: 
   insist(host, () => askForChange(host, leader, members));
   ensure(
     hasMembers(leader, members),
-    `after ${host.patience} ticks, the leader reports the members ${shown(leader.members)}`,
+    `after ${host.patience} ticks, the leader reports the configuration ${shown(leader.members)}`,
   );
 }
 

@@ -38,7 +38,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       cluster.run(10);
       const refusal = refused ?? cluster.node(follower).lateRefusalOf('1.1 a');
       ensure(refusal !== undefined, 'it accepted the command');
-      ensure(leader.commands.length === 0, 'it refused the command, but the leader applied it');
+      ensure(leader.commands.length === 0, 'it rejected the command, but the leader applied it');
     }),
   },
   {

@@ -46,7 +46,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
   },
   {
     name: 'staying joint',
-    required: 'with `joint` in `change`, the members stay joint until they are told to leave',
+    required: 'with `joint` in `change`, the configuration stays joint until it is told to leave',
     section: 'members',
     reports: ['writes'],
     concerns: offers('explicit-joint'),
@@ -58,7 +58,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
         cluster.run(cluster.patience);
         ensureTaken(leader.lateRefusalOf(joint));
       };
-      const state = (): string => `the leader reports the members ${shown(leader.members)}`;
+      const state = (): string => `the leader reports the configuration ${shown(leader.members)}`;
       ask('stay');
       ensure(leader.members?.staysJoint === true, `after \`stay\`, ${state()}`);
       ask('leave');

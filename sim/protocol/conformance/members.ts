@@ -14,7 +14,7 @@ import { ensure, shown } from './mismatch.ts';
 export const MEMBERS: readonly ConformanceCheck[] = [
   {
     name: 'a new member',
-    required: 'a new member gets the whole log, and reports the members once it applies them',
+    required: 'a new member gets the whole log, and reports the configuration once it applies it',
     section: 'members',
     reports: ['writes'],
     needs: ['changes'],

@@ -77,7 +77,7 @@ export const VOTES: readonly ConformanceCheck[] = [
   },
   {
     name: 'what messages say',
-    required: 'messages have their kind, and say what they ask for, grant and refuse',
+    required: 'messages have their kind, and say what they ask for, grant and reject',
     section: 'messages',
     reports: ['messages', 'writes'],
     run: withCommit((cluster, leader, [ahead, behind]) => {

@@ -28,7 +28,7 @@ const SENTENCE_WIDTH_MIN = 32;
 /** The whole report: a summary, the situations by family, and the table of messages. */
 export function renderCoverage(data: CoverageData, look: CoverageLook): string[] {
   const reached = SITUATIONS.filter(({ id }) => (data.situations[id] ?? 0) > 0).length;
-  const summary = `${counted(data.runs, 'run')}: ${reached} of ${SITUATIONS.length} situations occurred`;
+  const summary = `${counted(data.runs, 'run')}: ${reached} of ${SITUATIONS.length} coverage points reached`;
   const catalogue = FAMILIES.flatMap((family) => ['', ...familyLines(family, data, look)]);
   const messages = ['', ...messageLines(data, look)];
   return [...wrapped(summary, look.width), ...catalogue, ...messages];

@@ -9,6 +9,7 @@ import {
   type ToldClause,
   type Tolerated,
 } from '../../index.ts';
+import { inFieldTerms } from './field-terms.ts';
 import { type Fact, renderFacts } from './facts.ts';
 import { allLogs, lastWords, logLine, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
@@ -103,7 +104,8 @@ export function symptomOf({
 
 /** The way to a failure, in at most five steps. */
 export function stepsOf(failure: ShownFailure): readonly Step[] {
-  return failure.cause?.steps ?? stepsTo(failure);
+  const steps = failure.cause?.steps ?? stepsTo(failure);
+  return steps.map((step) => ({ ...step, text: inFieldTerms(step.text) }));
 }
 
 /**

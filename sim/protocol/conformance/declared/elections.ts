@@ -7,7 +7,7 @@ import { declaration, setting } from './declaration.ts';
 
 export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
   declaration('firstEntry', {
-    says: 'whether the first nodes begin their logs with the members',
+    says: 'whether the first nodes begin their logs with the configuration',
     reports: ['writes'],
     voters: 'any',
     watch(cluster) {
@@ -23,7 +23,7 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
           sameMembers(members, cluster.members),
         `the answer to \`start\` writes ${shown(written)} instead of \`configuration\` entries from index 1 on that lead to the first \`members\``,
       );
-      return { value: 'members', because: 'n0 began its log with the members' };
+      return { value: 'members', because: 'n0 began its log with the configuration' };
     },
   }),
   ...setting('preVote', {

@@ -17,7 +17,7 @@ import { declaration, setting } from './declaration.ts';
 
 export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   declaration('configuration', {
-    says: 'from when on new members count',
+    says: 'when a new configuration takes effect',
     reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [removed, away]) => {
@@ -35,7 +35,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       const { configuration } = contractOf(cluster.hello);
       ensure(
         entry.members !== undefined || protocol === 1 || configuration !== 'append',
-        'members count once appended, but the `configuration` entry in `write` has no `members`',
+        'a configuration takes effect when it is appended, but the `configuration` entry in `write` has no `members`',
       );
       return { value: 'append', because: 'a change waited for a majority of the new voters' };
     }),
@@ -51,15 +51,15 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
     }),
   }),
   declaration('joiners', {
-    says: 'whether a node that joins knows the first members',
+    says: 'whether a node that joins knows the initial configuration',
     reports: ['messages', 'writes'],
     needs: ['changes'],
     watch(cluster) {
       cluster.start(0, {}, { joins: true });
       const started = 'n0, started with `joins` and an empty disk,';
       return ticksToCampaign(cluster, 0) === Infinity
-        ? { value: 'empty', because: `${started} asked none of the first members for a vote` }
-        : { value: 'first-members', because: `${started} asked the first members for votes` };
+        ? { value: 'empty', because: `${started} asked none of the initial voters for a vote` }
+        : { value: 'first-members', because: `${started} asked the initial voters for votes` };
     },
   }),
   declaration('removedLeader', {
@@ -77,7 +77,10 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         };
       }
       if (hasLeft()) return { value: 'steps-down', because: 'the leader stepped down at once' };
-      ensure(hasMembers(leader, members), 'the leader neither refused nor applied its own removal');
+      ensure(
+        hasMembers(leader, members),
+        'the leader neither rejected nor applied its own removal',
+      );
       const { now, patience, hello } = cluster;
       if (!cluster.runUntil(hasLeft)) {
         return { value: 'keeps-leading', because: `the leader still led after ${patience} ticks` };
@@ -146,7 +149,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       const refusal = askForChange(cluster, leader, { ...without(cluster, id), learners: [id] });
       return refusal === undefined
         ? { value: 'possible', because: `the leader agreed to make n${id} a learner` }
-        : { value: 'impossible', because: `the leader refused that for n${id}: ${refusal}` };
+        : { value: 'impossible', because: `the leader rejected that for n${id}: ${refusal}` };
     }),
   }),
 ];
