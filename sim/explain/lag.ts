@@ -62,14 +62,12 @@ function nothingSent(world: World, leader: Seen, id: NodeId): Clause | undefined
 
 function toldCommit(world: World, leader: Seen, member: NodeView): Clause | undefined {
   if (member.commitIndex >= leader.core.commitIndex) return undefined;
-  const { commitIndex: index, commitAt } = world.checks.offers.of(leader.core, member.id);
-  const isTold = index > member.commitIndex;
-  const dueAt = isTold ? commitAt : world.checker.commitOf(index + 1)?.tick;
-  const isOverdue = index > 0 && isLongAgo(world, leader, dueAt ?? world.now);
-  const overdue = isTold
-    ? clause('commit-not-taken', [member.id, leader.id], { index, tick: commitAt })
-    : clause('commit-not-sent', [leader.id, member.id], { index });
-  return nothingSent(world, leader, member.id) ?? (isOverdue ? overdue : undefined);
+  const { commitIndex: index, commitAt: tick } = world.checks.offers.of(leader.core, member.id);
+  const dueAt = world.checker.commitOf(member.commitIndex + 1)?.tick ?? world.now;
+  const isOverdue = index > 0 && isLongAgo(world, leader, Math.max(dueAt, leader.roleSince));
+  const isTold = index > member.commitIndex && !isLongAgo(world, leader, tick);
+  const told = clause('told-commit', [leader.id, member.id], { index, tick, isTold });
+  return nothingSent(world, leader, member.id) ?? (isOverdue ? told : undefined);
 }
 
 function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {

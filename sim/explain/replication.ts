@@ -20,7 +20,9 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
     clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
   const own = nodeObstacle(leader);
   const role = insideOf(core)?.role;
-  const peers = role?.kind === 'leader' ? role.targets : membersOf(core.configuration);
+  // A leader with a bug may leave a member out of its targets.
+  const targets = role?.kind === 'leader' ? role.targets : [];
+  const peers = [...new Set([...targets, ...membersOf(core.configuration)])];
   return [
     own && [leading('leads', leader), own],
     whyPowerless(world, leader),

@@ -204,10 +204,11 @@ const REPLICATION = {
     `${leader} sends ${node} ${sent}, but has sent it no ${lack} since tick ${tick}`,
   'sends-nothing': ([leader, node]: Names, { tick }: Tick) =>
     `${leader} has sent ${node} no AppendEntries and no snapshot since tick ${tick}`,
-  'commit-not-taken': ([node, leader]: Names, { index, tick }: Numbers<'index' | 'tick'>) =>
-    `${node} has not adopted the commit index ${index}, which ${leader} first sent it in tick ${tick}`,
-  'commit-not-sent': ([leader, node]: Names, { index }: Numbers<'index'>) =>
-    `${leader} has sent ${node} no commit index above ${index} in its term`,
+  'told-commit': (
+    [leader, node]: Names,
+    { index, tick, isTold }: Tick & { index: number; isTold: boolean },
+  ) =>
+    `the last commit index that ${leader} sent ${node} is ${index}, in tick ${tick}${isTold ? `, and ${node} has not adopted it` : ''}`,
   'no-response': ([node, leader]: Names, { tick }: Tick) =>
     `no AppendEntries or snapshot response from ${node} has reached ${leader} since tick ${tick}`,
   'caught-up-by-log': ([node]: Names, { index }: Numbers<'index'>) =>

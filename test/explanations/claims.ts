@@ -474,24 +474,14 @@ const ENTRIES: readonly Claim[] = [
         .every((each) => each.tick <= tick),
   ],
   [
-    'n# has not adopted the commit index #, which n# first sent it in tick #',
-    (w, [id, index, leader, tick]) =>
-      w.node(id).commit < index &&
-      w
+    'the last commit index that n# sent n# is #, in tick #(, and n\\d+ has not adopted it)?',
+    (w, [leader, id, index, tick], words) => {
+      const last = w
         .messages('send', ['append-request'], leader, id)
-        .find(({ term, leaderCommit }) => term === w.node(leader).term && leaderCommit === index)
-        ?.tick === tick,
-  ],
-  [
-    'n# has sent n# no commit index above # in its term',
-    (w, [leader, id, index]) =>
-      index ===
-      Math.max(
-        ...w
-          .messages('send', ['append-request'], leader, id)
-          .filter(({ term }) => term === w.node(leader).term)
-          .map(({ leaderCommit }) => leaderCommit),
-      ),
+        .findLast(({ leaderCommit }) => leaderCommit > 0);
+      const isBelow = w.node(id).commit < index;
+      return last?.leaderCommit === index && last.tick === tick && (isBelow || !words[4]);
+    },
   ],
   [
     'no AppendEntries or snapshot response from n# has reached n# since tick #',

@@ -1,11 +1,19 @@
 // A report of a stall says who is not doing what.
 
 import { describe, expect, it } from 'vitest';
-import * as core from '../../core/index.ts';
+import type * as core from '../../core/index.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { afterEachCall, ignores, LED, misreads, missends, WRITTEN } from '../checks/bugs.ts';
+import {
+  afterEachCall,
+  ignores,
+  leaderIn,
+  LED,
+  misreads,
+  missends,
+  WRITTEN,
+} from '../checks/bugs.ts';
 import { type Bug, type Case, runCase } from '../checks/case.ts';
 import { run } from '../dsl/helpers.ts';
 
@@ -57,18 +65,27 @@ describe('a member that stays behind', () => {
       'ignores the commit index',
       MISSED,
       misreads('append-request', () => ({ leaderCommit: 0 })),
-      ['commit-not-taken'],
+      ['told-commit'],
     ],
     [
       'gets no commit index',
       MISSED,
       missends('append-request', { leaderCommit: 1 }),
-      ['commit-not-sent'],
+      ['told-commit'],
     ],
   ])('%s', (_name, given, bug, codes) => {
     const result = failureOf({ given, lines: 'heal; eventually 2 has applied a within 40', bug });
     expect(codesOf(result)).toEqual(expect.arrayContaining(codes));
     expect(result.failure?.why.at(-1)).toMatchSnapshot();
+  });
+
+  it('is named even if its leader has forgotten it', () => {
+    const bug = afterEachCall((node) => Object.assign(leaderIn(node) ?? {}, { targets: [1] }));
+    const result = runCase({ given: MISSED, lines: 'heal; tick 30', bug });
+    expect([result.verdict, codesOf(result)]).toEqual([
+      'stalled',
+      expect.arrayContaining(['behind', 'sends-nothing']),
+    ]);
   });
 
   it('gets no cause while its messages are merely under way', () => {

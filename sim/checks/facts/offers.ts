@@ -11,7 +11,7 @@ export interface Offer {
   appendAt: number;
   entriesAt: number;
   snapshotAt: number;
-  /** The highest commit index in them, and when it was first sent; 0 if the adapter leaves that out. */
+  /** The last commit index in them, and its tick. Some heartbeats and adapters leave it out, as 0. */
   commitIndex: LogIndex;
   commitAt: number;
 }
@@ -45,7 +45,7 @@ export class Offers {
     }
     offer.appendAt = now;
     if (request.entries.length > 0) offer.entriesAt = now;
-    if (request.leaderCommit <= offer.commitIndex) return;
+    if (request.leaderCommit === 0) return;
     offer.commitIndex = request.leaderCommit;
     offer.commitAt = now;
   }
