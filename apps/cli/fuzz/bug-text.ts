@@ -41,7 +41,7 @@ export interface ShownBug {
 export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   const { failure, tags, scenario, facts = [], commands } = bug;
   const { style, columns, width = Infinity } = look;
-  const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure);
+  const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure, scenario);
   const title = firstLines(hanging(`✗ ${titleOf(short, ...tags)}`, width + 2), TITLE_MAX);
   const story = [...short.story, ...stackOf(failure)]
     .flatMap((sentence) => wrapped(sentence, columns - 2))
@@ -65,11 +65,15 @@ function stackOf(failure: Failure | FailedRun): string[] {
   return output.includes('\n') ? [printable(`output: ${stackLine(output)}`)] : [];
 }
 
-function shortFormOfRun({ finding, property, verdict, message }: FailedRun): ShortForm {
+/** The nodes and numbers in its message are those of the whole run, and not of its scenario. */
+function shortFormOfRun(run: FailedRun, scenario: string | null): ShortForm {
+  const { finding, property, verdict, message } = run;
   const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
   return {
     headline: findRule(finding?.rule)?.headline ?? plain,
-    story: [printable(message.split('\n', 1)[0])],
+    story: [
+      printable(`${scenario === null ? '' : 'before shrinking: '}${message.split('\n', 1)[0]}`),
+    ],
     needs: [],
     passesWithout: [],
   };
