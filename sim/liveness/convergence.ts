@@ -410,12 +410,14 @@ export class Convergence {
       ({ id, core, condition }) =>
         condition === 'up' && core !== null && isMember(leader.configuration, id),
     );
+    // That has its own warning. If such a candidate applies the new write, no user sees a stall.
+    const obeysAsCandidate = world.warnings.some(({ rule }) => rule === 'candidate-stays');
     return (
       hasMajority(leader.configuration, (id) => members.some((member) => member.id === id)) &&
       members.every(
         ({ core, hasOpaqueDisk }) =>
           core?.currentTerm === leader.currentTerm &&
-          core.leaderId === leader.id &&
+          (core.leaderId === leader.id || (obeysAsCandidate && core.role.kind === 'candidate')) &&
           (hasOpaqueDisk || core.commitIndex >= target) &&
           core.lastApplied >= target,
       )

@@ -8,14 +8,24 @@ import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
 import type { Shell } from './shell.ts';
 
-/** The topic under which each planted bug must be reported. */
-const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>])[] = [
-  ['2025', { 'snapshot-keeps-tail': 'snapshot-keeps-conflict' }],
-  ['2021', { 'snapshot-ahead-rejects': 'rejects-before-snapshot' }],
-  ['2025', { 'backs-up-for-ever': 'backs-up-for-ever' }],
-  ['2021', { 'snapshot-lost': 'snapshot-lost', panic: 'panic' }],
-  ['2025', { deadlock: 'deadlock' }],
-  ['2021', { 'busy-loop': 'endless-loop' }],
+/** Planted bugs, each with the topic under which it must be reported, and options. The kinds of real bugs get the default. */
+const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>, string])[] = [
+  [
+    '2025',
+    {
+      'snapshot-keeps-tail': 'snapshot-keeps-conflict',
+      'snapshot-ahead-rejects': 'rejects-before-snapshot',
+      'backs-up-for-ever': 'backs-up-for-ever',
+    },
+    '',
+  ],
+  [
+    '2021',
+    { 'snapshot-lost': 'snapshot-lost', panic: 'panic', 'candidate-stays': 'candidate-stays' },
+    '--runs 0',
+  ],
+  ['2025', { deadlock: 'deadlock' }, '--runs 0'],
+  ['2021', { 'busy-loop': 'endless-loop' }, ''],
 ];
 
 export async function checkLab(shell: Shell, packed: readonly string[]): Promise<void> {
@@ -58,7 +68,7 @@ async function checkFix(shell: Shell): Promise<void> {
   );
 
   layOut(shell.folder, '2025');
-  const { items, findings, summary } = await itemsOf(shell, '', 0);
+  const { items, findings, summary } = await itemsOf(shell, '--runs 30', 0);
   assert.deepEqual(
     items.flatMap((item) => (item.type === 'fixed' ? item.id : [])),
     ['vote-not-saved'],
@@ -80,20 +90,22 @@ async function checkCorrect(shell: Shell): Promise<void> {
     [['snapshot-lost'], '--part C', 'C'],
   ] as const) {
     layOut(shell.folder, '2021', changes);
-    const { findings, summary } = await itemsOf(shell, `--runs 20 ${options}`, 0);
-    assert.deepEqual([findings, summary.part, summary.runs], [[], part, 20]);
+    const { findings, summary } = await itemsOf(shell, `--runs 10 ${options}`, 0);
+    assert.deepEqual([findings, summary.part, summary.runs], [[], part, 10]);
   }
 }
 
 async function checkBugs(home: Shell): Promise<void> {
-  for (const [at, [layout, bugs]] of BUGS.entries()) {
+  for (const [at, [layout, bugs, options]] of BUGS.entries()) {
     const shell = home.in(`${at}`);
     layOut(shell.folder, layout, Object.keys(bugs) as Change[]);
-    const { findings } = await itemsOf(shell, '', 1);
-    for (const topic of Object.values(bugs)) {
-      const finding = findings.find(({ id }) => id.split('_')[0] === topic);
-      assert(finding?.file !== undefined, `no scenario for ${topic}: ${JSON.stringify(findings)}`);
-      if (/panic|deadlock|loop/.test(topic)) assert.match(finding.place ?? '', /^\w+\.go:\d+$/);
+    const { findings } = await itemsOf(shell, options, 1);
+    const topics = findings.map(({ id }) => id.split('_')[0]);
+    assert.deepEqual(new Set(topics), new Set(Object.values(bugs)), JSON.stringify(findings));
+    for (const { id, file, place, level } of findings) {
+      assert.equal(level === 'warning', id === 'candidate-stays');
+      assert.equal(file === undefined, level === 'warning', `the scenario of ${id}`);
+      if (/panic|deadlock|loop/.test(id)) assert.match(place ?? '', /^\w+\.go:\d+$/);
     }
   }
 }

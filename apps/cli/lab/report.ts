@@ -99,13 +99,13 @@ export class LabReport {
     const { raftFolder, part, parts, missing, notes, reports } = built;
     const unwritten =
       this.options.part === undefined ? parts.filter(({ written }) => !written) : [];
-    const why = unwritten[0]?.why ? `: ${unwritten[0].why}` : '';
+    const why = unwritten[0]?.why ? `, because ${unwritten[0].why}` : '';
     const names = unwritten.map((one) => `${one.part} (${PART_NAMES[one.part]})`).join(', ');
     const sentences = [
       `Testing ${partsText(part)} in ${raftFolder === '.' ? 'this folder' : raftFolder}.`,
       ...(unwritten.length === 0
         ? []
-        : [`Not written yet: part${unwritten.length > 1 ? 's' : ''} ${names}${why}.`]),
+        : [`Not tested yet: part${unwritten.length > 1 ? 's' : ''} ${names}${why}.`]),
       ...(notes ?? []),
     ];
     return [

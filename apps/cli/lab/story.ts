@@ -36,14 +36,14 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
   const wording = new Wording(built, scenario?.test);
   const general = findRule(topic);
   return {
-    title: `${titleOf(key)}${place === undefined ? '' : ` at ${place}`}`,
+    title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
     happened: whatHappened(finding, wording),
     rule:
       topic in TOPICS
         ? TOPICS[topic].rule
         : general && wording.sentence(`${general.says} (${general.source})`),
     scenario: scenario === undefined ? [] : linesOf(scenario.test, wording),
-    timeline: timelineOf(result.failure?.events ?? [], result.verdict === 'stalled', wording, most),
+    timeline: timelineOf(result, wording, most),
   };
 }
 

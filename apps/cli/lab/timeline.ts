@@ -1,6 +1,7 @@
 // The way to a failure as a student knows it: elections, entries, crashes and snapshots, the RPC at which it went wrong,
 // and what their own code has printed.
 
+import type { Failure, TestResult } from '../../../dsl/index.ts';
 import { endpointName, type Packet, type TraceEvent } from '../../../sim/index.ts';
 import type { Wording } from './wording.ts';
 
@@ -13,11 +14,14 @@ export interface Moment {
 
 /** `most`: how many milestones to show, and how many printed lines. */
 export function timelineOf(
-  events: readonly TraceEvent[],
-  isStall: boolean,
+  { failure, verdict, ticks }: TestResult,
   wording: Wording,
   most: number,
 ): Moment[] {
+  if (failure === undefined || failure.events.length === 0) return [];
+  const { events } = failure;
+  const isStall = verdict === 'stalled';
+  const end = Math.max(ticks, events.at(-1)?.tick ?? 0);
   const milestones = firstOfEach(events, (event) => {
     const { change } = event;
     // Followers repeat each commit of their leader.
@@ -28,9 +32,9 @@ export function timelineOf(
     events,
     ({ said, node, text, i }) => said === 'log' && (isStall ? `${node} ${text}` : `${i}`),
   );
-  const rpcs = isStall ? repeatedExchange(events) : lastExchange(events);
+  const rpcs = isStall ? repeatedExchange(events) : lastExchange(events, end);
   const shown = [...withoutRetries(milestones).slice(-most), ...printed.slice(-most), ...rpcs];
-  return shown
+  const moments = shown
     .sort((one, other) => one.i - other.i)
     .map((event) => {
       const isPrinted = event.said === 'log';
@@ -44,6 +48,20 @@ export function timelineOf(
         isPrinted,
       };
     });
+  return [...moments, ...lastWords(failure, wording.ms(end), most)];
+}
+
+/** A call that panics leaves no events, so the failure has what it has printed. */
+function lastWords({ message, observed }: Failure, time: string, most: number): Moment[] {
+  const node = /\b(n\d+) panics: /.exec(message)?.[1];
+  if (node === undefined) return [];
+  const lines = observed.split('\n').filter((line) => line !== '');
+  return [
+    ...lines
+      .slice(-most)
+      .map((line) => ({ time, text: `${node} prints: ${line}`, isPrinted: true })),
+    { time, text: `${node} fails`, isPrinted: false },
+  ];
 }
 
 /** The first event with each key, of those that have one. */
@@ -102,11 +120,11 @@ function isRpc({ kind, message }: TraceEvent): boolean {
 }
 
 /** What the failing server was handling, and the first thing that it sent then. */
-function lastExchange(events: readonly TraceEvent[]): TraceEvent[] {
+function lastExchange(events: readonly TraceEvent[], lastTick: number): TraceEvent[] {
   const end = events.findIndex(({ kind }) => kind === 'violation');
   const before = end < 0 ? events : events.slice(0, end);
-  const from = before.findLastIndex(({ kind }) => kind === 'deliver' || kind === 'timer');
-  const last = before.slice(Math.max(0, from)).filter(({ tick }) => tick === events.at(-1)?.tick);
+  const from = before.findLastIndex(({ kind }) => ['deliver', 'timer', 'fault'].includes(kind));
+  const last = before.slice(Math.max(0, from)).filter(({ tick }) => tick === lastTick);
   return last.filter(isRpc).slice(0, 2);
 }
 
