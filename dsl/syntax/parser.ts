@@ -88,6 +88,16 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
     return accept('no-command', t.spanOf(first), message, hint);
   }
   const own = nearest(first.image, names);
+  if (own === undefined && /^(?:write|put|propose|send|submit|read|get)s?$/i.test(first.image)) {
+    const hint =
+      'write it like `client N writes KEY = VALUE`, `client N reads KEY` or `client N sends COMMAND`';
+    return accept(
+      'unknown-command',
+      t.spanOf(first),
+      `there is no command \`${first.image}\``,
+      hint,
+    );
+  }
   // With a statement of the language, more than this word is wrong, or the line would have been corrected.
   // Any word of two letters is near another one.
   const near = first.image.length > 2 ? nearest(first.image, firstWords) : undefined;
@@ -146,7 +156,7 @@ function isSound(tokens: readonly IToken[], limits: Limits, accept: Accept): boo
   let depth = 0;
   for (const token of tokens) {
     if (token.tokenType === t.Stray) {
-      accept('stray-character', t.spanOf(token), ...strayCharacter(token.image));
+      accept('stray-character', t.spanOf(token), ...strayCharacter(token.image, tokens));
       return false;
     }
     if (token.tokenType === t.OpenText) {
@@ -171,7 +181,12 @@ function isSound(tokens: readonly IToken[], limits: Limits, accept: Accept): boo
   return true;
 }
 
-function strayCharacter(image: string): [message: string, hint: string] {
+function strayCharacter(image: string, line: readonly IToken[]): [message: string, hint: string] {
+  if (/['’]/.test(image) && /^[^'‘’]*\w['’](?:s|t)\b/.test(lineText(line))) {
+    const hint =
+      'write a property as `1.term`, a denial with `not`, and other values in double quotes';
+    return ['an apostrophe means nothing here', hint];
+  }
   const code = `U+${(image.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
   const shown = /^[\u0021-\u007e\u00a1-\ud7ff]$/.test(image) ? `\`${image}\`` : code;
   const hint = /[\u2018-\u201f\u00ab\u00bb']/.test(image)

@@ -287,6 +287,15 @@ describe('check and fmt', () => {
     expect(await whitewater(folder, ['fmt', '--check', '.'])).toMatchObject({ status: 0, out: '' });
   });
 
+  test('fmt leaves a line with several meanings as it is, and rejects it in edition 0.7', async () => {
+    const [folder, text] = [folderWith({}), 'cluster of 5\nsplit 2/3\n'];
+    const old = await whitewater(folder, ['fmt', '-'], text);
+    expect(old).toMatchObject({ status: 0, out: text });
+    expect(old.err).toContain('<stdin>:2:1: warning:');
+    const newest = await whitewater(folder, ['fmt', '-'], `edition 0.7\n${text}`);
+    expect(newest).toMatchObject({ status: 2, out: '' });
+  });
+
   test('fmt - formats standard input to standard output', async () => {
     const folder = folderWith({});
     const good = await whitewater(folder, ['fmt', '-'], 'cluster   of 3\n');

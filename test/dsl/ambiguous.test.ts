@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { formatSource, parseFile } from '../../dsl/index.ts';
+import { formatSource, lacksFor, parseFile, TestRun } from '../../dsl/index.ts';
 import { createCluster, runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { droppable } from './droppable.ts';
@@ -117,4 +117,11 @@ it('a check of a key that no client uses cannot fail', () => {
 
 it('no hint turns `do not` into another statement', () => {
   expect(parse(lines('cluster of 3; do not crash 0')).diagnostics[0].hint).not.toContain('`no ');
+});
+
+it('a test that is skipped for its timer is told of `elect`', () => {
+  const [test] = parse(lines('cluster of 3; set 1.leaderTimeout to 0')).tests;
+  const { about } = new TestRun(test, {}).scope.world.raft;
+  const can = new Set([...about.can].filter((one) => one !== 'timeouts'));
+  expect(lacksFor(test, { ...about, can }, false).next().value?.reason).toContain('`elect 1`');
 });

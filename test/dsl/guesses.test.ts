@@ -2,8 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { fateOfLine, GUESSED_LINES } from './guessed-lines.ts';
 import { fateOf } from './guesses.ts';
-import { sampleOf } from '../setup/sweep.ts';
+import { IS_LONG, sampleOf } from '../setup/sweep.ts';
 
 const FOLDER = 'fixtures/guesses';
 
@@ -19,4 +20,10 @@ it.each(
   expect(fates.filter((fate) => fate.includes('never'))).toEqual([]);
   expect(fates.filter((fate) => fate.includes('at once')).length).toBeGreaterThanOrEqual(24);
   await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/${round}/fates.txt`);
+});
+
+it('no guessed line is misread without a warning', async () => {
+  const fates = sampleOf(GUESSED_LINES, 10).map((one) => `${fateOfLine(one)}: ${one.line}\n`);
+  expect(fates.filter((fate) => !/^(?:right|warned|refused):/.test(fate))).toEqual([]);
+  if (IS_LONG) await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/lines/fates.txt`);
 });

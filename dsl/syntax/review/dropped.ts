@@ -218,4 +218,57 @@ export const DROPPED: readonly Suspicion[] = [
         others: {},
       },
   ],
+  [
+    'TERM',
+    /^(?:an? )?(leader|follower|candidate|learner|voter)$/,
+    (suspect, role) => {
+      const { words, step } = suspect;
+      const before = new RegExp(
+        `(\\S+) (?:is|are|be|becomes?) .* (?:and|or|but|,) (?:not )?${words}(?: (?:and|or|but|,|within|for) |$)`,
+      );
+      const [, node] = before.exec(step.words) ?? [];
+      return (
+        node !== undefined &&
+        node !== 'there' && {
+          because: `\`${words}\` can be about the node before it, or about any node`,
+          read: 'for any node',
+          others: { [suspect.instead(`${node} is ${role}`)]: 'for that node' },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /^(?!statemachine)/,
+    (suspect) => {
+      const [, node] = /([^\s{(]+|\{[^}]*\})\.stateMachine\./.exec(suspect.condition) ?? [];
+      const other = suspect.step.usual.replace(
+        /(?<=[ (])stateMachine\./g,
+        (path) => `${node}.${path}`,
+      );
+      return (
+        node !== undefined &&
+        suspect.usual.startsWith('stateMachine.') && {
+          because: 'this names a node for one key, and none for another',
+          read: 'for the newest value of that key',
+          others: { [suspect.insteadOfStep(other)]: 'for the same node' },
+        }
+      );
+    },
+  ],
+  [
+    'STATEMENT',
+    /^restart .* (?:disk|data)$/,
+    (suspect) => {
+      const [, node] = /^wipe (.*)/.exec(suspect.usual) ?? [];
+      return (
+        node !== undefined &&
+        !suspect.surroundings.mentions(/unsafe rejoin/) && {
+          because: 'a node that has lost its disk stays down until it is added again',
+          read: 'if it stays down',
+          others: { [suspect.instead(`${suspect.usual}\nadd ${node}`)]: 'to bring it back' },
+        }
+      );
+    },
+  ],
 ];

@@ -228,4 +228,19 @@ export const REQUESTS: readonly Suspicion[] = [
       );
     },
   ],
+  [
+    'STEP',
+    /^(?:then|and|but) \S+ = \S+$/,
+    (suspect) => {
+      const [, key, value] = /^check stateMachine\.(\S+) is (.*)/.exec(suspect.usual) ?? [];
+      const [client] = /^client \d+/.exec(suspect.line.usual) ?? ['client 0'];
+      return (
+        key !== undefined && {
+          because: 'this can be a write or a check',
+          read: '',
+          others: { [suspect.instead(`${client} writes ${key} = ${value}`)]: '' },
+        }
+      );
+    },
+  ],
 ];

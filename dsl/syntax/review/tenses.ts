@@ -252,4 +252,20 @@ export const TENSES: readonly Suspicion[] = [
       );
     },
   ],
+  [
+    'STATEMENT',
+    /^(?:reboot|bounce|crash and restart) /,
+    (suspect) => {
+      const [, nodes] = /^crash (.*) for 1$/.exec(suspect.usual) ?? [];
+      return (
+        nodes !== undefined && {
+          because: 'a node that is named by its role can come back at once, or in the next tick',
+          read: 'for the next tick',
+          others: {
+            [suspect.instead(`let $node = ${nodes}\ncrash $node\nrestart $node`)]: 'for at once',
+          },
+        }
+      );
+    },
+  ],
 ];
