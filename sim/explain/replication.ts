@@ -1,6 +1,6 @@
 // Why a leader does not commit, and why other nodes do not have what it has.
 
-import { majorityOf, membersOf, type NodeId } from '../../core/index.ts';
+import { majorityOf, type NodeId } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
@@ -20,9 +20,11 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
     clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
   const own = nodeObstacle(leader);
   const role = insideOf(core)?.role;
-  // A leader with a bug may leave a member out of its targets.
+  // A leader with a bug may leave a member out of its targets, and so may `membersOf`.
   const targets = role?.kind === 'leader' ? role.targets : [];
-  const peers = [...new Set([...targets, ...membersOf(core.configuration)])];
+  const { voters, outgoing, learners } = core.configuration;
+  const members = [...voters, ...outgoing, ...learners].sort((one, other) => one - other);
+  const peers = [...new Set([...targets, ...members])];
   return [
     own && [leading('leads', leader), own],
     whyPowerless(world, leader),
