@@ -6,14 +6,12 @@ package adapter
 import (
 	"encoding/json"
 	"fmt"
-	"log"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"runtime"
 	"slices"
 
-	"whitewater/course/hooks"
 	"whitewater/course/infer"
 	"whitewater/course/model"
 	"whitewater/course/student"
@@ -26,12 +24,8 @@ var clusterSizes = []int{3, 5, 7}
 // Main answers Whitewater's calls. With the arguments `infer PART HINT…`, it makes the model instead.
 func Main(makeRaft any) {
 	signal.Reset() // the course's tester catches Ctrl-C, to write a file
-	log.SetFlags(0)
-	// Any file that the student's code writes goes beside the adapter.
-	must(0, os.Chdir(filepath.Dir(must(os.Executable()))))
-	const modelFile = "adapter.json"
+	modelFile := filepath.Join(filepath.Dir(must(os.Executable())), "adapter.json")
 	if len(os.Args) > 2 && os.Args[1] == "infer" {
-		log.SetOutput(hooks.Output)
 		runtime.SimStart(int64(goroutines.CallTimeMax), 1<<30)
 		answer, m := infer.Run(makeRaft, os.Args[2], os.Args[3:])
 		must(0, os.WriteFile(modelFile, must(json.Marshal(m)), 0o666))
@@ -40,9 +34,9 @@ func Main(makeRaft any) {
 	}
 	var m *model.Model
 	if text, err := os.ReadFile(modelFile); err != nil || json.Unmarshal(text, &m) != nil || m == nil {
-		log.Fatalf("This adapter needs the %s that was beside it. Run `whitewater lab` again.", modelFile)
+		fmt.Fprintf(os.Stderr, "This adapter needs %s. Run `whitewater lab` again.\n", modelFile)
+		os.Exit(1)
 	}
-	log.SetOutput(hooks.Output)
 	a := &adapter{Model: m, code: must(student.Load(makeRaft)), orders: make(chan func()), done: make(chan struct{})}
 	a.hasMessages, a.hasWrites = slices.Contains(m.Reports, "messages"), slices.Contains(m.Reports, "writes")
 	go a.takeOrders()

@@ -33,14 +33,12 @@ func (n *node) status() protocol.Status {
 	}
 	term, isLeader := n.termAndRole()
 	s := protocol.Status{Role: "follower", Term: term, Vote: n.vote(term), Leader: -1}
-	switch {
-	case isLeader:
-		s.Role, s.Leader = "leader", n.host.ID
-	case n.Role.Candidate.In(n.memory()):
-		s.Role = "candidate"
-	case n.leader.term == term && term > 0:
+	if n.leader.term == term && term > 0 {
 		s.Leader = n.leader.id
-	case n.Role.Candidate.Path == "" && n.campaigned == term && term > 0:
+	}
+	if isLeader {
+		s.Role, s.Leader = "leader", n.host.ID
+	} else if n.Role.Candidate.In(n.memory()) || n.Role.Candidate.Path == "" && n.campaigned == term && term > 0 && s.Leader < 0 {
 		s.Role = "candidate"
 	}
 	if s.Commit = max(n.Commit.Unsigned(n.memory()), n.snapshot.Index); n.Commit.Path == "" {

@@ -29,7 +29,7 @@ var replaced = map[string][]string{
 	"time": {"Sleep", "After"},
 	"fmt":  {"Print", "Printf", "Println"},
 	"log":  {"Fatal", "Fatalf", "Fatalln", "New", "SetOutput", "SetFlags"},
-	"os":   {"Exit"},
+	"os":   {"Exit", "Create", "OpenFile", "WriteFile", "Mkdir", "MkdirAll", "Remove", "RemoveAll"},
 }
 
 type editor struct {
@@ -52,7 +52,7 @@ func edit(text string, level editLevel, newPath func(string) string) string {
 			return text
 		}
 	}
-	e := editor{imports: map[string]string{}}
+	e := editor{imports: map[string]string{}, ending: "\nvar _ whitewater.Loop"}
 	for _, spec := range file.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value)
 		name := strings.TrimSuffix(path.Base(imported), "1") // tester1 has the package tester
@@ -68,9 +68,7 @@ func edit(text string, level editLevel, newPath func(string) string) string {
 		}
 		return true
 	})
-	if len(e.changes) > len(file.Imports) {
-		e.insert(file.Name.End(), `; import whitewater "whitewater/course/hooks"`)
-	}
+	e.insert(file.Name.End(), `; import whitewater "whitewater/course/hooks"`)
 	slices.SortStableFunc(e.changes, func(a, b change) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	var edited strings.Builder
 	done := 0
@@ -199,6 +197,9 @@ var (
 // The switch stays as it is, because other code may depend on it.
 func (e *editor) watchDebugging(function *ast.FuncDecl) {
 	names, kinds := parameters(function.Type)
+	if len(names) == 1 { // as in DPrintln
+		names, kinds = []string{`""`, names[0]}, []string{"string", kinds[0]}
+	}
 	count := len(names)
 	if count < 2 || kinds[count-2] != "string" || kinds[count-1] != "...any" && kinds[count-1] != "...interface{}" ||
 		slices.Contains(kinds, "bool") || slices.Contains(names, "_") {

@@ -4,6 +4,8 @@ package main
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -11,9 +13,15 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
-	"strings"
+	"time"
 )
+
+// The trial runs usually take a fraction of a second.
+const trialTimeMax = 2 * time.Minute
+
+var fatalLine = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
 
 // A refusal is what the student must change before anything can run.
 type refusal struct {
@@ -66,11 +74,16 @@ func build(folder, out string, inferArguments []string) (map[string]any, error) 
 	}
 	var answer map[string]any
 	var complaint bytes.Buffer
-	infer := exec.Command(adapter, inferArguments...)
+	deadline, cancel := context.WithTimeout(context.Background(), trialTimeMax)
+	defer cancel()
+	infer := exec.CommandContext(deadline, adapter, inferArguments...)
 	infer.Stderr = &complaint
 	if text, err := infer.Output(); err != nil || json.Unmarshal(text[bytes.LastIndex(text, []byte("\n{"))+1:], &answer) != nil {
-		first, _, _ := strings.Cut(strings.TrimSpace(complaint.String()), "\n")
-		return nil, refuse("compile", "Your Raft compiles, but the program ended in its first trial run: %s", first)
+		if deadline.Err() != nil {
+			return nil, refuse("trial", "Your Raft compiles, but its trial runs did not end within %v: it must not wait for a real file, a socket, or a package-level channel.", trialTimeMax)
+		}
+		first := cmp.Or(fatalLine.FindString(complaint.String()), fmt.Sprint(err))
+		return nil, refuse("trial", "Your Raft compiles, but the whole program ended in a trial run: %s", first)
 	}
 	if answer["refusal"] == nil {
 		more, _ := answer["notes"].([]any)

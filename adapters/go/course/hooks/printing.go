@@ -38,7 +38,12 @@ func Debug(printsBefore int, format string, values []any, topics ...any) {
 			line += fmt.Sprint(topic, " ")
 		}
 	}
-	Println(line + strings.TrimRight(fmt.Sprintf(format, values...), "\n"))
+	if format == "" {
+		line += fmt.Sprintln(values...)
+	} else {
+		line += fmt.Sprintf(format, values...)
+	}
+	Println(strings.TrimRight(line, "\n"))
 }
 
 // These take the place of the functions of fmt, log and os, and of the annotations of the course's tester.
