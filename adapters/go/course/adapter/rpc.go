@@ -4,7 +4,9 @@ package adapter
 
 import (
 	"bytes"
+	"encoding/binary"
 	"reflect"
+	"slices"
 	"strings"
 
 	"whitewater/course/hooks"
@@ -13,7 +15,7 @@ import (
 	"whitewater/protocol"
 )
 
-// call takes the place of ClientEnd.Call. A request is the sender, the method, a space and the arguments.
+// call takes the place of ClientEnd.Call.
 func (n *node) call(to int, method string, args, reply any) bool {
 	if n.isMade() {
 		if _, exists := n.raft.Handler(method, nil); !exists {
@@ -22,7 +24,7 @@ func (n *node) call(to int, method string, args, reply any) bool {
 		}
 	}
 	message := n.describe(method, reflect.ValueOf(args))
-	message.To, message.Body = to, append([]byte(string(rune(n.host.ID))+method+" "), student.Encode(reflect.ValueOf(args))...)
+	message.To, message.Body = to, envelope{n.host.ID, n.ledTerm(), method, student.Encode(reflect.ValueOf(args))}.encode()
 	n.noteRequest(method, message)
 	body, err := []byte(nil), error(nil)
 	if to == n.host.ID {
@@ -57,12 +59,11 @@ func (n *node) Serve(body []byte) protocol.Message {
 	if !n.isMade() {
 		return protocol.Message{}
 	}
-	name, args, _ := bytes.Cut(body[1:], []byte(" "))
-	from, method := int(body[0]), string(name)
-	handler, _ := n.raft.Handler(method, args)
-	request, rpc := n.describe(method, handler.Args), n.RPCs[method]
-	n.noteCaller(from, rpc, request.Term)
-	n.watch("the handler of "+method[strings.LastIndex(method, ".")+1:], true, handler.Run)
+	e := decodeEnvelope(body)
+	handler, _ := n.raft.Handler(e.method, e.args)
+	request, rpc := n.describe(e.method, handler.Args), n.RPCs[e.method]
+	n.noteCaller(e, request)
+	n.watch("the handler of "+e.method[strings.LastIndex(e.method, ".")+1:], true, handler.Run)
 	n.storeMemory()
 	response := protocol.Message{Kind: "other", Name: request.Name + " reply"}
 	if request.Kind != "other" {
@@ -76,13 +77,41 @@ func (n *node) Serve(body []byte) protocol.Message {
 	return response
 }
 
-func (n *node) noteCaller(from int, rpc *model.RPC, term uint64) {
-	switch {
-	case rpc == nil || !n.hasMessages:
-	case rpc.Kind == "vote":
-		n.asked[from] = max(n.asked[from], term)
-	case term >= n.leader.term && term >= n.last.Term && from != n.host.ID:
-		n.leader = ballot{term, from}
+// ledTerm is 0 unless the node leads.
+func (n *node) ledTerm() uint64 {
+	if n.last.Role == "leader" {
+		return n.last.Term
+	}
+	return 0
+}
+
+func (n *node) noteCaller(e envelope, request protocol.Message) {
+	term := request.Term
+	if request.Kind == "other" {
+		term = e.ledTerm
+	}
+	if request.Kind == "vote-request" {
+		n.asked[e.from] = max(n.asked[e.from], term)
+	} else if term >= max(n.leader.term, n.last.Term, 1) && e.from != n.host.ID {
+		n.leader = ballot{term, e.from}
 		n.adopted = n.leader
 	}
+}
+
+// An envelope is the body of a request. By ledTerm, a follower knows its leader even if the arguments are not understood.
+type envelope struct {
+	from    int
+	ledTerm uint64
+	method  string
+	args    []byte
+}
+
+func (e envelope) encode() []byte {
+	return slices.Concat(binary.AppendUvarint([]byte{byte(e.from)}, e.ledTerm), []byte(e.method+" "), e.args)
+}
+
+func decodeEnvelope(body []byte) envelope {
+	term, size := binary.Uvarint(body[1:])
+	method, args, _ := bytes.Cut(body[1+size:], []byte(" "))
+	return envelope{int(body[0]), term, string(method), args}
 }

@@ -126,7 +126,8 @@ func (in *inference) findStart(all []placed) bool {
 	}
 	if try("fixed", model.Fixed, ""); candidates[0].score == 1 {
 		*log = ways["fixed"]
-		return true
+		// A trial that ends early says nothing about the log after a snapshot.
+		return in.Part < "D" || slices.ContainsFunc(all, func(p placed) bool { return p.snapshot > 0 })
 	}
 	try(log.Path+"[key]", model.InKey, "")
 	for _, path := range pathsIn(rowFields, isNumber) {

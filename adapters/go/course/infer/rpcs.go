@@ -31,7 +31,7 @@ func (in *inference) findRPCs(hasState bool) bool {
 		in.note("Your Raft has other RPCs than those of Figures 2 and 13 (%s), so Whitewater does not check what they say.", strings.ReplaceAll(strings.Join(methods, ", "), "Raft.", ""))
 		return false
 	}
-	isComplete := true
+	isComplete := in.Part < "D" || in.RPCs["snapshot-request"] != ""
 	for _, method := range methods {
 		f := rpcFinder{in, in.model.RPCs[method], in.RPCs[in.kindOf(method)+"-request"], in.exchangesOf(method)}
 		if !f.find() {
@@ -39,7 +39,7 @@ func (in *inference) findRPCs(hasState bool) bool {
 		}
 	}
 	if !isComplete && len(in.Missing)+len(in.Notes) == 0 {
-		in.note("Your RPCs lack fields of Figure 2, so Whitewater does not check what they say.")
+		in.note("Trial runs have not shown all RPCs and fields of Figures 2 and 13, so Whitewater does not check what your RPCs say.")
 	}
 	return isComplete
 }

@@ -104,6 +104,7 @@ func (c *cluster) takeSnapshots(pause time.Duration) {
 			}
 		}
 		c.wait(5 * pollTime)
+		c.sample(0)
 		c.agree(2)
 		// A later term tells the snapshot's term from the current one.
 		c.wait(pause)
