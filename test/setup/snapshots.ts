@@ -24,6 +24,7 @@ const CHANGING: readonly (readonly [RegExp, string])[] = [
   [/-[0-9a-f]{8}(?=\.(?:shard|progress)\.json)/g, '-<sum>'],
   [/\([0-9a-f]{8}\)(?=[\w ]* <version>)/g, '(<sum>)'],
   [/\b\d+\.\d+ s\b(?:, [\d,.]+ (?:runs\/min|states\/s|MB))*/g, '<time>'],
+  [/(?<=hash [0-9a-f]{16}, )\d+ s\b/g, '<time>'],
   // Each version of Node has its own words for a mistake in JSON.
   [
     /(?:Expected|Unexpected|Unterminated) [^()\n]*JSON (?:input|at position \d+)(?: \(line \d+ column \d+\))?/g,
