@@ -32,8 +32,8 @@ function comparison(
   { verdict, failure: other, gaps = [] }: TestResult,
 ): readonly [NonNullable<Reference['outcome']>, string] {
   if (verdict === 'passed') {
-    const skips = gaps.some(({ code }) => code.startsWith('statements/'));
-    return ['passes', skips ? 'passes, but skips lines that it does not support' : 'passes'];
+    const skips = gaps.some(({ code }) => /^(statements|options)\//.test(code));
+    return ['passes', skips ? 'passes, but skips what it does not support' : 'passes'];
   }
   if (other === undefined) return ['skips', 'cannot run this test'];
   if (isSameFailure(failure, other))

@@ -4,7 +4,6 @@ import type { LogIndex, NodeId, RequestId } from '../../../core/index.ts';
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isSameRequest } from '../../common/packet.ts';
 import type { HistoryOperation } from '../../linearizability/index.ts';
-import { faultVerb } from '../../trace/find-event.ts';
 import type { World } from '../../world.ts';
 import type { Breach } from '../rule.ts';
 import type { Ledger } from './ledger.ts';
@@ -61,11 +60,10 @@ export function staleRead(world: World, window: readonly Asked[]): Words {
 /** The term that a node led as it answered a request. Undefined if it did not lead, or no trace shows it. */
 function leaderTermAt({ trace }: World, { request, answer }: Asked): number | undefined {
   let term: number | undefined;
-  for (const event of trace?.events ?? []) {
-    const { node, kind, change, message } = event;
+  for (const { node, kind, change, message } of trace?.events ?? []) {
     if (node !== answer?.by) continue;
     if (change?.kind === 'role') term = change.to === 'leader' ? change.term : undefined;
-    else if (change?.kind === 'start' || faultVerb(event) === 'crash') term = undefined;
+    else if (change?.kind === 'start') term = undefined;
     else if (kind === 'send' && message?.kind === 'client-response' && message.answer.ok) {
       if (isSameRequest(message.request, request)) return term;
     }
