@@ -2,6 +2,7 @@
 // no other random draw, so the simulator can be asked: without which lines does the test pass?
 
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
+import { gapsWithoutLacks } from '../run/requirements.ts';
 import type { BlamedLine, Cause, Failure, TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { explores } from '../run/shows.ts';
@@ -304,7 +305,13 @@ class Search {
     const options = { ...this.options, known: undefined, raft: undefined, trace: isTwin };
     const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
     const result = yield* new Budget(TRACED_TICKS_MAX).finish(run);
-    return result && referenceOf(this.failure, result, isTwin);
+    if (result === null) return null;
+    // A recorded run goes on without the options that an implementation lacks.
+    const gaps = [
+      ...(result.gaps ?? []),
+      ...gapsWithoutLacks(this.test, run.scope.world.raft.about),
+    ];
+    return referenceOf(this.failure, { ...result, gaps }, isTwin);
   }
 }
 

@@ -32,9 +32,13 @@ export interface Suspect extends BlamedLine {
 /** The options and statements of a test, with those of its blocks and of the definitions that it calls. */
 export function suspectsOf(test: TestCase): readonly Suspect[] {
   const { cluster, clusterSpan: span } = test;
-  const found = cluster.options.map((part): Suspect => {
+  // An option has several names, and users look for the one that they wrote.
+  const source = textAt(test.sources.get(test.file) ?? '', span);
+  const written = /\swith\s(.*)/i.exec(source)?.[1].split(',') ?? [];
+  const found = cluster.options.map((part, at): Suspect => {
     const [line = ''] = printStatements([{ span, action: { ...cluster, options: [part] } }]);
-    const text = line.replace(/^.*? with /, '');
+    const isListed = written.length === cluster.options.length;
+    const text = isListed ? written[at].trim() : line.replace(/^.*? with /, '');
     return { file: test.file, line: span.line, text, role: 'setting', part };
   });
   const called = new Set<object>();

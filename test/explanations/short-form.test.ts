@@ -58,6 +58,13 @@ describe('a cause', () => {
     expect(shortFormOf(failure).passesWithout).toEqual([]);
   });
 
+  test('names an option as it was written', () => {
+    const failure = failureOf(
+      'cluster of 1 with leases on, NOOP  off; campaign 0; settle; check 0.lastIndex is 1',
+    );
+    expect(shortFormOf(failure).needs).toEqual(['NOOP  off']);
+  });
+
   test('is left out if no change helps', () => {
     const { cause } = failureOf('cluster of 1; check 0.term is 9');
     expect([cause?.blame, cause?.sentence]).toEqual([undefined, cause?.symptom]);
@@ -65,7 +72,8 @@ describe('a cause', () => {
 
   test('does not clear the faults if the test fails in another way without them', () => {
     const blameOf = (lines: string): unknown =>
-      failureOf(lines, { raft: oddLibrary('hides-vote', { protocol: 3, failOn: 'convention' }) }).cause?.blame;
+      failureOf(lines, { raft: oddLibrary('hides-vote', { protocol: 3, failOn: 'convention' }) })
+        .cause?.blame;
     expect(blameOf('cluster of 1; duplicate 5%; tick 40')).toMatch(/same way without its faults/);
     expect(blameOf('cluster of 1; crash 0; tick 40; check one leader')).toBeUndefined();
   });
@@ -76,6 +84,11 @@ test.each([
   ['tick', 'cluster of 1 with setting fast 1; tick', 'cannot run this test'],
   ['tick', 'cluster of 1; tick; check 0.term > 1', 'fails in another way, at line 4'],
   ['tick', 'cluster of 1; tick', 'passes'],
+  [
+    'tick',
+    'plan; cluster of 1 with setting fast 1; tick',
+    'passes, but skips what it does not support',
+  ],
 ])('after a panic at %s in `%s`, the built-in Raft %s', (call, lines, does) => {
   const failure = failureOf(`edition 0.6; ${lines}`, { raft: panicsAt(call) });
   expect(shortFormOf(failure)).toMatchObject({

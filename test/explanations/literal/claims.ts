@@ -121,8 +121,7 @@ function edited(
   if (options.length === 0) return rest.join('\n');
   const at = rest.findIndex((line) => line.startsWith('cluster of'));
   const [, size, list = ''] = /^(cluster of \S+)(?: with ([^#]*))?/.exec(rest[at]) ?? [];
-  // A report writes a count with the plural.
-  const all = list.split(',').map((option) => option.trim().replace(/learner$/, 'learners'));
+  const all = list.split(',').map((option) => option.trim());
   if (!options.every((option) => all.includes(option))) return undefined;
   const kept = all.filter((option) => !options.includes(option));
   return rest.with(at, kept.length === 0 ? size : `${size} with ${kept.join(', ')}`).join('\n');
