@@ -5,6 +5,7 @@ export { type CoverageLook, rateText, renderCoverage } from './text/coverage.ts'
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
+export { inFieldTerms } from './text/field-terms.ts';
 export { HeartbeatFilter } from './text/heartbeats.ts';
 export {
   factsOf,

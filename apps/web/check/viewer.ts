@@ -24,7 +24,7 @@ check(
     await assertHash(page, FAILING);
     await sees(page, '.facts', /failing.raft.*seed 1.*version \d.*built-in.*whitewater\.js run/);
     await sees(page, '.cm-line.current', 'eventually one leader');
-    await page.locator('.why a', { hasText: 'crashed at line 5' }).click();
+    await page.locator('.why a', { hasText: 'crash 0 1' }).click();
     await sees(page, '.selection', 'role leader → down');
     await sees(page, '.cm-line.current', 'crash 0 1');
     await page.locator('.cm-line', { hasText: 'tick until' }).click();

@@ -16,6 +16,7 @@ import {
   type TraceEvent,
 } from '../../../sim/index.ts';
 import {
+  inFieldTerms,
   logsBeside,
   logText,
   openingOf,
@@ -111,7 +112,8 @@ export function explain(
           ? clause(part)
           : clause(`\`${part}\``, startOf(lines.find((each) => each.text === part)?.line)),
       );
-  const reasons = [...reasonsOf(failure)];
+  // What blocks the whole cluster is told as a reason of its own.
+  const reasons = [...reasonsOf(failure), ...(failure.reasons ?? []).flat().map((each) => [each])];
   const linked = (sentence: string): Clause[] => {
     const at = reasons.findIndex((each) => each.map(({ text }) => text).join('; ') === sentence);
     if (at < 0) return [clause(sentence)];
@@ -134,7 +136,8 @@ export function explain(
   };
   const { headline, comparison } = shortFormOf(failure);
   const { sentence = '', facts: told } = openingOf(failure, { columns: Infinity, detail: 'all' });
-  const hasOutput = request === undefined && failure.observed.includes('\n');
+  const isCrash = property?.name === 'assertion' || (property ?? failure.level) === undefined;
+  const hasOutput = isCrash && failure.observed.includes('\n');
   const isCompared = comparison === undefined || told.some(([label]) => label === 'compare');
   const facts = [...told, ...(isCompared ? [] : [['compare', comparison]])].filter(
     ([label]) => label !== 'observed' || !hasOutput,
@@ -232,7 +235,7 @@ function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] 
 }
 
 function stepAt(event: TraceEvent): Step {
-  return { event: event.i, tick: event.tick, text: sentenceOf(event) };
+  return { event: event.i, tick: event.tick, text: inFieldTerms(sentenceOf(event)) };
 }
 
 function culpritOf(events: readonly TraceEvent[], row: number): number {

@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../../core/index.ts';
 import { askText, eventText, isClient, subjectOf, type TraceEvent } from '../../../sim/index.ts';
-import { HeartbeatFilter, printable } from '../../../sim/view/index.ts';
+import { HeartbeatFilter, inFieldTerms, printable } from '../../../sim/view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
@@ -151,7 +151,7 @@ function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
     return cause < skipped || cause >= event.i ? -1 : cause - skipped;
   };
   const textOf = (event: TraceEvent): string => {
-    const text = eventText(event);
+    const text = event.said === undefined ? inFieldTerms(eventText(event)) : eventText(event);
     return printable(text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
   };
   return {

@@ -69,8 +69,8 @@ function Recovery() {
   if (isStale.value || timeline.value.lines.at(-1)?.line !== 0) return null;
   return (
     <p class={classes({ aside: true, recovery: true, current: currentLine.value === 0 })}>
-      Then the final check ends every fault, and writes as the client <code>probe</code>. The
-      cluster must recover.
+      Then the final check ends every fault, and writes as the client “probe”. The cluster must
+      recover.
     </p>
   );
 }
