@@ -58,13 +58,12 @@ func (f rpcFinder) find() bool {
 	rpc.Term = f.argument("term", termNames, exactly, func(x *exchange) (int64, bool) { return m.Term.Of(x.sender), true })
 	var terms []example
 	for _, x := range f.answered() {
-		// A reply to a request of a later term may have the term from before it.
-		if m.Term.Of(x.before) >= rpc.Term.Of(x.args) {
-			terms = append(terms, example{x.reply.Leaves, m.Term.Of(x.before)})
+		// A reply may have the term from before the request.
+		term := m.Term.Of(x.before)
+		if !slices.ContainsFunc(x.reply.Leaves, func(leaf model.Leaf) bool { return leaf.Number == term && term > 0 }) {
+			term = m.Term.Of(x.after)
 		}
-	}
-	if len(terms) == 0 && len(f.answered()) > 0 {
-		terms = []example{{f.answered()[0].reply.Leaves, -1}}
+		terms = append(terms, example{x.reply.Leaves, term})
 	}
 	rpc.ReplyTerm = f.number(wanted{name: f.name + ".reply.term", owner: "reply.", like: termNames, isOptional: true}, terms, exactly)
 	switch rpc.Kind {
