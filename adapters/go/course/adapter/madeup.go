@@ -24,7 +24,7 @@ func (a *adapter) takeOrders() {
 }
 
 func (a *adapter) makeUp(call *protocol.Call) (made student.Saved, err error) {
-	if a.hasMessages && call.Snapshot == nil {
+	if call.Snapshot == nil {
 		a.orders <- func() { student.Alone(1, func(*hooks.Node) { made = a.feed(call) }) }
 		<-a.done
 	}
@@ -53,9 +53,14 @@ func (a *adapter) feed(call *protocol.Call) (made student.Saved) {
 	if !student.AtOnce(raft.Make) {
 		return made
 	}
+	var methods []string
+	for method := range a.RPCs {
+		methods = append(methods, method)
+	}
+	slices.Sort(methods)
 	for _, kind := range []string{"vote", "append"} {
-		for method, rpc := range a.RPCs {
-			if rpc.Kind == kind && rpc.Example != nil && (kind == "append" || call.Vote >= 0) {
+		for _, method := range methods {
+			if rpc := a.RPCs[method]; rpc.Kind == kind && rpc.Example != nil && (kind == "append" || call.Vote >= 0) {
 				handler, _ := raft.Handler(method, rpc.Example)
 				student.AtOnce(func() {
 					fill(rpc, handler.Args, call)

@@ -45,7 +45,7 @@ func (in *inference) findLog() bool {
 	if log.Entry = in.findEntry("log", rows); log.Term.Path == "" || !in.findStart(all) {
 		return false
 	}
-	in.findEnd(all)
+	in.findEnd()
 	in.model.HasNoOp = slices.ContainsFunc(all, func(p placed) bool {
 		return p.snapshot == 0 && slices.ContainsFunc(in.entriesOf(p.state), func(e protocol.Entry) bool { return e.Index == 1 && e.Kind != "" })
 	})
@@ -152,27 +152,32 @@ func (in *inference) findStart(all []placed) bool {
 	return ok
 }
 
-// findEnd is for a log that is cut by lowering a number, and keeps its rows.
-func (in *inference) findEnd(all []placed) {
+// findEnd is for a log that is cut by lowering a number, and keeps its rows. That number is usually the
+// index of the last row, and the rows after it have only commands that were never committed.
+func (in *inference) findEnd() {
+	log := &in.model.Log
+	var states []state
 	var ends []example
-	hasMore := false
-	for _, p := range all {
-		if p.last > 0 {
-			ends, hasMore = append(ends, example{p.Leaves, p.last}), hasMore || p.first+int64(len(p.list.Rows)) > p.last+1
-		} else if p.isLeader { // its log is longer than what is committed
-			ends = append(ends, example{p.Leaves, in.lastStarted(p)})
+	for _, x := range in.exchanges {
+		if list := listAt(x.after.Copy, log.Path); len(list.Rows) > 0 {
+			states = append(states, x.after)
+			ends = append(ends, example{x.after.Leaves, log.First(x.after, list, x.after.snapshot) + int64(len(list.Rows)) - 1})
 		}
 	}
-	for _, c := range rankNumbers(ends, nearly, nil) {
-		if hasMore && c.score > 0.98 {
-			in.model.Log.End = model.Field{Path: c.path, Offset: c.number}
+	for _, c := range rankNumbers(ends, nearly, []string{in.model.Commit.Path}) {
+		end := model.Field{Path: c.path, Offset: c.number}
+		hidesCommitted := func(s state) bool {
+			return slices.ContainsFunc(in.entriesOf(s), func(e protocol.Entry) bool {
+				return int64(e.Index) > end.Of(s) && in.commands[e.Data] != nil && in.commands[e.Data].isApplied
+			})
+		}
+		if c.score > 0.5 && c.score < 1 && !slices.ContainsFunc(states, hidesCommitted) {
+			log.End = end
 			in.found("lastLogIndex", "rf."+c.path, "behaviour")
 			return
 		}
 	}
 }
-
-func (in *inference) lastStarted(p placed) int64 { return in.lastCommandOf(p.state) % (1 << 20) }
 
 func (in *inference) entriesOf(s state) []protocol.Entry {
 	entries, _ := in.model.Log.Entries(s.Leaves, listAt(s.Copy, in.model.Log.Path), uint64(s.snapshot))

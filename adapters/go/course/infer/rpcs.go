@@ -27,16 +27,18 @@ func (in *inference) findRPCs(hasState bool) bool {
 	if !hasState {
 		return false
 	}
-	if !isPlain {
-		in.note("Your Raft has other RPCs than those of Figures 2 and 13 (%s), so Whitewater does not check what they say.", strings.ReplaceAll(strings.Join(methods, ", "), "Raft.", ""))
-		return false
-	}
+	before := in.Answer
 	isComplete := in.Part < "D" || in.RPCs["snapshot-request"] != ""
 	for _, method := range methods {
-		f := rpcFinder{in, in.model.RPCs[method], in.RPCs[in.kindOf(method)+"-request"], in.exchangesOf(method)}
+		f := rpcFinder{in, in.model.RPCs[method], method[strings.LastIndex(method, ".")+1:], in.exchangesOf(method)}
 		if !f.find() {
-			isComplete = false
+			f.rpc.Example, isComplete = nil, false
 		}
+	}
+	if !isPlain { // what was found serves only to make up disks
+		in.Answer = before
+		in.note("Your Raft has other RPCs than those of Figures 2 and 13 (%s), so Whitewater does not check what they say.", strings.ReplaceAll(strings.Join(methods, ", "), "Raft.", ""))
+		return false
 	}
 	if !isComplete && len(in.Missing)+len(in.Notes) == 0 {
 		in.note("Trial runs have not shown all RPCs and fields of Figures 2 and 13, so Whitewater does not check what your RPCs say.")
