@@ -319,7 +319,7 @@ test('a finding names the kind of host that its run had, and a test that passes 
 test('`cancel change` says why there is no such statement', () => {
   const [{ hint }] = parseFile('test.raft', 'cluster of 3\ncancel change', NO_FILES).diagnostics;
   expect(hint).toMatchInlineSnapshot(
-    `"a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the members back"`,
+    `"a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the configuration back"`,
   );
 });
 

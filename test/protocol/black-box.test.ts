@@ -55,7 +55,7 @@ describe('a black box', () => {
         .join('\n\n'),
     ).toMatchInlineSnapshot(`
       "violates  state machine safety (paper Figure 3, section 5.4.3), at line 8
-      level     harm
+      level     user-visible failure
       why       c0.1 had succeeded: the answer of n0 arrived in tick 72
 
       tick 41   n0’s message to n2 is lost: the node is down (24 times until tick 99)
