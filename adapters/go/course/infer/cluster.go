@@ -47,13 +47,14 @@ type evidence struct {
 	commands  map[string]*command
 	trials    int
 
-	failure                    string
-	refusal                    error
-	hasSent, hasLed, hasSaved  bool
-	hasAsked, hasStarted       bool // a leader was given a command, and took it
-	hasOffered, hasSnapshot    bool
-	takesSnapshots, hasBlocked bool
-	snapshotIndexes            []int64
+	failure                           string
+	refusal                           error
+	hasSent, hasLed, hasSaved         bool
+	hasAsked, hasStarted              bool // a leader was given a command, and took it
+	hasOffered, hasSnapshot           bool
+	hasSnapshotMethod, takesSnapshots bool
+	hasBlocked                        bool
+	snapshotIndexes                   []int64
 }
 
 type state struct {
@@ -109,7 +110,8 @@ func (e *evidence) trial(code student.Code, size int, script func(*cluster)) {
 			go c.serve(s)
 			go func() {
 				s.Make()
-				e.fresh, e.refusal, e.takesSnapshots = c.stateOf(s), s.CheckSignatures(), s.TakesBytes()
+				e.fresh, e.refusal = c.stateOf(s), s.CheckSignatures()
+				e.hasSnapshotMethod, e.takesSnapshots = s.Has("Snapshot"), s.TakesBytes()
 			}()
 		}
 		if c.until(10*time.Second, func() bool {

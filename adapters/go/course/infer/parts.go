@@ -17,7 +17,9 @@ type part struct {
 // findParts takes a part for written once it does anything. Whether it does so correctly is for the tests to say.
 func (in *inference) findParts(asked string) {
 	d := part{"D", in.hasSnapshot || in.hasTrimmed(), "Snapshot() neither trims the log nor saves a snapshot", in.hasOffered}
-	if d.Written && !in.takesSnapshots {
+	if !in.hasSnapshotMethod {
+		d.Why, d.isKnown = "there is no Snapshot(), which the course has asked for since 2021", true
+	} else if d.Written && !in.takesSnapshots {
 		d.Written, d.Why = false, "no RPC handler takes a snapshot, as InstallSnapshot does"
 	}
 	in.Parts = []part{
