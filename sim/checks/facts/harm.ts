@@ -36,7 +36,8 @@ export function lostWrite({ committed, seen }: Ledger, index: LogIndex): Words {
 export function staleRead(world: World, window: readonly Asked[]): Words {
   const [write, read] = window.slice(-2);
   if (window.length < 2 || write.answer === null || read.answer === null) return {};
-  const { call, key, outcome, returnedAt, invokedAt } = write.operation;
+  const { call, outcome, returnedAt, invokedAt } = write.operation;
+  const key = write.operation.key ?? 'the register';
   const { result } = read.operation;
   const did = call.kind === 'write' ? `${key} = ${call.value ?? '""'}` : `the deletion of ${key}`;
   const isUpdate = (call.kind === 'write' || call.kind === 'delete') && outcome === 'ok';

@@ -23,7 +23,7 @@ export interface Claim {
 
 const passes = ({ verdict }: Tested): boolean => verdict === 'passed';
 const ruleOf = ({ failure }: Tested): string =>
-  `${failure?.finding?.property}/${failure?.finding?.rule}`;
+  [failure?.finding?.property, failure?.finding?.rule].join('/');
 const isAlike = (now: Tested, before: Tested): boolean =>
   now.failure !== undefined && ruleOf(now) === ruleOf(before);
 
