@@ -128,6 +128,9 @@ func (in *inference) findAll() {
 		in.note("Whitewater checks less until this is fixed, because it learns your fields from trial runs: %s.", cmp.Or(in.failure, "no leader was elected"))
 		return
 	}
+	if len(in.Reports) < 3 && len(in.Missing)+len(in.Notes) == 0 {
+		in.note("Trial runs have not shown how your log changes with a snapshot, so Whitewater checks what you apply, but not your log or what you persist.")
+	}
 	for _, name := range sortedKeys(in.hints) {
 		in.refuse("hint", "There is no %s to give a hint for: name one of %s.", name, strings.Join(in.names, ", "))
 	}

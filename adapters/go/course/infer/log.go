@@ -129,9 +129,18 @@ func (in *inference) findStart(all []placed) bool {
 		// A trial that ends early says nothing about the log after a snapshot.
 		return in.Part < "D" || slices.ContainsFunc(all, func(p placed) bool { return p.snapshot > 0 })
 	}
+	firsts := map[int64]bool{}
+	for _, p := range all {
+		firsts[p.first] = true
+	}
+	if in.Part == "D" && len(firsts) < 3 { // after only one snapshot, any field that has changed fits
+		return false
+	}
 	try(log.Path+"[key]", model.InKey, "")
 	for _, path := range pathsIn(rowFields, isNumber) {
-		try(log.Path+"[0]."+path, model.InFirstRow, path)
+		if path != log.Term.Path {
+			try(log.Path+"[0]."+path, model.InFirstRow, path)
+		}
 	}
 	for _, path := range pathsIn(fields, isNumber) {
 		try(path, model.InField, path)

@@ -77,15 +77,18 @@ func (c *cluster) stallService(pause time.Duration) {
 	}
 }
 
-// takeSnapshots keeps entries after each snapshot, and leaves a follower behind that needs one.
+// takeSnapshots keeps entries after each snapshot. The later rounds leave a follower behind that needs
+// one. The first do not, so that they show the log's shape even if a bug ends the trial then.
 func (c *cluster) takeSnapshots(pause time.Duration) {
-	for round := range 3 {
+	for round := range 5 {
 		leader := c.agree(1)
 		if leader == nil {
 			return
 		}
-		c.cutOnly(c.next(leader))
-		if leader = c.agree(3 + round); leader == nil {
+		if round >= 2 {
+			c.cutOnly(c.next(leader))
+		}
+		if leader = c.agree(2 + round%3); leader == nil {
 			return
 		}
 		if c.hasOffered = true; !leader.Has("Snapshot") {
