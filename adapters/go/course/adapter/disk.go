@@ -55,11 +55,11 @@ func (n *node) load(call *protocol.Call) error {
 		if n.Part < "C" {
 			return errors.New("a server starts with a saved state only from part C on")
 		}
-		var err error
-		if n.saved, err = n.makeUp(call); err != nil {
+		made, err := n.makeUp(call)
+		if err != nil {
 			return err
 		}
-		n.stored.Term, n.stored.Vote, n.stored.VotedFor = call.Term, call.Vote, call.Vote
+		n.saved, n.stored = made.Saved, made.Stored
 	}
 	n.last = protocol.Status{Role: "follower", Term: n.stored.Term, Vote: n.stored.Vote, Leader: -1, Commit: n.snapshot.Index}
 	if n.stored.VotedFor != n.stored.Vote {

@@ -23,7 +23,7 @@ func (a *adapter) takeOrders() {
 	}
 }
 
-func (a *adapter) makeUp(call *protocol.Call) (made student.Saved, err error) {
+func (a *adapter) makeUp(call *protocol.Call) (made file, err error) {
 	if call.Snapshot == nil {
 		a.orders <- func() { student.Alone(1, func(*hooks.Node) { made = a.feed(call) }) }
 		<-a.done
@@ -34,7 +34,7 @@ func (a *adapter) makeUp(call *protocol.Call) (made student.Saved, err error) {
 	return made, err
 }
 
-func (a *adapter) feed(call *protocol.Call) (made student.Saved) {
+func (a *adapter) feed(call *protocol.Call) (made file) {
 	var raft *student.Raft
 	raft = a.code.New(student.Surroundings{
 		Me: call.ID, Size: len(call.Members.Voters),
@@ -45,8 +45,9 @@ func (a *adapter) feed(call *protocol.Call) (made student.Saved) {
 			if vote < 0 || vote >= len(call.Members.Voters) {
 				vote = -1
 			}
-			if log, _ := a.Log.Read(raft.Value, 0); a.Term.Unsigned(memory) == call.Term && vote == call.Vote && slices.Equal(log, call.Entries) {
-				made = saved
+			// The request may have put its sender into votedFor, as node.vote explains.
+			if log, _ := a.Log.Read(raft.Value, 0); a.Term.Unsigned(memory) == call.Term && (vote == call.Vote || call.Vote < 0) && slices.Equal(log, call.Entries) {
+				made = file{Saved: saved, Stored: stored{Term: call.Term, Vote: call.Vote, VotedFor: vote, log: log}}
 			}
 		},
 	})

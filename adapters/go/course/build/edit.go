@@ -134,6 +134,9 @@ func (e *editor) watch(node ast.Node) {
 			if from, name := e.imported(call.Fun); strings.HasSuffix(from, "/tester1") && strings.HasPrefix(name, "Annotate") {
 				e.redirect(call.Fun, "Annotate")
 			}
+			if name, ok := call.Fun.(*ast.Ident); ok && name.Obj == nil && (name.Name == "print" || name.Name == "println") {
+				e.replace(name, "whitewater.P"+name.Name[1:])
+			}
 		}
 	}
 }
