@@ -2,11 +2,11 @@
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { nonEmpty, type Setting, wholeNumber } from '../commander.ts';
-import { GO_VERSIONS, type Part, PARTS, RUNS } from '../lab/options.ts';
+import { GO_RANGE, type Part, PARTS, RUNS } from '../lab/options.ts';
 import { RUNS_MAX } from '../shared-options.ts';
 
 const LAB_HELP = `
-It needs Go ${GO_VERSIONS[0]} to ${GO_VERSIONS.at(-1)} (https://go.dev/dl), whatever version your go.mod names.
+It needs Go ${GO_RANGE} (https://go.dev/dl), whatever version your go.mod names.
 It changes none of your files. Check your course's rules on outside tools first.
 The guide is docs/lab.md.
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Report } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { packageRoot } from '../../system/version.ts';
-import { GO_VERSIONS, type LabOptions, type Part } from './options.ts';
+import { GO_RANGE, GO_VERSIONS, type LabOptions, type Part } from './options.ts';
 
 /** The adapter, and what was inferred about the student's code. */
 export interface Built {
@@ -65,7 +65,7 @@ export async function checkGo(signal: AbortSignal): Promise<void> {
   const but =
     problem === NO_GO ? problem : `\`go version\` says ${version?.[0] ?? 'no version number'}`;
   throw new UsageError(
-    `lab needs Go ${GO_VERSIONS[0]} to ${GO_VERSIONS.at(-1)}, but ${but}`,
+    `lab needs Go ${GO_RANGE}, but ${but}`,
     'get one from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is',
   );
 }

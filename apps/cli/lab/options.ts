@@ -5,6 +5,7 @@ export type Part = (typeof PARTS)[number];
 
 /** Those of adapters/go/goroutines/simgo/edits.go. */
 export const GO_VERSIONS = ['1.25', '1.26', '1.27'];
+export const GO_RANGE = `${GO_VERSIONS[0]} to ${GO_VERSIONS[GO_VERSIONS.length - 1]}`;
 
 /** Random runs by default. */
 export const RUNS = 200;
