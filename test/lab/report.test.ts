@@ -3,11 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Built } from '../../apps/cli/lab/build.ts';
+import { DRILLS } from '../../apps/cli/lab/drills.ts';
 import { GO_VERSIONS } from '../../apps/cli/lab/options.ts';
 import { Results } from '../../apps/cli/lab/results.ts';
 import { TOPICS } from '../../apps/cli/lab/topics.ts';
 import { Wording } from '../../apps/cli/lab/wording.ts';
-import { parseFile } from '../../dsl/index.ts';
+import { parseFile, runTest } from '../../dsl/index.ts';
 import { findRule } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CHANGES, type Change } from './changes.ts';
@@ -43,6 +44,11 @@ test('each topic names a figure or the course, and only rules and facts that exi
     const codes = shownBy.filter((code) => code.includes('-') && findRule(code) === undefined);
     for (const code of codes) expect(facts.join()).toContain(`'${code}'`);
   }
+});
+
+test('the built-in Raft passes each drill', () => {
+  for (const text of DRILLS)
+    expect(runTest(parseFile('a.raft', text).tests[0]).verdict, text).toBe('passed');
 });
 
 test('the versions of Go are those of the kit', () => {

@@ -88,6 +88,7 @@ async function test(lab: Lab) {
   const search = new Search(lab);
   const saved = await repeatSaved(search, lab);
   await search.runSuite(options.seed);
+  await search.runDrills(options.seed);
   await search.runRandom(options.seed, options.runs);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;

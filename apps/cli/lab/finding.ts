@@ -2,7 +2,7 @@
 
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
-import type { Listener } from '../../../sim/index.ts';
+import type { Implementation, Listener } from '../../../sim/index.ts';
 import { breathe } from '../../system/host.ts';
 import type { Example, Found, Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
@@ -21,6 +21,8 @@ export interface Finding extends Sighting {
 /** The bounds of shrinking one scenario, which come to a few seconds: runs, and about the calls of the adapter in them. */
 const SHRINK_RUNS = 400;
 const SHRINK_WORK = 150_000;
+/** A scenario with more lines explains little, so it gets more work. */
+const LONG = { lines: 15, factor: 6 };
 const LEVELS = ['bug', 'error', 'warning'];
 
 /** The most severe first. */
@@ -35,9 +37,8 @@ export async function findingOf({ runs, examples }: Found, tools: Tools): Promis
     const { level, topic } = example.sighting;
     if (level === 'warning' || topic === CLAIM || tools.host.interrupted.aborted) break;
     const whole = endingAt(example);
-    // The final recovery is easier to understand than that of a majority alone.
-    const plain = whole.replace(/^check .* recover alone\n/m, '');
-    const text = plain !== whole && traced(plain, example, tools) ? plain : whole;
+    const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
+    const text = simpler.find((one) => traced(one, example, tools)) ?? whole;
     const small = example.isSmall || level === 'error' ? text : await shrunk(text, tools);
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
     if (finding !== undefined) return { ...finding, runs };
@@ -61,6 +62,25 @@ function endingAt({ text, sighting, result, isSmall }: Example): string {
     .replace(/^edition .*$/m, (edition) => [edition, ...lines].join('\n'));
 }
 
+/**
+ * A scenario without what the course lacks, which the run has skipped anyway. At best it also ends in the final recovery,
+ * which is easier to understand than that of a majority alone.
+ */
+function simplerTexts(text: string, about: Implementation): string[] {
+  const [test] = language.parseFile('scenario.raft', text).tests;
+  const { cluster, statements } = language.withoutLacks(test, about);
+  const options = cluster.options.filter(
+    (one) => one.kind !== 'setting' || /timeout/i.test(one.name.text),
+  );
+  const lines = language.printStatements([
+    { action: { ...cluster, options }, span: test.clusterSpan },
+    ...statements,
+  ]);
+  const header = text.slice(0, text.search(/^cluster of/m));
+  const plain = `${header}${lines.join('\n')}\n${test.convergence ? '' : 'no convergence\n'}`;
+  return [...new Set([plain.replace(/^check .* recover alone\n/m, ''), plain])];
+}
+
 async function shrunk(text: string, { raft, host, progress }: Tools): Promise<string> {
   const meter = new Meter();
   class TestRun extends language.TestRun {
@@ -72,9 +92,14 @@ async function shrunk(text: string, { raft, host, progress }: Tools): Promise<st
   // With a list of known findings, even an empty one, the result breaks the same rule.
   const options = { raft, known: [], budgetRuns: SHRINK_RUNS };
   const shrinker = new Shrinker({ ...language, TestRun }, text, options);
-  while (meter.work < SHRINK_WORK && !host.interrupted.aborted && !shrinker.advance(1)) {
-    const share = Math.max(shrinker.progress.runs / SHRINK_RUNS, meter.work / SHRINK_WORK);
-    progress.update(share, () => 'shrinking a scenario');
+  const budget = (): number =>
+    SHRINK_WORK * (shrinker.progress.statements > LONG.lines ? LONG.factor : 1);
+  while (
+    (meter.work < SHRINK_WORK || meter.work < budget()) &&
+    !host.interrupted.aborted &&
+    !shrinker.advance(1)
+  ) {
+    progress.update(meter.work / SHRINK_WORK, () => 'shrinking a scenario');
     await breathe();
   }
   return host.interrupted.aborted ? text : shrinker.best.text;

@@ -22,6 +22,7 @@ import { packageRoot } from '../../system/version.ts';
 import { statementsIn } from '../fuzz/tasks.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
+import { DRILLS } from './drills.ts';
 import { failedClaim, NEVER_SETTLES, type Sighting, sightingsIn, SILENT } from './sightings.ts';
 
 export interface Tools {
@@ -147,6 +148,18 @@ export class Search {
   private async countPlan(text: string, inSuite?: string): Promise<void> {
     const result = await this.finish(this.start(parseFile('plan.raft', text).tests[0], '1'));
     if (result !== undefined) await this.count(result, () => text, inSuite);
+  }
+
+  async runDrills(seed: string): Promise<void> {
+    const tests = DRILLS.flatMap((text) => parseFile('drill.raft', text).tests);
+    for (const test of tests.filter((one) => this.canRun(one))) {
+      if (this.hasStopped) return;
+      const run = this.start(test, seed, true);
+      const result = await this.finish(run);
+      if (result === undefined || result.verdict === 'skipped') continue;
+      this.counts.tests += 1;
+      await this.count(result, () => planOf(test, run));
+    }
   }
 
   /** The same runs as those of `whitewater fuzz`. */
