@@ -57,7 +57,7 @@ func (rf *Raft) CondInstallSnapshot(lastIncludedTerm int, lastIncludedIndex int,
 
 /** In 2021, the persister and ApplyMsg are in the Raft's package, and the service installs snapshots. */
 function as2021(files: Files): Files {
-  const [applyMsg] = /\/\/ ApplyMsg[^]*/.exec(files.get('raftapi/raftapi.go') ?? '') ?? [];
+  const [applyMsg = ''] = /\/\/ ApplyMsg[^]*/.exec(files.get('raftapi/raftapi.go') ?? '') ?? [];
   files.delete('raftapi/raftapi.go');
   const edits: Edit[] = [
     ['raft.go', /$/, `\n${applyMsg}`],

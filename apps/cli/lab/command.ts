@@ -1,6 +1,6 @@
 // `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
 
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
@@ -12,7 +12,7 @@ import { loadFile } from '../run/load.ts';
 import { buildAdapter, type Built, checkGo, CompileError } from './build.ts';
 import { bySeverity, type Finding, findingOf } from './finding.ts';
 import type { LabOptions } from './options.ts';
-import { type FindingItem, LabReport } from './report.ts';
+import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
 import { Results } from './results.ts';
 import { Search, type Tools } from './search.ts';
 import { topicIn } from './sightings.ts';
@@ -169,7 +169,13 @@ function saveFinding(
   const seed = options.seed === '1' ? undefined : options.seed;
   const commands: FindingItem['commands'] =
     file !== undefined
-      ? { view: line('view', file), trace: line('run', file, { trace: true }) }
+      ? {
+          view: line('view', file),
+          trace: line('run', file, { trace: true }),
+          ...(story.scenario.length > SCENARIO_LINES_MAX && {
+            shrink: line('shrink', file, { out: results.shown(join(results.path, 'shrunk.raft')) }),
+          }),
+        }
       : inSuite !== undefined && level !== 'warning'
         ? { run: line('suite', inSuite, { seed }) }
         : {};

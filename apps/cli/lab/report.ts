@@ -59,7 +59,7 @@ export interface Summary {
 const PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
 /** Without `--verbose`, later bugs get their title and their command. */
 const STORIES_MAX = 3;
-const SCENARIO_LINES_MAX = 20;
+export const SCENARIO_LINES_MAX = 20;
 /** Letters of a line that the student's code has printed. */
 const PRINTED_MAX = 160;
 
@@ -130,7 +130,7 @@ export class LabReport {
     const isMild = level === 'warning';
     const mark = isMild ? style.remark(`! Warning: ${title}`) : style.bad(`✗ ${printable(title)}`);
     const isShort = !this.options.verbose && (isMild || (this.stories += 1) > STORIES_MAX);
-    const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(5)} ${command}`);
+    const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(6)} ${command}`);
     const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
     const blocks = isShort ? [] : [this.scenarioLines(item), this.timelineLines(item)];
     return [
