@@ -1,11 +1,6 @@
 // Options that several commands have.
 
-import {
-  type Command,
-  InvalidArgumentError,
-  Option,
-  type OptionValues,
-} from '@commander-js/extra-typings';
+import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { EvidenceKind } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { nonEmpty, wholeNumber } from './commander.ts';
@@ -13,10 +8,8 @@ import { nonEmpty, wholeNumber } from './commander.ts';
 /** The most runs that `fuzz` and `shrink` make. */
 export const RUNS_MAX = 1_000_000_000;
 
-/** Adds the options that shape a random run, but for `--profile`. */
-export function withShapeOptions<Args extends unknown[], Options extends OptionValues>(
-  command: Command<Args, Options>,
-) {
+/** Adds the options that shape a random run, but for `--profile`. If it were generic, its declaration would be huge. */
+export function withShapeOptions(command: Command) {
   const pace = new Option('--pace <name>', 'how faults follow each other');
   return command
     .option('--nodes <count>', 'voters at the start')
