@@ -27,10 +27,17 @@ function* simplifyLine(search: Search, at: number): Pass {
       // The language understands some lines that lack a word, but they are no simpler to read.
       if (wordsIn(search.language.printed(line.statement)?.text ?? '') > wordsIn(line.text))
         continue;
+      if (writesTarget(line.text, text)) continue;
       isSimpler = yield spliced(search.current, at, 1, line);
       if (isSimpler) break;
     }
   }
+}
+
+/** Without two of its words, `writes x = v1 to leader` writes the value `leader`, which would confuse a reader. */
+function writesTarget(simpler: string, text: string): boolean {
+  const target = / = \S+ to (\S+)/.exec(text)?.[1];
+  return target !== undefined && simpler.includes(` = ${target}`) && !text.includes(` = ${target}`);
 }
 
 function wordsIn(text: string): number {
