@@ -102,7 +102,7 @@ interface Recovery {
 }
 
 function restartAll(world: World, recovery: Recovery): void {
-  const { survivors, source, how, fencing } = recovery;
+  const { survivors, how, fencing } = recovery;
   const voters = survivors.map(({ id }) => id);
   const role = voters.length === 1 ? 'the sole voter' : 'the only voters';
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;

@@ -758,9 +758,7 @@ describe('runScenario', () => {
     expect(bad.passed).toBe(false);
     expect(bad.tests.map(({ verdict }) => verdict)).toEqual(['failed', 'failed']);
     expect(bad.report).toContain('scenario.raft:4:1');
-    expect(linesWith(bad.report, 'n0.term is 1')).toMatchInlineSnapshot(
-      `"  n0.term is 1"`,
-    );
+    expect(linesWith(bad.report, 'n0.term is 1')).toMatchInlineSnapshot(`"  n0.term is 1"`);
     expect(runScenario('crash 0\n')).toMatchObject({ passed: false, tests: [] });
     expect(runScenario('# nothing\n').report).toMatchInlineSnapshot(
       `"scenario.raft has no test: begin one with \`cluster of 3\`"`,
