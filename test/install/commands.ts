@@ -95,6 +95,8 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
     assert.equal(readFileSync(user.shell.path('untidy.raft'), 'utf8'), 'cluster of 1\ntick 3\n');
   },
   history: (user) => user.type('history history.jsonl', /linearizable/),
+  // This part runs without Go, too. The part `lab` tests a course's Raft.
+  lab: (user) => user.type('lab', /is no course repository|needs Go/, 2),
   async fuzz(user) {
     user.keep(await user.type('fuzz --runs 6 --jobs 1', /: 6 passed/));
     await user.shell.run('cp -r kit buggy');

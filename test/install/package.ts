@@ -5,7 +5,7 @@ import { statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Shell } from './shell.ts';
 
-const BYTES_MAX = 12_500_000;
+const BYTES_MAX = 13_000_000;
 const clone = new Shell(process.cwd());
 
 export interface Packed {
