@@ -39,9 +39,7 @@ describe('run --seeds', () => {
           shrunk?.file ?? '',
           '<file>',
         ),
-      ).toMatchInlineSnapshot(
-        `"✗ <file>:5: this needs a node, but there is no leader: the cause is line 5 itself, which fails whichever other line you remove"`,
-      );
+      ).toMatchInlineSnapshot(`"✗ Statement failed: crash leader"`);
     });
 
   it('prints the shrunk test if it cannot be saved', async () => {

@@ -140,15 +140,15 @@ test.runIf(IS_LONG)(
     const { out, status } = await type('run', 'small.raft', '--no-cause');
     expect(status).toBe(1);
     expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
-    "✗ small.raft:14: n1 applies a different entry at index 2 than n0 committed
-      violates  state machine safety (paper Figure 3, section 5.4.3), at line 14
-      level     harm
-      after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
-                a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
-                a known finding in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
-                  term 1
-                a known finding in tick 30: n1 commits a different entry at index 2 than n0 did in"
-  `);
+      "✗ Wrong entry applied
+        n1 applies a different entry at index 2 than n0 committed
+        where     small.raft:14: tick 100
+        violates  state machine safety (paper Figure 3, section 5.4.3)
+        after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
+                  a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
+                  a known finding in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
+                    term 1"
+    `);
   },
 );
 
