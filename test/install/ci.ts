@@ -135,7 +135,7 @@ export async function checkRecipe(shell: Shell, packed: string): Promise<void> {
   );
   const said = await shell.run('sh recipe.sh');
   assert.match(said, /^1 passed, 1 known/m);
-  assert.match(said, /seed \d+, drawn for this campaign/);
+  assert.match(said, /seed \d+, drawn at random/);
   await shell.run('ls suite.xml tests.xml');
 
   rmSync(shell.path('suite.xml'));
