@@ -180,3 +180,17 @@ test('`compact` gets no note if the library does not drop its log at once', () =
   const result = run(`${LED}compact 0\ncheck 0.firstIndex is 1`, { raft });
   expect(result).toMatchObject({ verdict: 'passed', notes: [] });
 });
+
+test.each([
+  ['delay snapshot-request by 40', 'stop delaying', 1],
+  ['delay 40 on 0 -> 2', 'no delays', 1],
+  ['delay 2 by 40', 'stop delaying', 1],
+  ['duplicate 50% on 0 -> 2', 'stop duplicating', 1],
+  ['reorder 50% on 0 -> 2', 'stop reordering', 1],
+  ['delay 1..9', 'stop delaying', 0],
+  ['delay messages by 9', 'stop delaying', 0],
+  ['delay 40 on 0 -> 2', 'stop reordering', 0],
+])('after `%s`, `%s` has %i warnings that the fault goes on', (fault, end, count) => {
+  const said = problems(`cluster of 3\n${fault}\n${end}`);
+  expect(said).toEqual(Array(count).fill(expect.stringContaining('single links or kinds')));
+});

@@ -6,6 +6,11 @@ import type { Suspect, Suspicion } from './suspicion.ts';
 const takesOut = ({ step }: Suspect): boolean =>
   /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.usual);
 
+/** What follows the verb of a fault if it names links, a node or a kind of message. */
+const OF_SOME =
+  /(?:.*(?:->|\b(?:from|between|with|without)\b|\bto \S+ by\b|-re(?:quest|sponse)|timeout-now)| (?!messages|packets|traffic|network|down)\S+ by\b)/
+    .source;
+
 export const DROPPED: readonly Suspicion[] = [
   [
     'ROLE',
@@ -267,6 +272,20 @@ export const DROPPED: readonly Suspicion[] = [
           because: 'a node that has lost its disk stays down until it is added again',
           read: 'if it stays down',
           others: { [suspect.instead(`${suspect.usual}\nadd ${node}`)]: 'to bring it back' },
+        }
+      );
+    },
+  ],
+  [
+    'STATEMENT',
+    /^(?:stop|no|end|clear|remove) (delay|duplicat|reorder)/,
+    (suspect, fault) => {
+      const verb = fault === 'delay' ? '(?:delay|slow|latency)' : fault;
+      return (
+        suspect.surroundings.mentions(new RegExp(`\\b${verb}\\w*${OF_SOME}`)) && {
+          because: 'this leaves what was set for single links or kinds of messages',
+          read: 'to keep that',
+          others: { [suspect.instead('calm')]: 'to end all faults' },
         }
       );
     },
