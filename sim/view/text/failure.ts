@@ -96,8 +96,10 @@ export function symptomOf({
   message,
   symptom,
   observed,
+  refusal,
   unexpected = observed,
 }: ShownFailure): string {
+  if (refusal !== undefined && symptom === undefined) return inFieldTerms(message);
   if (symptom === undefined) return message;
   return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
