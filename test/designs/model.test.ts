@@ -54,6 +54,7 @@ test.each([
 test.each([
   ['duplicate 100%; tick 8', 'duplication'],
   ['reorder 50%; client a b; tick 20', 'reordering'],
+  ['delay append-request with entries by 9; client a; tick 14', 'reordering'],
   ['hold append-request with entries; client a; tick 8; release; tick 2', 'reordering'],
 ])('a test can name a fault outside the model, but the suite skips it: %s', (lines, fault) => {
   const named = run(`${LED}; ${lines}`, TCP);
