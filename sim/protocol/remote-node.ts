@@ -239,7 +239,6 @@ export class RemoteNode {
 
   /** Returns to the state before all guesses that have not come true. */
   private endGuesses(): void {
-    if (this.lastGuess === null && this.staked === 0) return;
     this.adapter.budget.release(this.staked);
     this.staked = 0;
     this.firstGuess = null;
