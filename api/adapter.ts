@@ -6,7 +6,7 @@ import { described } from './arguments.ts';
 
 /**
  * What runs the nodes: a function that creates an adapter written in JavaScript, or a program that was started by
- * `startAdapter` of `whitewater/node`. An adapter is a function that answers the calls of docs/protocol.md.
+ * `startAdapter` of `whitewater/node`. An adapter is a function that answers the calls of docs/reference/protocol.md.
  */
 export type AdapterOption = (() => (call: Call) => unknown) | RaftFactory;
 

@@ -1,5 +1,5 @@
 // The programming interface: `createCluster` for tests in TypeScript, and `runScenario` for tests in the scenario language.
-// It is synchronous and deterministic, and also runs in browsers. See docs/api.md.
+// It is synchronous and deterministic, and also runs in browsers. See docs/reference/api.md.
 
 export type { AdapterOption } from './adapter.ts';
 export { ClientHandle, type Destination, RequestHandle } from './clients.ts';

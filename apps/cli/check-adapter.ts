@@ -100,7 +100,7 @@ function pause(milliseconds: number): void {
 }
 
 function pageOf({ section }: ConformanceResult): string {
-  return `docs/protocol.md#${section}`;
+  return `docs/reference/protocol.md#${section}`;
 }
 
 function objectOf(result: ConformanceResult): object {

@@ -67,7 +67,7 @@ export function nextStep(
     return step('Now the adapter can run scenarios:', `suite --adapter ${quoted(command)}`);
   // Most tests of the suite need more than such an adapter reports.
   return step(
-    `Later, report \`${missing}\` to have more checked (docs/connect.md). Now test the library with random runs:`,
+    `Later, report \`${missing}\` to have more checked (docs/testing-your-library.md). Now test the library with random runs:`,
     `fuzz --adapter ${quoted(command)}`,
   );
 }

@@ -1,7 +1,7 @@
 // The client library. It finds the leader, repeats unanswered requests under the same number, and
 // reports for each request whether it succeeded, failed, or has an unknown outcome. It has no clock
 // and no sockets: its caller supplies the time and the responses, and sends the requests. See
-// docs/embedding.md.
+// docs/internals/embedding.md.
 
 export {
   Client,

@@ -24,7 +24,7 @@ export interface Limits {
   readonly diagnostics: number;
 }
 
-/** The limits of docs/reference.md. */
+/** The limits of docs/reference/language.md. */
 export const DEFAULT_LIMITS: Limits = {
   statements: 1_000_000,
   ticks: 10_000_000,

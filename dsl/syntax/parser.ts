@@ -104,7 +104,7 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
   const forms = candidatesFor(near ?? '-').map(({ form }) => form);
   const general = /^(cancel|abort)$/i.test(first.image)
     ? NO_CANCELLING
-    : 'see `docs/reference.md` for all commands';
+    : 'see `docs/reference/language.md` for all commands';
   const hint = own
     ? didYouMean(own)
     : forms.length > 0

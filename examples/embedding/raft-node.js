@@ -1,5 +1,5 @@
 // Runs a Raft node. It passes ticks, messages and requests to the core, and after each call does
-// what the core asks for, in the order that docs/embedding.md explains.
+// what the core asks for, in the order that docs/internals/embedding.md explains.
 
 import { randomInt } from 'node:crypto';
 import * as core from 'whitewater/core';

@@ -56,7 +56,7 @@ export interface HistoryReadOptions {
 }
 
 /**
- * Reads a history in one of the forms of docs/linearizability.md. Never throws. If every event starts on its
+ * Reads a history in one of the forms of docs/reference/histories.md. Never throws. If every event starts on its
  * own line, times are line numbers, otherwise event numbers. Both count from 1.
  */
 export function readHistory(

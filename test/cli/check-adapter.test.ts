@@ -44,7 +44,7 @@ test('in JSON, a failed conversation has all its calls', async () => {
     type: 'conversation',
     name: 'a vote',
     outcome: 'failed',
-    page: 'docs/protocol.md#messages',
+    page: 'docs/reference/protocol.md#messages',
   });
   const { exchanges } = vote as { exchanges: unknown[] };
   expect([exchanges[0], exchanges.at(-1)]).toMatchObject([
@@ -125,7 +125,7 @@ test('an adapter that refuses to start passes nothing', async () => {
         answered  it refused to start n0: no
         hint      if a setting cannot be chosen, take it out of \`options\`, and declare its value in
                   \`fixed\`
-        read      docs/protocol.md#status
+        read      docs/reference/protocol.md#status
 
         "
   `);

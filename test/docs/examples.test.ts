@@ -142,7 +142,7 @@ function isNpmLine(command: string): boolean {
 }
 
 /** Its commands need other Raft libraries: `npm run implementations -- --check` repeats them. */
-const NEEDS_ADAPTERS = 'docs/implementations.md';
+const NEEDS_ADAPTERS = 'docs/bugs-found.md';
 
 const withExamples = PAGES.filter(
   (page) =>

@@ -21,15 +21,15 @@ test('protocol.schema.json is up to date; otherwise run `npm run docs`', async (
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
 });
 
-test('docs/protocol.md has the sections that check-adapter refers to', () => {
-  const anchors = anchorsOf('docs/protocol.md');
+test('docs/reference/protocol.md has the sections that check-adapter refers to', () => {
+  const anchors = anchorsOf('docs/reference/protocol.md');
   for (const { name, section } of CONFORMANCE_CHECKS) expect(anchors, name).toContain(section);
 });
 
 test('the table in the README has every page', () => {
   const [, table] = read('README.md').split('## The manual');
   const pages = PAGES.filter((page) => dirname(page) === 'docs');
-  const elsewhere = ['docs/implementations.md'];
+  const elsewhere = ['docs/bugs-found.md'];
   expect(pages.filter((page) => !table.includes(`(${page})`))).toEqual(elsewhere);
 });
 

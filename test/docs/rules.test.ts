@@ -2,7 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 it('the map of rules names only codes that a check reports', () => {
-  const [, rest] = readFileSync('docs/raft.md', 'utf8').split('## Which check guards which rule?');
+  const [, rest] = readFileSync('docs/internals/raft.md', 'utf8').split(
+    '## Which check guards which rule?',
+  );
   const rows = rest.split('\n## ')[0].match(/^\|.*/gm)!;
   const codes = rows.flatMap((row) => row.split('|')[3].match(/[a-z][a-z-]+(?=`)/g) ?? []);
   const source = ['sim']

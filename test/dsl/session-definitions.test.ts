@@ -35,7 +35,7 @@ test('a fork and an undo have their own definitions', () => {
   session.undo(2);
   while (!session.advance(Infinity));
   expect(type(session, 'nap')).toMatchInlineSnapshot(
-    `"see \`docs/reference.md\` for all commands"`,
+    `"see \`docs/reference/language.md\` for all commands"`,
   );
 });
 

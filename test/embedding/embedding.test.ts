@@ -10,15 +10,17 @@ import { home, useExample } from './built-example.ts';
 
 useExample();
 
-describe('docs/embedding.md', () => {
-  const excerpts = blocksOf('docs/embedding.md').filter(({ language }) => language === 'js');
+describe('docs/internals/embedding.md', () => {
+  const excerpts = blocksOf('docs/internals/embedding.md').filter(
+    ({ language }) => language === 'js',
+  );
 
   it.each(excerpts)('line $line shows code of $word', ({ word, text }) => {
     expect(unindented(readFileSync(word, 'utf8'))).toContain(unindented(text));
   });
 
   it('names every file', () => {
-    const page = readFileSync('docs/embedding.md', 'utf8');
+    const page = readFileSync('docs/internals/embedding.md', 'utf8');
     for (const name of readdirSync('examples/embedding')) expect(page).toContain(`| \`${name}\``);
   });
 });

@@ -41,7 +41,7 @@ export function storeHistory(seed: number): HistoryOperation[] {
     if (outcome !== 'unknown') {
       for (const field of fields)
         if (below(4) > 0) versions[field] = (below(20) === 0 ? pick(states) : after)[field];
-      // See "What is not checked" in docs/linearizability.md.
+      // See "What is not checked" in docs/reference/histories.md.
       if (outcome === 'mismatch' && 'ifModRevision' in versions)
         versions.modRevision = after.modRevision;
       if (call.kind === 'delete' && outcome === 'ok' && below(3) === 0)

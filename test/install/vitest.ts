@@ -78,7 +78,7 @@ async function checkReports(project: Shell): Promise<void> {
     `npx vitest run ${reporters.join(' ')} --outputFile.json=all.json --outputFile.junit=all.xml`,
     1,
   );
-  const page = blocksOf('docs/api.md').filter(({ word }) => word === 'vitest');
+  const page = blocksOf('docs/reference/api.md').filter(({ word }) => word === 'vitest');
   assert(page.length > 0);
   for (const { text } of page) assertShows(shown, text);
   // Another file's line, two mistakes of one file, golden lines.

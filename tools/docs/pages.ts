@@ -6,6 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 export const PAGES: readonly string[] = [
   ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'tools/bench/README.md'],
   ...markdownIn('docs'),
+  ...markdownIn('docs/reference'),
+  ...markdownIn('docs/internals'),
   ...markdownIn('docs/decisions'),
 ];
 

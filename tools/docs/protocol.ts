@@ -1,4 +1,4 @@
-// The generated parts of docs/protocol.md, from the schemas that check the messages.
+// The generated parts of docs/reference/protocol.md, from the schemas that check the messages.
 
 import type { TObject, TSchema } from '@sinclair/typebox';
 import { format, resolveConfig } from 'prettier';
@@ -118,7 +118,7 @@ export async function protocolSchema(): Promise<string> {
   const schema = {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: `The protocol between Whitewater and an adapter, version ${PROTOCOL}`,
-    description: 'Each line is a call or an answer. docs/protocol.md explains them.',
+    description: 'Each line is a call or an answer. docs/reference/protocol.md explains them.',
     anyOf: ['call', 'helloAnswer', 'tickAnswer', 'answer'].map((name) => ({
       $ref: `#/$defs/${name}`,
     })),

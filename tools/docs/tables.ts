@@ -84,7 +84,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
     ),
   invariants: () =>
     table(
-      ['property', '[level](known-findings.md#levels)', 'what must be true', 'source'],
+      ['property', '[level](../known-findings.md#levels)', 'what must be true', 'source'],
       PROPERTIES.map(({ id, name, level, statement, source }) => [
         `${name} (\`${id}\`)`,
         level,

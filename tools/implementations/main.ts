@@ -1,4 +1,4 @@
-// `npm run implementations` writes `docs/implementations.md` from `adapters/known/` and `measured/`.
+// `npm run implementations` writes `docs/bugs-found.md` from `adapters/known/` and `measured/`.
 //
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
@@ -24,7 +24,7 @@ import { pageText } from './page.ts';
 import { type Program, PROGRAMS } from './programs.ts';
 import { sizesText } from './sizes.ts';
 
-const PAGE = 'docs/implementations.md';
+const PAGE = 'docs/bugs-found.md';
 const SAMPLE = 'commit';
 
 const { values, positionals: ids } = parseArgs({

@@ -1,4 +1,4 @@
-// `docs/implementations.md` as text, up to the sizes of the adapters.
+// `docs/bugs-found.md` as text, up to the sizes of the adapters.
 
 import { grouped, quoted } from '../../sim/view/index.ts';
 import { defectsText } from './defects.ts';

@@ -90,7 +90,8 @@ function copyShipped(user: Workspace): void {
   ]) {
     execFileSync('tar', ['czf', user.path(`${name}.tar.gz`), '--numeric-owner', name], { cwd });
   }
-  const page = readFileSync(join(project, 'docs/api.md'), 'utf8');
+  const apiPage = existsSync(join(project, 'docs/api.md')) ? 'api.md' : 'reference/api.md';
+  const page = readFileSync(join(project, 'docs', apiPage), 'utf8');
   mkdirSync(user.path('programs'));
   // A block that is followed by its output is a whole program.
   const blocks = page.matchAll(/^```ts\n((?:(?!```).*\n)*)```\n(?:(?!```).*\n)*```text$/gm);

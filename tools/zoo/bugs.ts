@@ -61,7 +61,7 @@ function idsIn(folder: string, shown: string): string[] {
   if (ids.length > 0) return ids;
   throw new UsageError(
     `there are no bugs in ${shown}`,
-    'a bug is a folder with a bug.json; docs/planted-bugs.md describes it',
+    'a bug is a folder with a bug.json; docs/internals/benchmarks.md describes it',
   );
 }
 
@@ -76,7 +76,7 @@ function readBug(folder: string): Target | { readonly problem: string } {
   const property = findProperty(bug.property)?.id;
   if (property === undefined) {
     const problem = `planted bug ${bug.id}: there is no property ${bug.property}`;
-    return { problem: `${problem}; docs/reference.md lists them` };
+    return { problem: `${problem}; docs/reference/language.md lists them` };
   }
   return { bug, property, handwritten: handwrittenSize(folder) };
 }

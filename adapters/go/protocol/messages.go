@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// These are the messages of docs/protocol.md, which has the rules as well.
+// These are the messages of docs/reference/protocol.md, which has the rules as well.
 
 // About is the answer to the first call. Protocol is the version that the adapter is written for,
 // and 1 if it is left out.

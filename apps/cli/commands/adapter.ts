@@ -32,7 +32,7 @@ export function addInit({ program, host, onStatus }: Setting): void {
 }
 
 const CHECK_ADAPTER_HELP = `
-\`init\` starts an adapter, and docs/protocol.md has the rules. In the calls, the
+\`init\` starts an adapter, and docs/reference/protocol.md has the rules. In the calls, the
 last digit of a node's number is its id: node 342 is n2.
 
 Examples:

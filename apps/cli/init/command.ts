@@ -103,7 +103,7 @@ function nameOf(typed: string): string {
   throw new UsageError(
     `there is no kit for ${quoted(typed)}`,
     `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
-    'an adapter in any other language reads and writes lines of JSON: see docs/protocol.md',
+    'an adapter in any other language reads and writes lines of JSON: see docs/reference/protocol.md',
   );
 }
 

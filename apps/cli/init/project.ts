@@ -106,7 +106,7 @@ function guide({ programs }: Language): string {
   return `# Test your Raft with Whitewater
 
 This project works as it is, with a small Raft in the place of yours. [README.md](README.md) says how
-to connect yours as a black box, and then add its status, messages and writes. \`docs/connect.md\` in
+to connect yours as a black box, and then add its status, messages and writes. \`docs/testing-your-library.md\` in
 Whitewater's package says what to do about failures.
 
 \`check-adapter\` checks the adapter, so make it pass first. \`run\` runs your own tests, such as

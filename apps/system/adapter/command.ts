@@ -59,15 +59,17 @@ function warnOnce(warning: string): void {
 
 const HINTS = {
   exited: 'start it by hand to see why; it must wait for calls on standard input',
-  panicked: 'docs/protocol.md says what an adapter does',
-  silent: 'it must answer each line at once and flush it; docs/protocol.md has an example',
-  unclear: 'standard output is only for answers, a line of JSON each; see docs/protocol.md',
+  panicked: 'docs/reference/protocol.md says what an adapter does',
+  silent:
+    'it must answer each line at once and flush it; docs/reference/protocol.md has an example',
+  unclear:
+    'standard output is only for answers, a line of JSON each; see docs/reference/protocol.md',
 };
 
 /** What to do about an adapter that has failed. */
 export function hintFor({ kind, message }: AdapterFailure): string {
   const isJson = kind === 'unclear' && message.includes('the adapter’s answer to');
-  return isJson ? 'docs/protocol.md has the fields of each answer' : HINTS[kind];
+  return isJson ? 'docs/reference/protocol.md has the fields of each answer' : HINTS[kind];
 }
 
 /** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */

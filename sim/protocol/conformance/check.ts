@@ -9,7 +9,7 @@ import { ensure, Mismatch, same, sameMembers, shown, StepNotReached } from './mi
 import type { ConformanceNode } from './node.ts';
 import type { Stage } from './repetition.ts';
 
-/** The sections of docs/protocol.md that explain what an adapter must do. */
+/** The sections of docs/reference/protocol.md that explain what an adapter must do. */
 export type Section =
   | 'time'
   | 'elections'

@@ -11,7 +11,7 @@ const DEPRECATED = ['drawn', 'shownBug', 'kinds', 'missingKinds', 'unaudited'];
 
 /** Fields by type, as in the table. */
 function documented(): Map<string, string[]> {
-  const page = readFileSync('docs/random-runs.md', 'utf8');
+  const page = readFileSync('docs/fuzzing.md', 'utf8');
   const rows = page.split('\n').filter((line) => /^\| `[a-z]+` +\|.*\|.*\|$/.test(line));
   return new Map(
     rows.map((row) => {
