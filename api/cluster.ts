@@ -156,7 +156,7 @@ export class Cluster extends Verbs {
     }
   }
 
-  /** Carries out a text, unless `mayFollow` throws. Returns what it showed. */
+  /** Runs a text, unless `mayFollow` throws. Returns what it showed. */
   private perform(
     text: string,
     mayFollow: (statements: readonly Statement[]) => void = () => undefined,
@@ -200,12 +200,12 @@ export class Cluster extends Verbs {
     }
   }
 
-  /** Lets ticks pass. `count` is a whole number from 0. */
+  /** Advances time. `count` is a whole number from 0. */
   tick(count = 1): void {
     this.statement(`tick ${count}`);
   }
 
-  /** Lets ticks pass until the time is `time`. Errors: throws when that has passed. */
+  /** Advances time until the time is `time`. Errors: throws when that has passed. */
   tickTo(time: number): void {
     this.statement(`tick to ${time}`);
   }
@@ -233,7 +233,7 @@ export class Cluster extends Verbs {
     return requestMadeBy(this, statement);
   }
 
-  /** Lets ticks pass until a request has ended. Call `RequestHandle.wait` instead. */
+  /** Advances time until a request has ended. Call `RequestHandle.wait` instead. */
   awaitAnswer(name: string, hasEnded: () => boolean, within: number): void {
     this.await(hasEnded, within, `an answer to ${name}`, () => [
       ...clientReasons(this.world),
@@ -280,7 +280,7 @@ export class Cluster extends Verbs {
     this.statement(`explore ${scope}`);
   }
 
-  /** Injects random faults for so many ticks: `runRandom(500, ['crashes', 'partitions'])`; all kinds by default. */
+  /** Injects random faults for the given number of ticks: `runRandom(500, ['crashes', 'partitions'])`; all kinds by default. */
   runRandom(ticks: number, faults: readonly string[] = []): void {
     const kinds = faults.length === 0 ? '' : ` with ${faults.join(', ')}`;
     this.statement(`run random ${ticks} ticks${kinds}`);
@@ -313,7 +313,7 @@ export class Cluster extends Verbs {
     if (copy?.hasFailed === true) this.fail(copy.result(), { isFinal: false });
   }
 
-  /** A cluster of its own that stands at the same place and goes on the same way. Invariants check the fork, too. */
+  /** An independent copy of the cluster in its current state, with the same invariants. */
   fork(): Cluster {
     const fork = new Cluster(this.session.fork(), { collect: this.collects });
     fork.stopped = fork.lastFailure = this.stopped;
@@ -322,7 +322,7 @@ export class Cluster extends Verbs {
 
   // ——— looking ———
 
-  /** What all random draws follow from. */
+  /** The seed of all random choices. */
   get seed(): string {
     return this.session.currentRun.seed;
   }

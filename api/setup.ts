@@ -17,25 +17,25 @@ export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex'>>;
 
 /** How a cluster begins. */
 export interface ClusterOptions {
-  /** The number of voters, from n0. With the learners, from 1 to 1,001. Default 3. */
+  /** The number of voters. Default 3; at most 1,001 with the learners. */
   readonly nodes?: number;
-  /** The number of learners, which follow the voters. Default 0. */
+  /** The number of learners. Default 0. */
   readonly learners?: number;
-  /** What all random draws follow from. Default '1'. */
+  /** The seed of all random choices. Default '1'. */
   readonly seed?: string | number;
-  /** Fixes what the seed draws and what statements mean. Default '0.5'. */
+  /** Pins the random choices and the meaning of statements. Default '0.5'. */
   readonly edition?: EditionName;
-  /** Another Raft implementation for the nodes. */
+  /** Runs the nodes on another Raft implementation. */
   readonly adapter?: AdapterOption;
-  /** Settings of the Raft implementation, such as `{ preVote: false }`. */
+  /** Raft settings, such as `{ preVote: false }`. */
   readonly raft?: RaftOptions;
-  /** For each node, the terms of the entries it starts with, as in the figures of the paper. */
+  /** For each node, the terms of its initial log. */
   readonly logs?: readonly (readonly number[])[];
-  /** Client sessions that nodes remember. From 1. Default 1,000. */
+  /** The number of client sessions that nodes keep. Default 1,000. */
   readonly sessions?: number;
-  /** Lets a wiped node rejoin as if nothing had happened, to show why that is unsafe. Default false. */
+  /** Lets a wiped node rejoin as if it had lost nothing. Default false. */
   readonly unsafeRejoin?: boolean;
-  /** Keeps the events, for `trace` and for failures. Does not change the run. Default true. */
+  /** Records events, which does not change the run. Default true. */
   readonly trace?: boolean;
   /** A custom state machine, from `defineStateMachine`. */
   readonly stateMachine?: MachineDefinition;
@@ -43,9 +43,9 @@ export interface ClusterOptions {
   readonly invariants?: readonly ClusterInvariant[];
   /** Keeps failures in `failures` instead of throwing them. Default false. */
   readonly collect?: boolean;
-  /** The weakest evidence that fails. Weaker findings are in `warnings`. Default: the adapter's, or 'convention'. */
+  /** The weakest evidence that fails. Default: the adapter's, or 'convention'. */
   readonly failOn?: EvidenceKind;
-  /** Codes of rules that do not apply. Outcomes cannot be waived. */
+  /** Codes of rules to turn off. */
   readonly waive?: readonly string[];
 }
 

@@ -36,13 +36,13 @@ export interface MessageChoice {
  * `RaftFailure` if no node matches.
  */
 export abstract class Verbs extends ClusterView {
-  /** Carries out statements of the scenario language. Returns what `show` printed. */
+  /** Runs statements of the scenario language. Returns what `show` printed. */
   abstract do(statements: string): readonly string[];
 
-  /** Carries out one statement. Errors: as `do`; throws a `RangeError` when the text is not exactly one statement. */
+  /** Runs one statement. Errors: as `do`; throws a `RangeError` when the text is not exactly one statement. */
   abstract statement(text: string): void;
 
-  /** Carries out a statement that makes a request. */
+  /** Runs a statement that makes a request. */
   protected abstract ask(statement: string): RequestHandle;
 
   // ——— time ———
@@ -79,7 +79,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`restart ${nodeWords(nodes)}`);
   }
 
-  /** Starts a crashed node after so many ticks. */
+  /** Starts a crashed node after the given number of ticks. */
   restartAfter(node: NodeSelector, ticks: number): void {
     this.statement(`restart ${node} after ${ticks}`);
   }
@@ -104,7 +104,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`resume ${node} in any order`);
   }
 
-  /** Makes servers ask Raft again for reads that are not confirmed yet. */
+  /** Requests a ReadIndex again for each unconfirmed read. */
   retryReads(...nodes: readonly [NodeSelector, ...NodeSelector[]]): void {
     this.statement(`retry reads on ${nodeWords(nodes)}`);
   }
@@ -114,7 +114,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`campaign ${node}${options.force === true ? ' by force' : ''}`);
   }
 
-  /** Lets time pass until a node is the leader, on any implementation. Errors: a `RaftFailure` says why it cannot win. */
+  /** Advances time until a node is the leader, on any implementation. Errors: a `RaftFailure` says why it cannot win. */
   elect(node: NodeSelector, { within }: { readonly within?: number } = {}): void {
     this.statement(`elect ${node}${within === undefined ? '' : ` within ${within}`}`);
   }
@@ -210,7 +210,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`replay ${percent}%${onLink(link)}`);
   }
 
-  /** Blocks a link for so many ticks. Messages sent meanwhile arrive afterwards. */
+  /** Blocks a link for the given number of ticks. Messages sent meanwhile arrive afterwards. */
   clog(link: LinkChoice, ticks: number): void {
     this.statement(`clog ${linkWords(link)} for ${ticks}`);
   }
@@ -225,7 +225,7 @@ export abstract class Verbs extends ClusterView {
     this.statement('shuffle off');
   }
 
-  /** Makes messages take so many ticks. */
+  /** Sets the latency of messages, in ticks. */
   delay(ticks: Span, link?: LinkChoice): void {
     this.statement(`delay ${rangeWords(ticks)}${onLink(link)}`);
   }
@@ -262,7 +262,7 @@ export abstract class Verbs extends ClusterView {
 
   // ——— disks and clocks ———
 
-  /** Makes a node's writes take so many ticks. */
+  /** Sets the latency of a node's writes, in ticks. */
   slowDisk(node: NodeSelector, ticks: Span): void {
     this.statement(`disk ${node} slow ${rangeWords(ticks)}`);
   }
@@ -287,7 +287,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`disk ${node} works`);
   }
 
-  /** Damages a node's entry with this index, or its snapshot, term or vote. */
+  /** Corrupts a node's entry with this index, or its snapshot, term or vote. */
   corrupt(
     node: NodeSelector,
     record: number | 'snapshot' | 'term' | 'vote',
@@ -303,7 +303,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`clock ${node} runs ${percent}%`);
   }
 
-  /** Stops a node's clock for so many ticks. */
+  /** Stops a node's clock for the given number of ticks. */
   stopClock(node: NodeSelector, ticks: number): void {
     this.statement(`clock ${node} stops ${ticks}`);
   }
@@ -320,32 +320,32 @@ export abstract class Verbs extends ClusterView {
     this.statement(`never ${condition}`);
   }
 
-  /** Carries out a statement once, as soon as a condition holds, between two events. */
+  /** Runs a statement once, as soon as a condition holds, between two events. */
   when(condition: string, statement: string): void {
     this.statement(`when ${condition}: ${statement}`);
   }
 
-  /** Carries out a statement each time a condition becomes true, between two events. */
+  /** Runs a statement each time a condition becomes true, between two events. */
   whenever(condition: string, statement: string): void {
     this.statement(`whenever ${condition}: ${statement}`);
   }
 
-  /** Carries out a statement at the end of a tick: `atTick(50, 'crash 0')`. */
+  /** Runs a statement at the end of a tick: `atTick(50, 'crash 0')`. */
   atTick(tick: number, statement: string): void {
     this.statement(`at tick ${tick}: ${statement}`);
   }
 
-  /** Carries out a statement so many ticks from now. */
+  /** Runs a statement after the given number of ticks. */
   after(ticks: number, statement: string): void {
     this.statement(`after ${ticks} ticks: ${statement}`);
   }
 
-  /** Carries out a statement every so many ticks. */
+  /** Runs a statement at a fixed interval, in ticks. */
   every(ticks: number, statement: string): void {
     this.statement(`every ${ticks} ticks: ${statement}`);
   }
 
-  /** Injects a fault that ends by itself after so many ticks: `forTicks(20, 'isolate leader')`. */
+  /** Injects a fault that ends by itself after the given number of ticks: `forTicks(20, 'isolate leader')`. */
   forTicks(ticks: number, fault: string): void {
     this.statement(`${fault} for ${ticks}`);
   }

@@ -15,8 +15,8 @@ export const add = statement({
   ],
   help: 'Adds a voter to the cluster.',
   options: {
-    'as learner': 'the node receives the log but does not vote',
-    'then promote': 'the node becomes a voter as soon as it has caught up',
+    'as learner': 'adds a learner instead',
+    'then promote': 'promotes the node once it has caught up',
     ...THROUGH,
   },
   example: 'add 3',

@@ -4,7 +4,7 @@ import { condition, statement, text, within } from '../syntax/index.ts';
 export const aim = statement({
   family: 'conditions',
   syntax: ['aim for', { condition }, { within }, 'else', { remark: text('"REMARK"') }],
-  help: 'Waits for a state that not every design can reach. Without it, the test goes on, and the report has the remark.',
+  help: 'Waits for a state that not every correct Raft reaches. On a timeout, reports the remark and continues.',
   example: 'aim for one candidate within 3 timeouts else "no node campaigned"',
   isBetweenEvents: false,
   act: ({ condition, within, remark }, run) => {

@@ -4,7 +4,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const always = statement({
   family: 'conditions',
   syntax: ['always', { condition }],
-  help: 'Fails the test as soon as a condition does not hold after some event.',
+  help: 'Fails the test if a condition is false after any later event.',
   example: 'always 4.state is not candidate',
   also: {
     '[CHECK] always [that] CONDITION | invariant [:] CONDITION': 'always CONDITION',

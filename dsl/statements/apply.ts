@@ -8,7 +8,7 @@ import { FOR } from './shared-options.ts';
 export const pauseApply = statement({
   family: 'disks and clocks',
   syntax: ['pause apply on', { nodes }, { duration }],
-  help: 'Keeps nodes from applying what they commit, also after a restart. All else goes on.',
+  help: 'Keeps nodes from applying committed entries, also across restarts.',
   options: FOR,
   example: 'pause apply on 1',
   needs: () => ['writes'],
@@ -20,7 +20,7 @@ export const pauseApply = statement({
 export const resumeApply = statement({
   family: 'disks and clocks',
   syntax: ['resume apply on', { nodes }],
-  help: 'Lets nodes apply at once again: what has waited, and all that follows.',
+  help: 'Ends a pause or lag, and applies the backlog.',
   example: 'pause apply on 1\nresume apply on 1',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause, applyLag),
@@ -31,7 +31,7 @@ export const resumeApply = statement({
 export const applyLags = statement({
   family: 'disks and clocks',
   syntax: ['apply on', { nodes: node }, 'lags', { ticks: range('the lag') }, { duration }],
-  help: 'Sets how many ticks after its commit an entry is applied. With 0, that is after the reads of the same tick.',
+  help: 'Sets the ticks between commit and apply. With 0, entries are applied after the reads of the same tick.',
   options: FOR,
   example: 'apply on 0 lags 2..5',
   needs: () => ['writes'],

@@ -11,7 +11,7 @@ export const atEvent = statement({
     ':',
     { statement: line },
   ],
-  help: 'Does something right before one exact event of a tick.',
+  help: 'Schedules a statement for just before one event of a tick.',
   example: 'at event 17 of tick 40: drop it',
   act: ({ event, tick, statement }, run) =>
     run.watcher.appoint({

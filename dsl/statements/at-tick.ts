@@ -11,7 +11,7 @@ export const atTick = statement({
     ':',
     { statement: line },
   ],
-  help: 'Does something at the end of a tick, while the test continues.',
+  help: 'Schedules a statement for the end of a tick.',
   example: 'at tick 50: crash 0\ntick 60',
   also: {
     'at/on [tick/time/t [=]] NUMBER [tick~] [:/,] STATEMENT': 'at tick NUMBER: STATEMENT',
@@ -37,7 +37,7 @@ export const atTick = statement({
 export const after = statement({
   family: 'conditions',
   syntax: ['after', { ticks }, 'ticks/tick', ':', { statement: line }],
-  help: 'Does something N ticks from now, while the test continues.',
+  help: 'Schedules a statement for N ticks from now.',
   example: 'after 20 ticks: crash 0\ntick 30',
   also: {
     'after/in TIME [:/,] (CHECK CONDITION | eventually CONDITION2)': ({
@@ -56,7 +56,7 @@ export const after = statement({
 export const every = statement({
   family: 'conditions',
   syntax: ['every', { ticks }, 'ticks/tick', ':', { statement: line }],
-  help: 'Does something every N ticks, while the test continues.',
+  help: 'Schedules a statement for every N ticks.',
   example: 'every 50 ticks: crash 0 for 20\ntick 200',
   also: {
     'every/each tick [:/,] STATEMENT': 'every 1 ticks: STATEMENT',

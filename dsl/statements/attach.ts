@@ -5,7 +5,7 @@ import { one, statement } from '../syntax/index.ts';
 export const attach = statement({
   family: 'read-only peers',
   syntax: ['attach', { node: one }, 'to', { to: one }],
-  help: 'Adds a read-only peer that another node feeds.',
+  help: 'Adds a read-only peer, which copies committed entries from another node.',
   example: 'attach 5 to 2',
   needs: () => ['read-only-peers'],
   brings: ({ node }) => [node],

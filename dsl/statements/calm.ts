@@ -4,7 +4,7 @@ import { statement } from '../syntax/index.ts';
 export const calm = statement({
   family: 'nodes',
   syntax: ['calm'],
-  help: 'Heals the network and the clocks, releases held messages and restarts crashed nodes.',
+  help: 'Ends all faults, releases held messages and restarts crashed nodes.',
   example: 'calm',
   also: {
     'heal/stop/clear/end/remove/reset [all] faults/failures/chaos | heal everything | (stop/end) nemesis':

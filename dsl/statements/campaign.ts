@@ -7,8 +7,8 @@ import { flag, nodes, statement } from '../syntax/index.ts';
 export const campaign = statement({
   family: 'nodes',
   syntax: ['campaign', { nodes }, { force: flag('by force') }],
-  help: 'Makes nodes stand for election now.',
-  options: { 'by force': 'skips the pre-vote, and voters that follow a leader answer, too' },
+  help: 'Makes nodes start an election now.',
+  options: { 'by force': 'skips pre-vote and leader stickiness' },
   example: 'campaign 1',
   also: {
     'campaign NODES [by] force | force campaign NODES': 'campaign NODES by force',

@@ -12,7 +12,7 @@ export const chaos = statement({
     'ticks',
     { duration },
   ],
-  help: 'Stops the leader again and again, until `calm`.',
+  help: 'Crashes the leader repeatedly, until `calm`.',
   options: FOR,
   example: 'chaos leader dies every 50..80 ticks',
   needs: () => ['status'],

@@ -43,7 +43,7 @@ export const check = statement({
 export const checkAlone = statement({
   family: 'conditions',
   syntax: ['check', { nodes: several }, 'recover alone'],
-  help: 'Fails the test unless some nodes would elect a leader and commit with all others frozen.',
+  help: 'Checks, in a copy of the cluster, that these nodes elect a leader and commit while all others are frozen.',
   example: 'check {0 1 2} recover alone',
   also: {
     'check GROUP [can] recover~ (alone | on their/its own | by themselves/itself)':

@@ -16,7 +16,7 @@ export const clientAppends = statement({
     { to: askedTo },
     { redirects },
   ],
-  help: 'A client adds an item to the list in a key.',
+  help: 'Appends an item to the list in a key.',
   options: TO_NODE,
   example: 'client 1 appends 5 to list',
   also: {

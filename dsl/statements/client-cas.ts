@@ -18,7 +18,7 @@ export const clientCas = statement({
     { to: askedTo },
     { redirects },
   ],
-  help: 'A client gives a key a new value if it still has the old one.',
+  help: 'Compares and sets a key.',
   options: TO_NODE,
   example: 'client 1 cas x from 5 to 6',
   also: {

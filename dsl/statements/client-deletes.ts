@@ -14,7 +14,7 @@ export const clientDeletes = statement({
     { to: askedTo },
     { redirects },
   ],
-  help: 'A client removes a key.',
+  help: 'Deletes a key.',
   options: TO_NODE,
   example: 'client 1 deletes x',
   also: {

@@ -6,7 +6,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const clientRetries = statement({
   family: 'clients',
   syntax: ['client', { client }, 'retries'],
-  help: 'A client repeats its last request, with the same sequence number.',
+  help: 'Repeats the client’s last request, with the same sequence number.',
   example: 'client 1 retries',
   also: {
     'CLIENT retry~ [[its] [last] request/write]': 'CLIENT retries',

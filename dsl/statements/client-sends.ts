@@ -15,7 +15,7 @@ export const clientSends = statement({
     { to: askedTo },
     { redirects },
   ],
-  help: 'A client sends one command.',
+  help: 'Sends one command.',
   options: TO_NODE,
   example: 'client 1 sends foo',
   also: {

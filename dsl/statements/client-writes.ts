@@ -17,7 +17,7 @@ export const clientWrites = statement({
     { to: askedTo },
     { redirects },
   ],
-  help: 'A client gives a key a value.',
+  help: 'Writes a key.',
   options: TO_NODE,
   example: 'client 1 writes x = 5',
   also: {

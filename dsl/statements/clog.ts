@@ -13,7 +13,7 @@ export const clog = statement({
     { duration: count('the number of ticks', 1, MAX_DELAY) },
     'ticks?',
   ],
-  help: 'Keeps what is sent over a link back for N ticks, and then delivers it in order.',
+  help: 'Buffers a link’s messages for N ticks, and then delivers them in order.',
   example: 'clog 0 -> 1 for 30',
   also: {
     'clog LINK for TIME': 'clog LINK for TIME',

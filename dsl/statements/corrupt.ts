@@ -17,10 +17,10 @@ export const corruptEntry = statement({
     { index: count('the index of the entry', 1, Number.MAX_SAFE_INTEGER, 'INDEX') },
     { how },
   ],
-  help: 'Damages one entry of a log, for the checksum to notice.',
+  help: 'Corrupts a log entry, so that its checksum fails.',
   options: {
-    'with zeros': 'zeroes it on the disk, including its checksum',
-    'with stale data': 'puts an older, valid entry in its place on the disk',
+    'with zeros': 'zeroes the entry and its checksum on disk',
+    'with stale data': 'replaces it on disk with an older, valid entry',
   },
   example: 'corrupt 0 entry 3',
   also: {
@@ -49,13 +49,13 @@ export const corruptEntry = statement({
 export const corruptRecord = statement({
   family: 'disks and clocks',
   syntax: ['corrupt', { nodes: node }, { record: oneOf('snapshot', 'term', 'vote') }, { how }],
-  help: 'Damages a record on a disk. The node reads it when it restarts.',
+  help: 'Corrupts a record on disk, which the node reads when it restarts.',
   options: {
-    snapshot: 'damages the snapshot',
-    term: 'damages the current term',
-    vote: 'damages the vote',
+    snapshot: 'the snapshot',
+    term: 'the current term',
+    vote: 'the vote',
     'with zeros': 'zeroes the record',
-    'with stale data': 'brings back the record that it replaced',
+    'with stale data': 'restores the previous record, like a lost write',
   },
   example: 'tick until 0.state is leader\ncorrupt 0 vote',
   needs: () => ['writes'],

@@ -34,12 +34,12 @@ export const crash = statement({
     { kept: laterValue(after('keeping', list({ ...part, form: 'PART' }, ','))) },
     { duration },
   ],
-  help: 'Stops nodes until `restart`. Whatever they have not synced to disk is lost.',
+  help: 'Stops nodes until `restart`. Their unsynced writes are lost.',
   options: {
-    'before next sync': 'waits until just before the next write becomes durable',
-    'with torn tail': 'damages the entry that is being written',
+    'before next sync': 'crashes just before the next write is durable',
+    'with torn tail': 'tears the entry that is being written',
     'keeping PART, …':
-      'stores only these parts of the oldest write under way: `term`, `vote`, `commit`, `N entries`',
+      'persists only these parts of the oldest pending write: `term`, `vote`, `commit`, `N entries`',
     ...FOR,
   },
   example: 'crash leader',

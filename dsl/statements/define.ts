@@ -3,7 +3,7 @@ import { list, orNone, block, ownName, statement, variable } from '../syntax/ind
 export const define = statement({
   family: 'files and tests',
   syntax: ['define', { name: ownName }, { parameters: orNone(list(variable)) }, { body: block }],
-  help: 'Names a block. The name is then a statement of its own.',
+  help: 'Defines a new statement, with optional parameters.',
   example: 'define hurry $node\n  set $node.leaderTimeout to 0\nend',
   also: {
     "define WORD ['('] [PARAMETERS] [')'] [:/{]": 'define WORD PARAMETERS',

@@ -15,7 +15,7 @@ export const delay = statement({
     { on: onLink },
     { duration },
   ],
-  help: 'Sets how many ticks messages take, drawn evenly from a range.',
+  help: 'Sets the latency in ticks, drawn uniformly from a range.',
   options: {
     exponential: 'makes most delays short and a few long',
     bimodal: 'makes one delay in eight much longer than the others',

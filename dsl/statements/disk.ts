@@ -30,7 +30,7 @@ export const diskSlow = statement({
 export const diskFails = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'fails next sync'],
-  help: 'Makes the next write fail, which stops the node.',
+  help: 'Fails the next fsync, which crashes the node.',
   example: 'disk 0 fails next sync',
   also: {
     'disk [of/on] GROUP fail~ | fail disk [of/on] GROUP | GROUP [OF] disk fail~': unclear(
@@ -44,7 +44,7 @@ export const diskFails = statement({
 export const diskErrs = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'fails next', { access: oneOf('write', 'read') }],
-  help: 'Returns an error to the library for its next write or read. It may go on, or stop.',
+  help: 'Returns an error from the library’s next write or read. The library may continue or stop.',
   example: 'disk 0 fails next write',
   needs: ({ access }) => [`${access}-errors`],
   act: ({ nodes, access }, run) =>
@@ -54,7 +54,7 @@ export const diskErrs = statement({
 export const diskFull = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'full', { duration }],
-  help: 'Lets no write finish until the disk works again.',
+  help: 'Blocks all writes until the disk works again.',
   options: FOR,
   example: 'disk 0 full',
   also: {
@@ -104,7 +104,7 @@ export const diskCompletes = statement({
 export const diskWorks = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'works'],
-  help: 'Ends all trouble with a disk, except that what was lost stays lost.',
+  help: 'Ends all faults of a disk. Lost data stays lost.',
   example: 'disk 0 works',
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.mendDisk(run.world, id)),

@@ -5,7 +5,7 @@ import { statement } from '../syntax/index.ts';
 export const dropIt = statement({
   family: 'network',
   syntax: ['drop it'],
-  help: 'Loses the message that is about to arrive. Only after `at event …:`.',
+  help: 'Drops the message that is about to arrive. Only after `at event …:`.',
   example: 'at event 17 of tick 40: drop it',
   check: (_, by, { span, after }) => {
     if (after === 'atEvent') return;

@@ -7,7 +7,7 @@ import { MESSAGES } from './shared-options.ts';
 export const dropPending = statement({
   family: 'network',
   syntax: ['drop pending', { filter }],
-  help: 'Loses the messages that are held or in flight now, and no later ones.',
+  help: 'Drops the messages that are held or in flight now.',
   options: MESSAGES,
   example: 'campaign 0\ndrop pending from 0 to 1',
   act: ({ filter }, run) => {

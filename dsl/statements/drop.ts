@@ -9,7 +9,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const drop = statement({
   family: 'network',
   syntax: ['drop', { amount }, { filter }, { duration }],
-  help: 'Loses messages when they arrive.',
+  help: 'Drops messages when they arrive.',
   options: {
     next: 'only the next message',
     'next N': 'only the next N messages',

@@ -21,8 +21,8 @@ const ROUNDS = 15;
 export const elect = statement({
   family: 'nodes',
   syntax: ['elect', { node: one }, { bound: within }],
-  help: 'Lets time pass until a node is the leader, and keeps others from winning. Works with every implementation.',
-  options: { 'within N': 'fails after N ticks instead of 45 times the longest election timeout' },
+  help: 'Advances time until a node is leader, and keeps others from winning. Needs no support from the library.',
+  options: { 'within N': 'fails after N ticks instead of 45 maximum election timeouts' },
   example: 'elect 1',
   needs: () => ['status'],
   also: {

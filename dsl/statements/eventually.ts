@@ -4,7 +4,7 @@ import { condition, statement, within } from '../syntax/index.ts';
 export const eventually = statement({
   family: 'conditions',
   syntax: ['eventually', { condition }, { within }],
-  help: 'Waits until a condition holds, like `tick until`. Fails after 1,000 ticks.',
+  help: 'Waits until a condition holds. Fails after 1,000 ticks.',
   options: { 'within N': 'fails after N ticks' },
   example: 'eventually one leader within 500',
   also: {

@@ -13,7 +13,7 @@ const error = name('KIND', 'error', REQUEST_ERRORS);
 export const expectError = statement({
   family: 'clients',
   syntax: ['expect error', { error }, ':', { statement: line }],
-  help: 'Waits for an operation to be rejected in this way.',
+  help: 'Waits for a request to be rejected with this error.',
   example: 'expect error not-leader: client 1 sends foo to 2 without redirects',
   also: {
     'expect [error] WORD [:] STATEMENT': 'expect error WORD: STATEMENT',
@@ -28,7 +28,7 @@ export const expectError = statement({
 export const allowError = statement({
   family: 'clients',
   syntax: ['allow error', { errors: list(error, ',') }, ':', { statement: line }],
-  help: 'Lets an operation succeed or end with this error, and does not wait. `timed-out` allows it to get no answer.',
+  help: 'Lets a request succeed or end with one of these errors, and does not wait. `timed-out` allows no response.',
   example: 'allow error cas-mismatch: client 1 cas x from 5 to 6',
   check: ({ statement: { action, span } }, by) => {
     if (!isOperation(action)) needsOperation('allow', span, by);

@@ -49,7 +49,7 @@ const RULES: Refusal = {
 export const explore = statement({
   family: 'random runs',
   syntax: ['explore', { limits: list(limit, ',') }],
-  help: 'Tries every sequence of lines within some limits. Carries out the shortest one that fails, if there is one.',
+  help: 'Searches all scenarios within the limits, and runs the shortest that fails.',
   options: {
     'N LIMIT':
       'allows up to N terms, campaigns, commands, crashes, changes, snapshots, partitions, interruptions, races or lines',

@@ -4,7 +4,7 @@ import { oneOf, statement } from '../syntax/index.ts';
 export const failOn = statement({
   family: 'files and tests',
   syntax: ['fail on', { evidence: oneOf(...EVIDENCE_KINDS) }],
-  help: 'The weakest evidence that fails the next test, unless `--fail-on` is given. Saved failures have this line.',
+  help: 'Sets the weakest evidence that fails the next test, unless `--fail-on` is given.',
   example: 'fail on outcome\ncluster of 5',
   describe: ({ evidence }, tests, span) => {
     if (tests.isFirst('fail on', span)) tests.header.failOn = evidence;

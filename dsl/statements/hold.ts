@@ -8,7 +8,7 @@ import { rule } from '../run/changes.ts';
 export const hold = statement({
   family: 'network',
   syntax: ['hold all?', { filter }, { duration }],
-  help: 'Keeps messages back until `release` or `deliver`.',
+  help: 'Holds messages until `release` or `deliver`.',
   options: { ...MESSAGES, ...FOR },
   example: 'hold append-request from 0 to 1',
   also: {

@@ -6,7 +6,7 @@ import { THROUGH } from './shared-options.ts';
 export const leaveJoint = statement({
   family: 'membership',
   syntax: ['leave joint', { through }],
-  help: 'Ends the joint configuration of a `reconfigure … staying joint`, so that only the new voters count.',
+  help: 'Leaves the joint configuration of `reconfigure … staying joint`.',
   options: THROUGH,
   example: 'reconfigure to {1 2 3} staying joint\ntick 60\nleave joint',
   needs: () => ['changes', 'explicit-joint'],

@@ -22,7 +22,7 @@ const source = valueOf('NODE', 'node', operandText);
 const remember = statement({
   family: 'conditions',
   syntax: ['let', { name }, '=', { selector: source }, { names: optional(properties) }],
-  help: 'Remembers which nodes these are now, or the value of a property, for the lines below it outside definitions.',
+  help: 'Stores the current nodes or value in a variable, for later lines outside definitions.',
   example: 'let $term = 0.term\ncheck 0.term >= $term',
   also: {
     'let/var/const NEW =/:=/be (NODE | PATH)': 'let NEW = NODE PATH',

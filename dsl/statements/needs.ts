@@ -7,7 +7,7 @@ export const needs = statement({
     'needs',
     { capability: name('CAPABILITY', 'capability', [...Object.keys(CAPABILITIES), ...REPORTS]) },
   ],
-  help: 'Skips the next test if the implementation cannot do this, or its adapter does not report it. Most needs follow from the statements.',
+  help: 'Skips the next test if the implementation lacks a capability, or its adapter lacks a report.',
   example: 'needs pre-vote',
   describe: ({ capability }, { header }, span) => {
     header.needs.push(capability);

@@ -4,7 +4,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const never = statement({
   family: 'conditions',
   syntax: ['never', { condition }],
-  help: 'Fails the test as soon as a condition holds after some event.',
+  help: 'Fails the test if a condition is true after any later event.',
   example: 'never leader.term > 30',
   also: {
     '[CHECK] never [that] CONDITION': 'never CONDITION',

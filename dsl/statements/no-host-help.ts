@@ -4,7 +4,7 @@ import { statement } from '../syntax/index.ts';
 export const noHostHelp = statement({
   family: 'nodes',
   syntax: ['no host help'],
-  help: 'From now on, hosts take no snapshot for a new member unasked, and do not stop a removed leader.',
+  help: 'Keeps the simulated host from taking a snapshot for a new member, and from stopping a removed leader.',
   example: 'no host help',
   act: (_, { world }) => faults.endHostHelp(world),
 });

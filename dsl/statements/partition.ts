@@ -10,7 +10,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const partition = statement({
   family: 'network',
   syntax: ['partition', { groups: list(nodes, '|') }, { duration }],
-  help: 'Splits the cluster. Nodes that are not named form one more group.',
+  help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group.',
   options: FOR,
   example: 'partition 0 1 | 2 3 4',
   also: {

@@ -12,7 +12,7 @@ export const reconfigure = statement({
     { staysJoint: laterFlag('staying joint') },
     { through },
   ],
-  help: 'Changes the voters, any number of them in one step.',
+  help: 'Changes any number of voters at once.',
   options: {
     'with learners {NODE …}': 'also replaces the learners',
     'staying joint': 'keeps the joint configuration until `leave joint`',

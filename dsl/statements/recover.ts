@@ -32,7 +32,7 @@ export const recover = statement({
     { isEach },
     { fencing: orNone(fencing) },
   ],
-  help: 'Restarts survivors as a new cluster. Unsafe: writes may be lost, and old members keep running unless they are fenced.',
+  help: 'Restarts survivors as a new cluster. Writes may be lost, and old members keep running unless they are fenced.',
   options: {
     'as voters': 'for several survivors',
     ', each from its own disk': 'as with a peers file; otherwise all get a copy of the best disk',

@@ -5,7 +5,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const release = statement({
   family: 'network',
   syntax: ['release all?'],
-  help: 'Stops holding messages back, and sends those that were held.',
+  help: 'Ends `hold`, and sends the held messages.',
   example: 'release',
   also: {
     'release/unhold [all] [held] [TRAFFIC]': 'release',

@@ -8,7 +8,7 @@ import { travel } from '../run/changes.ts';
 export const replay = statement({
   family: 'network',
   syntax: ['replay', { percent: share }, '%', { on: onLink }, { duration }],
-  help: 'Delivers a share of the messages once more, much later.',
+  help: 'Delivers a share of the messages again, 10 to 60 ticks later.',
   options: { ...ON_LINK, ...FOR },
   example: 'replay 5%',
   changes: ({ on }, run) => travel('replay', on, run),

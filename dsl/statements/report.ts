@@ -6,7 +6,7 @@ import { node, statement } from '../syntax/index.ts';
 export const reportUnreachable = statement({
   family: 'network',
   syntax: ['report', { peers: node }, 'unreachable to', { nodes: node }],
-  help: 'Tells a node that its host could not reach a peer. The network stays as it is.',
+  help: 'Tells a node that a peer is unreachable, without cutting the link.',
   example: 'report 1 unreachable to 0',
   needs: () => ['unreachable-peers'],
   act: ({ peers, nodes }, run) =>

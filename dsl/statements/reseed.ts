@@ -4,7 +4,7 @@ import { statement, value } from '../syntax/index.ts';
 export const reseed = statement({
   family: 'files and tests',
   syntax: ['reseed', { value }],
-  help: 'From here on, random draws follow another seed.',
+  help: 'Switches to another seed from here on.',
   example: 'reseed 7',
   isRandom: true,
   isBetweenEvents: false,

@@ -7,9 +7,9 @@ import { nodes, oneOf, optional, statement } from '../syntax/index.ts';
 export const resume = statement({
   family: 'nodes',
   syntax: ['resume', { nodes }, { order: optional(oneOf('in any order')) }],
-  help: 'Lets paused nodes continue. The messages that waited arrive in the next tick.',
+  help: 'Resumes paused nodes. Their queued messages arrive in the next tick.',
   options: {
-    'in any order': 'mixes messages from different senders, like a server that reads its sockets',
+    'in any order': 'interleaves the messages of different senders',
   },
   example: 'pause 1\nresume 1',
   also: {

@@ -5,7 +5,7 @@ import { nodes, statement } from '../syntax/index.ts';
 export const retryReads = statement({
   family: 'nodes',
   syntax: ['retry reads on', { nodes }],
-  help: 'Servers ask Raft again for reads that are not confirmed yet, under the same request id.',
+  help: 'Requests a ReadIndex again for each unconfirmed read, with the same request id.',
   needs: () => ['reads'],
   example: 'client 1 reads x from 1\ntick 1\nretry reads on 1',
   act: ({ nodes }, run) =>

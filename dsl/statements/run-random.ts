@@ -29,10 +29,10 @@ export const runRandom = statement({
     },
     { faults: orNone(after('with', list(fault, ','))) },
   ],
-  help: 'Lets faults and requests happen at random, drawn from the seed.',
+  help: 'Injects random faults and client requests.',
   options: {
     'N ticks': 'lasts N ticks',
-    'until covered': 'lasts until nothing new happens',
+    'until covered': 'lasts until it reaches no new coverage points',
     'with FAULT, …': 'uses only these faults or profiles',
   },
   example: 'run random 500 ticks with crashes, partitions',

@@ -3,7 +3,7 @@ import { statement, value } from '../syntax/index.ts';
 export const seed = statement({
   family: 'files and tests',
   syntax: ['seed', { value }],
-  help: 'Pins every random draw of the next test.',
+  help: 'Pins the seed of the next test.',
   example: 'seed 42',
   also: {
     '[set/with/use] seed [=/:/to] VALUE': 'seed VALUE',

@@ -20,7 +20,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const set = statement({
   family: 'time',
   syntax: ['set', { target: path }, 'to', { value: setting }],
-  help: 'Changes a setting of nodes or of the world.',
+  help: 'Changes a setting of nodes or of the simulator.',
   example: 'set network.latency to 1..3',
   also: {
     'set (SUBJECT [OF] PROPERTY | PROPERTY of/on/for SUBJECT) [to/=/:=] SETTING':

@@ -14,7 +14,7 @@ export const setting = statement({
     { nodes },
     { isOptional: laterFlag('if possible') },
   ],
-  help: 'Changes one of a library’s own settings, from the next start of these nodes on.',
+  help: 'Changes a library’s own setting at the next start of these nodes.',
   options: { 'if possible': 'does nothing if the implementation has no such setting or value' },
   example: 'setting asyncWrites is 1 on 2',
   act: ({ name, value, nodes, isOptional }, run) => {

@@ -9,7 +9,7 @@ const SETTLE_MAX = 10_000;
 export const settle = statement({
   family: 'time',
   syntax: ['settle', { nodes: orNone(nodes) }],
-  help: 'Delivers messages in flight and completes writes. No time passes, so it gives up if nodes only poll for a leader.',
+  help: 'Delivers messages and completes writes until none are left, or nodes only poll for a leader. No time passes.',
   options: { 'NODE …': 'only for these nodes' },
   example: 'settle 0 2',
   isBetweenEvents: false,

@@ -7,7 +7,7 @@ export const ON_LINK = {
 
 export const THROUGH = { 'through NODE': 'asks this node instead of the leader' };
 
-export const REDIRECTS = { 'without redirects': 'asks no other node' };
+export const REDIRECTS = { 'without redirects': 'does not follow redirects' };
 export const TO_NODE = { 'to NODE': 'asks this node first', ...REDIRECTS };
 
 export const MESSAGES = {
@@ -16,9 +16,9 @@ export const MESSAGES = {
   'to NODE': 'only messages to this node',
   'of term N': 'only messages of this term, or of a range of terms',
   'with entries': 'only messages that carry log entries, so heartbeats pass',
-  'without entries': 'only messages that carry none',
+  'without entries': 'only messages without log entries',
   'larger than N entries': 'only messages with more than N entries',
   'smaller than N entries': 'only messages with fewer than N entries',
 };
 
-export const FOR = { 'for N': 'ends by itself after N ticks, while the test continues' };
+export const FOR = { 'for N': 'ends after N ticks, while the test continues' };

@@ -56,7 +56,7 @@ export const show = statement({
     { isForCore: laterFlag('for core') },
     { golden },
   ],
-  help: 'Prints something. Lines below it that start with `>` are the expected output.',
+  help: 'Prints part of the state. Following lines that start with `>` are the expected output.',
   options: {
     state: 'the role, term and log of each node',
     'log NODE': 'the entries of a log',
@@ -67,7 +67,7 @@ export const show = statement({
     trace: 'the last 10 events',
     'trace N': 'the last N events',
     'request c1.3': 'the path of the third request of client 1',
-    'for core': 'at the end: the expected output is not compared with an adapter',
+    'for core': 'as the last words: compares the output only on the built-in Raft',
   },
   example: 'show state',
   needs: ({ shown, isForCore }) => (OF_LOG.includes(shown.kind) && !isForCore ? ['writes'] : []),

@@ -6,7 +6,7 @@ import { cannot } from '../syntax/wordings/wording.ts';
 export const shuffle = statement({
   family: 'network',
   syntax: ['shuffle', { on: flag('off', false) }, { duration }],
-  help: 'Draws a new order of deliveries and timers in each tick.',
+  help: 'Randomizes the order of deliveries and timers in each tick.',
   options: { off: 'returns to the usual order', ...FOR },
   example: 'shuffle',
   also: {

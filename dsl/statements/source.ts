@@ -3,7 +3,7 @@ import { statement, text } from '../syntax/index.ts';
 export const source = statement({
   family: 'files and tests',
   syntax: ['source', { section: text('"SECTION"') }],
-  help: 'Says where the rule of the next test comes from. `whitewater suite` names it with a failure.',
+  help: 'Cites the source of the next test, which `whitewater suite` prints if the test fails.',
   example: 'source "paper 5.4.2"',
   describe: ({ section }, tests, span) => {
     if (tests.isFirst('source', span)) tests.header.source = section.text;

@@ -9,8 +9,8 @@ const ticks = count('the number of ticks');
 export const tick = statement({
   family: 'time',
   syntax: ['tick', { count: optional(time('the number of ticks')) }],
-  help: 'Lets one tick pass.',
-  options: { N: 'lets N ticks pass, or as in `tick 3 timeouts`, N longest election timeouts' },
+  help: 'Advances time by one tick.',
+  options: { N: 'advances by N ticks; `3 timeouts` is three maximum election timeouts' },
   example: 'tick 20',
   also: {
     '(WAIT | step) [for/by] TIME | tick NUMBER times | [let] TIME pass~/elapse~':
@@ -28,7 +28,7 @@ export const tick = statement({
 export const tickTo = statement({
   family: 'time',
   syntax: ['tick to', { time: count('the time', 0, (limits) => limits.ticks, 'TIME') }],
-  help: 'Lets time pass until a certain tick.',
+  help: 'Advances time to this tick.',
   example: 'tick to 120',
   also: {
     'WAIT to/until/till [tick/time] NUMBER': 'tick to NUMBER',
@@ -49,7 +49,7 @@ export const tickTo = statement({
 export const tickUntil = statement({
   family: 'time',
   syntax: ['tick until', { condition }, { within }],
-  help: 'Lets time pass until a condition holds. Fails after 1,000 ticks.',
+  help: 'Advances time until a condition holds. Fails after 1,000 ticks.',
   options: { 'within N': 'fails after N ticks' },
   example: 'tick until 0.state is leader within 200',
   also: {
@@ -70,7 +70,7 @@ export const tickUntil = statement({
 export const tickNode = statement({
   family: 'time',
   syntax: ['tick', { nodes: node }, { count: ticks }, 'times'],
-  help: 'Advances only the clocks of some nodes. No messages are delivered.',
+  help: 'Advances only the clocks of these nodes, and delivers nothing.',
   example: 'tick 0 3 times',
   also: {
     'advance/jump (clock [of/on] GROUP | GROUP [OF] clock) [forward] [by] TIME':

@@ -11,7 +11,7 @@ const TIMEOUTS_MAX = 10;
 export const timeOut = statement({
   family: 'nodes',
   syntax: ['time out', { nodes }],
-  help: 'Advances only the clocks of some nodes, until each asks for votes or pre-votes. Works with every implementation.',
+  help: 'Advances only the clocks of these nodes, until each asks for votes or pre-votes.',
   example: 'time out 1',
   needs: () => ['status'],
   also: {
@@ -25,7 +25,7 @@ export const timeOut = statement({
 export const nominate = statement({
   family: 'nodes',
   syntax: ['nominate', { nodes }],
-  help: 'Like `time out`, and delivers their pre-votes at once, so that they ask for real votes if the others agree.',
+  help: 'Like `time out`, but also delivers the pre-votes, so that the nodes become candidates if their peers agree.',
   example: 'nominate 1 2',
   needs: () => ['messages'],
   isBetweenEvents: false,

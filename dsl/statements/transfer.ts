@@ -6,7 +6,7 @@ import { THROUGH } from './shared-options.ts';
 export const transfer = statement({
   family: 'transfer',
   syntax: ['transfer leadership to', { to: one }, { through }],
-  help: 'Asks the leader to hand over to another node.',
+  help: 'Starts a leadership transfer.',
   options: THROUGH,
   example: 'transfer leadership to 2',
   also: {

@@ -3,7 +3,7 @@ import { statement, text } from '../syntax/index.ts';
 export const use = statement({
   family: 'files and tests',
   syntax: ['use', { path: text('"FILE"') }],
-  help: 'Makes the definitions of another file known. Its path is relative to this file.',
+  help: 'Imports the definitions of another file, by a path relative to this file.',
   example: 'use "common.raft"',
   also: {
     'use STRING': 'use STRING',

@@ -4,7 +4,7 @@ import { statement, valueOf } from '../syntax/index.ts';
 export const waive = statement({
   family: 'files and tests',
   syntax: ['waive', { rule: valueOf('RULE', 'name', ({ text }) => text) }],
-  help: 'A rule does not apply to the next test, as with `--waive`. Saved failures have this line.',
+  help: 'Turns off a rule for the next test, like `--waive`.',
   example: 'waive candidate-stays\ncluster of 5',
   describe: ({ rule }, { header, accept }, span) => {
     const mistake = waiverMistake(rule.text);

@@ -3,7 +3,7 @@ import { condition, line, statement } from '../syntax/index.ts';
 export const when = statement({
   family: 'conditions',
   syntax: ['when', { condition }, ':', { statement: line }],
-  help: 'Does something once, between two events, the first time a condition holds.',
+  help: 'Runs a statement once, right after the event that makes a condition true.',
   example: 'when 2.state is candidate: crash 2',
   also: {
     '(when | once | as soon as) CONDITION [:/,/then/do] STATEMENT': 'when CONDITION: STATEMENT',
@@ -14,7 +14,7 @@ export const when = statement({
 export const whenever = statement({
   family: 'conditions',
   syntax: ['whenever', { condition }, ':', { statement: line }],
-  help: 'Does something between two events, each time a condition becomes true.',
+  help: 'Runs a statement each time a condition becomes true.',
   example: 'whenever 2.state is candidate: crash 2 for 10',
   also: {
     '(every/each time) CONDITION [:/,/then/do] STATEMENT': 'whenever CONDITION: STATEMENT',

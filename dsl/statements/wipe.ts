@@ -5,7 +5,7 @@ import { nodes, statement } from '../syntax/index.ts';
 export const wipe = statement({
   family: 'nodes',
   syntax: ['wipe', { nodes }],
-  help: 'Stops nodes and destroys their disks.',
+  help: 'Stops nodes and erases their disks.',
   example: 'wipe 0',
   also: {
     'wipe/erase/destroy/lose [disk/data/storage [of/on]] NODE [OF] disk/data/storage | wipe/erase/destroy/lose disk/data/storage [of/on] NODES | disk NODE loses [its/all] data | NODES lose~ [its/their] disk~/data':

@@ -6,8 +6,8 @@ export const WAIVERS = {
   ...GAP_REASONS,
   'by-adapter': 'the adapter waives it',
   'by-user': '`--waive` or a `waive` line names it',
-  'during-write': 'a write was under way, and a library may show only later what it did meanwhile',
-  'storage-error': 'the test gave the library a storage error, which it may meet at any time',
+  'during-write': 'a blocking write was in progress, which can hide what the library did',
+  'storage-error': 'the test injected a storage error, which the library may hit at any time',
   hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',
   removed: 'the node was removed, and a library may stop it then',
   'leader-hint':

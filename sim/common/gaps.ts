@@ -46,20 +46,20 @@ export const EXCUSES = {
     'too few nodes are intact for a majority of every configuration that may count',
   'no-source': 'a read-only peer has no intact source within reach',
   recovery: 'an operator restarted survivors as a new cluster',
-  'broken-lease': 'the test broke what leases assume about clocks and timers',
+  'broken-lease': 'the test broke the clock or timer assumptions of leases',
 } as const;
 
 /** Why a check did not look, although an implementation could have failed it. */
 export const OMISSIONS = {
   'turned-off': 'the test turned it off',
-  'leader-changed': 'the leader changed while they were tried',
+  'leader-changed': 'the leader changed during the final reads',
   'no-model': 'the check has no model of these requests',
   'too-long': 'the search would take too long',
   'unseen-wait': 'the node may have been waiting for a message that was lost or late',
   'not-promised': 'the implementation does not promise it',
   'unknown-leader':
     'a leader without a no-op may need a new write, and the adapter does not report which node leads',
-  abandoned: 'the search abandoned lines that never settled, or whose failure did not repeat',
+  abandoned: '`explore` abandoned scenarios that never settled, or whose failure did not repeat',
   'left-to-host': 'the library leaves that to its host',
 } as const;
 

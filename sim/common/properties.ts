@@ -57,7 +57,7 @@ const TEXTS = {
   },
   'leader-completeness': {
     statement:
-      'An entry that was committed in a term is in the log of every leader of a higher term. So no node votes for a log that is behind its own, and no leader counts copies of an earlier term’s entry.',
+      'A committed entry is in the log of every later leader. So no node votes for a log that is behind its own, and no leader counts replicas of an earlier term’s entry.',
     source: 'paper Figure 3, section 5.4; raft.tla LeaderCompleteness',
     guards: safety,
   },
@@ -112,7 +112,7 @@ const TEXTS = {
   },
   'durable-promises': {
     statement:
-      'A node promises only what is on its disk: its term, its vote, and the entries that it confirms. It does not restart without those entries, or remove them in the same term.',
+      'A node persists its term, vote and entries before it sends or acknowledges them. It does not restart without those entries, or truncate them in the same term.',
     source:
       'paper Figure 2 (persistent state), thesis section 10.2.1; checked when a message is sent and when a node starts',
     guards: [
@@ -145,7 +145,7 @@ const TEXTS = {
   },
   'one-change-at-a-time': {
     statement:
-      'A configuration follows a committed one, and a joint one comes first if several voters change. Without a joint one, a leader first commits an entry of its term.',
+      'A membership change waits until the previous change is committed, and uses joint consensus if several voters change. Before a single-server change, a leader commits an entry of its term.',
     source: 'paper section 6, thesis sections 4.1 and 4.3',
     guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
   },
@@ -200,14 +200,14 @@ const TEXTS = {
   },
   'confirmed-reads': {
     statement:
-      'Except by a lease, a read is allowed only after a quorum has answered requests that the leader sent after the read began. It sees all entries of earlier terms in the leader’s log, and all that were answered before it began.',
+      'Without a lease, a read waits until a quorum answers messages sent after the read began. It sees the leader’s entries of earlier terms, and all writes acknowledged before it began.',
     source: 'paper section 8, thesis section 6.4; checked when the read is allowed',
     guards: ['linearizability'],
   },
   linearizability: {
     level: 'harm',
     statement:
-      'There is an order of all requests that explains every answer, in which each request takes effect between its start and its answer.',
+      'Each request appears to take effect at one moment between its invocation and its response.',
     source: 'M. Herlihy, J. Wing, 1990; paper section 8; checked per key at the end of a test',
     guards: ['exactly-once'],
   },

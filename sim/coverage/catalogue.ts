@@ -13,7 +13,7 @@ const CATALOGUE = {
       'leader-returns': 'A node becomes leader again after another one.',
       'vote-refused-voted':
         'A vote is rejected because the voter has voted for another candidate in this term.',
-      'vote-repeated': 'A request for a vote arrives twice, and the voter gives the same answer.',
+      'vote-repeated': 'A RequestVote arrives twice, and the voter gives the same answer.',
       'vote-counted-once': 'A vote arrives twice at a candidate and counts once.',
     },
     'paper section 5.1': {
@@ -54,7 +54,7 @@ const CATALOGUE = {
       'conflicting-suffix-overwritten':
         'A follower replaces entries that conflict with the leader’s.',
       'late-refusal-ignored': 'A rejection arrives late and changes nothing.',
-      'duplicate-answer-ignored': 'A confirmation arrives twice, and the copy changes nothing.',
+      'duplicate-answer-ignored': 'An acknowledgement arrives twice, and the copy changes nothing.',
     },
     'paper section 5.3, Figure 7': {
       'deposed-leader-drops-entries':
@@ -64,18 +64,18 @@ const CATALOGUE = {
       'index-falls-by-several': 'After one rejection, a leader goes back by several entries.',
     },
     'thesis section 10.2.1': {
-      'overtaken-answer-ignored': 'A confirmation arrives after one of a later request.',
+      'overtaken-answer-ignored': 'An acknowledgement arrives after that of a later request.',
       pipelined: 'Several append-requests with entries are in flight to one peer.',
       'window-full': 'An entry has to wait, because too many requests are unanswered.',
       'pipeline-falls-back':
         'A peer rejects one of several requests in flight, and the leader probes again.',
     },
     'paper section 5.1': {
-      'answer-to-former-leader': 'A confirmation reaches a node that is no longer the leader.',
+      'answer-to-former-leader': 'An acknowledgement reaches a node that is no longer the leader.',
     },
     'paper section 5.5': {
       'entries-repeated':
-        'A follower receives entries that it already has, and confirms them again.',
+        'A follower receives entries that it already has, and acknowledges them again.',
     },
     'paper Figure 2 (only conflicts are deleted)': {
       'late-append-cuts-nothing': 'An append-request ends inside the log, and later entries stay.',
@@ -102,7 +102,7 @@ const CATALOGUE = {
       'commit-by-own-disk': 'The leader’s own write is the last one that a commit needs.',
     },
     'paper section 5.3': {
-      'several-entries-commit-at-once': 'One confirmation commits several entries.',
+      'several-entries-commit-at-once': 'One acknowledgement commits several entries.',
       'commit-without-a-voter': 'Entries are committed while a voter is down.',
     },
     'paper Figure 2 (the minimum)': {
@@ -119,7 +119,7 @@ const CATALOGUE = {
       'crash-loses-entries': 'A node crashes, and entries that were not durable are lost.',
       'crash-loses-term-or-vote':
         'A node crashes, and a term or vote that was not durable is lost.',
-      'answer-waits-for-disk': 'A vote or a confirmation waits for a slow write.',
+      'answer-waits-for-disk': 'A vote or an acknowledgement waits for a slow write.',
       'all-nodes-down': 'All nodes are down at the same time.',
       'torn-tail-cut-off': 'A node finds an incomplete write after a crash and removes it.',
       'sync-fails': 'A write fails, and the node crashes.',
@@ -138,9 +138,9 @@ const CATALOGUE = {
       'restarted-voter-refuses': 'A voter restarts and rejects another candidate of the same term.',
     },
     'thesis section 3.8; decision of this project': {
-      'damaged-disk-refused': 'A node finds damaged durable data and refuses to start.',
+      'damaged-disk-refused': 'A node finds corrupt durable data and refuses to start.',
       'damaged-entry-not-applied':
-        'A running node reads a damaged entry and stops instead of applying it.',
+        'A running node reads a corrupt entry and stops instead of applying it.',
     },
     'R. Alagappan et al., FAST 2018': {
       'zeroed-record-read': 'A node restarts, and a record on its disk is all zeros.',
@@ -164,8 +164,8 @@ const CATALOGUE = {
       'snapshot-drops-uncommitted-entries': 'A snapshot replaces uncommitted entries.',
     },
     'paper Figure 13': {
-      'snapshot-in-pieces': 'A snapshot is put together from several pieces.',
-      'snapshot-piece-repeated': 'A piece of a snapshot arrives twice.',
+      'snapshot-in-pieces': 'A snapshot arrives in several chunks.',
+      'snapshot-piece-repeated': 'A snapshot chunk arrives twice.',
       'snapshot-replaces-another': 'A snapshot replaces another one that was still arriving.',
     },
     'paper section 7 (retransmission or error)': {
@@ -181,7 +181,8 @@ const CATALOGUE = {
       'snapshot-brings-configuration': 'A node learns about a new configuration from a snapshot.',
     },
     'thesis section 5.1': {
-      'compaction-unacknowledged': 'A follower compacts its log while its confirmations are lost.',
+      'compaction-unacknowledged':
+        'A follower compacts its log while its acknowledgements are lost.',
       'compacted-entries-repeated': 'A follower receives entries that it has already compacted.',
       'snapshot-of-joint-configuration': 'A snapshot is taken during a membership change.',
     },
@@ -192,9 +193,9 @@ const CATALOGUE = {
       'configuration-rolled-back':
         'A configuration no longer applies, because its entry was replaced.',
       'one-half-is-not-enough':
-        'A majority of one group has an entry, but without the other group it is not committed.',
+        'An entry has a majority in only one half of a joint configuration, and is not committed.',
       'votes-of-one-half':
-        'A candidate has a majority of one group, but without the other group it is not elected.',
+        'A candidate has a majority in only one half of a joint configuration, and is not elected.',
     },
     'thesis section 4.1': {
       'change-in-one-step': 'A single voter changes without a joint configuration.',
@@ -251,15 +252,14 @@ const CATALOGUE = {
       'read-fails-with-its-leader': 'A read is not confirmed, because its leader was replaced.',
     },
     'thesis section 6.4': {
-      'read-through-follower':
-        'A follower asks the leader for the index from which it may answer a read.',
+      'read-through-follower': 'A follower requests a ReadIndex from the leader.',
       'read-asked-of-former-leader': 'A follower forwards a read to a node that is not the leader.',
       'stale-read-behind':
         'A node answers a stale read before it has applied all committed entries.',
     },
     'thesis section 6.4.1': {
-      'lease-read-at-once': 'A leader answers a read by lease, without asking other nodes.',
-      'lease-run-out': 'A read by lease has to be confirmed, because there is no lease.',
+      'lease-read-at-once': 'A leader serves a lease read without asking other nodes.',
+      'lease-run-out': 'A lease read falls back to ReadIndex, because the leader has no lease.',
     },
   },
   'read-only peers': {

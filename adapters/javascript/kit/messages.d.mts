@@ -1,54 +1,51 @@
 // The protocol's calls and answers. Generated from its schema: do not edit.
 
-/** The first call. The adapter says what it is, what it can do, and which version it speaks. */
+/** The first call. The adapter describes itself and its library. */
 export interface HelloCall {
   call: 'hello';
-  /** The newest version of the protocol that Whitewater speaks. */
+  /** Whitewater’s newest protocol version. */
   protocol: number;
 }
 
 /** The settings of the test. Times are in ticks. Ignore those that `hello` did not list. */
 export interface Options {
-  /** The shortest time without a leader before an election. */
+  /** The minimum election timeout. */
   electionTimeoutTicksMin: number;
-  /** The longest. */
+  /** The maximum election timeout. */
   electionTimeoutTicksMax: number;
-  /** The longest silence of a leader. */
+  /** The heartbeat interval. */
   heartbeatTicks: number;
-  /** Ask whether it could win before raising the term. */
+  /** Use pre-vote. */
   preVote: boolean;
-  /** A leader without a quorum steps down, and its followers ignore candidates. */
+  /** Use check-quorum and leader stickiness. */
   checkQuorum: boolean;
   /** The most bytes of entries in one message. */
   batchSizeMax: number;
-  /** The most unanswered messages with entries per peer. */
+  /** The most unacknowledged appends per peer. */
   inflightMax: number;
-  /** A new leader appends an empty entry. */
+  /** A new leader appends a no-op. */
   noOp?: boolean;
-  /** Voters change by joint consensus. If off, one at a time. */
+  /** Use joint consensus instead of single-server changes. */
   jointConsensus?: boolean;
   /** The most entries in one message. */
   batchEntriesMax?: number;
   /** The most bytes of a snapshot in one message. */
   snapshotChunkSize?: number;
-  /** A leader keeps a lease for reads. */
+  /** Serve reads under a leader lease. */
   leaseReads?: boolean;
-  /** How much slower its clock may run than a follower’s. */
+  /** How much slower a leader’s clock may run than a follower’s. */
   leaseDriftPercent?: number;
 }
 
-/** The members of the cluster, by their numbers. */
+/** A configuration. */
 export interface Members {
-  /** The voters. During a joint change, those of the new configuration. */
+  /** The voters; C-new in a joint configuration. */
   voters: number[];
-  /** During a joint change, the voters of the old configuration. */
+  /** C-old in a joint configuration. */
   outgoing?: number[];
-  /**
-   * Members that receive the log but do not vote. During a joint change, also voters that are
-   * becoming learners.
-   */
+  /** The learners, including voters that a joint configuration is demoting. */
   learners?: number[];
-  /** These joint members stay until a `change` has `joint: "leave"`. */
+  /** The configuration stays joint until a `change` has `joint: "leave"`. */
   staysJoint?: boolean;
 }
 
@@ -58,39 +55,39 @@ export interface Snapshot {
   index: number;
   /** The term of that entry. */
   term: number;
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   members: Members;
-  /** The state of the state machine, exactly as Whitewater gave it. */
+  /** The state machine, exactly as Whitewater gave it. */
   data: string;
-  /** Anything else that the library stores with it. It comes back in `start`. */
+  /** Anything else that the library stores with it. */
   extra?: string;
 }
 
 /**
- * A log entry. A `configuration` entry has the `members` that it leads to: always in
- * `committed`, and also in `write` if they count once appended.
+ * A log entry. A `configuration` entry has the resulting `members`: always in `committed`, and
+ * also in `write` if configurations take effect on append.
  */
 export interface Entry {
   /** Its position in the log, from 1. */
   index: number;
-  /** The term of the leader that made it. */
+  /** The term in which it was created. */
   term: number;
-  /** Left out if it holds a command. */
+  /** Omitted for a command. */
   kind?: 'no-op' | 'configuration';
-  /**
-   * For a command, exactly the text that was proposed. Otherwise anything the implementation needs
-   * to get back, such as base64.
-   */
+  /** A command exactly as proposed, or else anything that the library needs back. */
   data?: string;
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   members?: Members;
 }
 
-/** The state machine is durable and ahead of the snapshot. Hand out only later entries. */
+/**
+ * The position of a durable state machine that is ahead of the snapshot. Report only later
+ * entries as committed.
+ */
 export interface Applied {
   /** The last entry that it has applied. It is in `entries`. */
   index: number;
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   members: Members;
 }
 
@@ -102,53 +99,53 @@ export interface SettingValue {
 }
 
 /**
- * Starts a node with what its disk holds. `members` are those at the end of the snapshot or,
- * without one, those that the cluster started with, to which this node need not belong.
+ * Starts a node from its disk. `members` is the configuration of the snapshot, or else the
+ * initial configuration, which need not include this node.
  */
 export interface StartCall {
   call: 'start';
-  /** The number by which later calls name this node. Always a new one. */
+  /** The handle by which later calls name this node. Always new. */
   node: number;
-  /** Its number in the cluster, by which members and messages name it. */
+  /** Its id in configurations, votes and messages. */
   id: number;
-  /** All random choices of this node must follow from it. Below 2^31. */
+  /** The seed of all its random choices. Below 2^31. */
   seed: number;
   /** The settings of the test. Times are in ticks. Ignore those that `hello` did not list. */
   options: Options;
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   members: Members;
-  /** The term on its disk; 0 at first. */
+  /** The stored term; 0 at first. */
   term: number;
-  /** The vote on its disk, or -1. */
+  /** The stored vote, or -1. */
   vote: number;
-  /** The commit index that was stored with the last write. */
+  /** The commit index stored with the last write. */
   commit: number;
   /** A snapshot, which replaces the start of the log. */
   snapshot?: Snapshot;
   entries: Entry[];
-  /** The last `write.state` that became durable. */
+  /** The last durable `write.state`. */
   state?: string;
-  /** The state machine is durable and ahead of the snapshot. Hand out only later entries. */
+  /**
+   * The position of a durable state machine that is ahead of the snapshot. Report only later
+   * entries as committed.
+   */
   applied?: Applied;
-  /** A value for each of the `settings` in `hello`. */
+  /** A value for each setting in `hello`. */
   settings?: SettingValue[];
-  /** It is not one of the nodes that the cluster began with, so it must not bootstrap. */
+  /** The node is not an initial member, so it must not bootstrap. */
   joins?: boolean;
-  /** The run is traced, so `log` and `view` will be shown. It must change nothing else. */
+  /** `log` and `view` will be shown. It must change nothing else. */
   verbose?: boolean;
 }
 
-/** Ends a node, as a crash would. Nothing follows for it. */
+/** Crashes a node. Its handle is never used again. */
 export interface StopCall {
   call: 'stop';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
 }
 
-/**
- * Moves the clocks of these nodes, one tick at a time, in this order. Stop after the first tick
- * in which any of them wants something done.
- */
+/** Advances the clocks of `nodes` by up to `count` ticks, until a node has output. */
 export interface TickCall {
   call: 'tick';
   nodes: number[];
@@ -156,53 +153,50 @@ export interface TickCall {
   count: number;
 }
 
-/** A message arrives. It may be late, arrive twice, or out of order. */
+/** Delivers a message, which may be late, duplicated or out of order. */
 export interface StepCall {
   call: 'step';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The `body` of a message to this node. */
   body: unknown;
 }
 
-/** The oldest write that was not confirmed yet is durable. */
+/** The oldest pending write is durable. */
 export interface WrittenCall {
   call: 'written';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
 }
 
-/** A client sends a command. */
+/** Proposes a client’s command. */
 export interface ProposeCall {
   call: 'propose';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** A command. */
   data: string;
 }
 
-/** From which index may this node answer a read? */
+/** Requests a ReadIndex. The call may be repeated until the read is confirmed. */
 export interface ReadCall {
   call: 'read';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
-  /**
-   * Names the read, and comes back in `reads`. The call may be repeated until the read is
-   * confirmed.
-   */
+  /** The id of the read, for `reads`. */
   request: string;
   /** A leader with a lease may confirm it at once. */
   lease?: boolean;
 }
 
-/** Changes the members to these. `outgoing` is never given. */
+/** Requests a membership change. `members` is the target configuration, without `outgoing`. */
 export interface ChangeCall {
   call: 'change';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   members: Members;
-  /** Names the change, for `failed`. */
+  /** The id of the change, for `failed`. */
   request?: string;
   /**
    * `stay`: enter a joint configuration, even for one member, and stay in it. `leave`: end it, and
@@ -211,80 +205,78 @@ export interface ChangeCall {
   joint?: 'stay' | 'leave';
 }
 
-/** Hands leadership over. */
+/** Starts a leadership transfer. */
 export interface TransferCall {
   call: 'transfer';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The next leader. */
   to: number;
 }
 
-/** Starts an election now. */
+/** Starts an election now, with `force` as after a TimeoutNow. */
 export interface CampaignCall {
   call: 'campaign';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
-  /** Without a pre-vote, and as after a transfer: voters that follow a leader answer, too. */
+  /** Skip pre-vote and leader stickiness, as after a TimeoutNow. */
   force?: boolean;
 }
 
-/** Makes a leader a follower in its term. */
+/** Makes a leader step down in its term. */
 export interface StepDownCall {
   call: 'stepDown';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
 }
 
-/** Makes a follower forget its leader, so that it answers candidates at once. */
+/** Makes a follower forget its leader, so that it can vote at once. */
 export interface ForgetLeaderCall {
   call: 'forgetLeader';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
 }
 
-/** Changes the settings of a node while it runs. */
+/** Changes the options of a running node. */
 export interface ConfigureCall {
   call: 'configure';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The settings of the test. Times are in ticks. Ignore those that `hello` did not list. */
   options: Options;
 }
 
-/** Sets the election timeout that is running. The implementation chooses the next one again. */
+/** Sets the length of the current election timeout only. With 0 ticks, it has expired. */
 export interface TimeoutCall {
   call: 'timeout';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
-  /** The length of the present election timeout. 0: expired. */
+  /** The length of the current election timeout. 0: expired. */
   ticks: number;
 }
 
-/** The host took a snapshot of what the node has applied. It is for followers that need it. */
+/** Gives the node a snapshot of its applied state, to keep for followers. */
 export interface SnapshotCall {
   call: 'snapshot';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** A snapshot, which replaces the start of the log. */
   snapshot: Snapshot;
 }
 
-/** The start of the log is removed. */
+/** Compacts the log up to `index`, which the snapshot covers. */
 export interface CompactCall {
   call: 'compact';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The last entry to remove. The snapshot covers it. */
   index: number;
 }
 
-/**
- * What became of a snapshot that this node sent. A host learns that from the connection it used.
- */
+/** Reports whether a snapshot that this node sent has arrived. */
 export interface DeliveredCall {
   call: 'delivered';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The receiver of the snapshot. */
   to: number;
@@ -292,39 +284,37 @@ export interface DeliveredCall {
   arrived: boolean;
 }
 
-/** The network lost a message that this node sent, as a broken connection would show. */
+/** Reports that a message from this node was lost, as a broken connection would. */
 export interface LostCall {
   call: 'lost';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The `body` of a message from this node. */
   body: unknown;
 }
 
-/**
- * The host could not reach a peer. The report may be wrong or late, and the node may not lead.
- */
+/** Reports a peer as unreachable. The report may be wrong or late, and may reach a follower. */
 export interface UnreachableCall {
   call: 'unreachable';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The peer. */
   to: number;
 }
 
-/** The state machine lags: later entries wait until another call raises the limit. */
+/** Makes the state machine lag: entries above `limit` wait. -1 removes the limit. */
 export interface ApplyCall {
   call: 'apply';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   /** The last index that may be applied, or -1 for no limit. */
   limit: number;
 }
 
-/** The library’s next such access to its storage returns an error, and changes nothing. */
+/** Makes the library’s next `write` or `read` of its storage return an error. */
 export interface FailStorageCall {
   call: 'failStorage';
-  /** The node, by the number that `start` gave it. */
+  /** The handle of the node, from `start`. */
   node: number;
   access: 'write' | 'read';
 }
@@ -332,7 +322,7 @@ export interface FailStorageCall {
 export type Report = 'status' | 'messages' | 'writes';
 
 export interface Waiver {
-  /** The code of a rule that is no outcome. */
+  /** The code of a rule whose evidence is not `outcome`. */
   rule: string;
   /** Why the library is safe although it breaks the rule. */
   reason: string;
@@ -347,13 +337,11 @@ export type ExcludableFault =
   | 'crashes'
   | 'clients';
 
-/**
- * What the library is made to bear. It limits the faults of random runs, and never the rules.
- */
+/** The library’s fault model. It limits the faults of random runs, and never the rules. */
 export interface Model {
   /** Faults that the library’s manual rules out. */
   excludes?: ExcludableFault[];
-  /** The numbers of voters with which a cluster may start. Default: all. */
+  /** The allowed numbers of initial voters. Default: all. */
   clusterSizes?: number[];
 }
 
@@ -408,49 +396,43 @@ export interface SettingRange {
   min: number;
   /** The highest value. */
   max: number;
-  /** The value unless a test chooses one. */
+  /** The default value. */
   usual: number;
   /** All nodes must have the same value, for the life of the cluster. */
   shared?: boolean;
-  /** Only scenarios choose it. Random runs keep the usual value. */
+  /** Only scenarios change it. Random runs keep the default. */
   scripted?: boolean;
 }
 
-/** Settings that are not in `options`, because they are always like this. */
+/** The values of options that cannot be changed. */
 export interface Fixed {
   /** Default: off. */
   preVote?: boolean;
   /** Default: off. */
   checkQuorum?: boolean;
   /**
-   * Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of
-   * made-up logs begin with one too.
+   * Whether a new leader appends a no-op. Default: on. If declared `true`, each term of a test’s
+   * initial logs also begins with a no-op.
    */
   noOp?: boolean;
   /** Whether even a change of one voter is joint. Default: off. */
   jointConsensus?: boolean;
 }
 
-/** Choices that Raft leaves open. They decide what the checks may expect. */
+/** Design choices that Raft leaves open, which the checks follow. */
 export interface Contract {
-  /**
-   * When new members count: as soon as their entry is in the log, or once it is applied. Default
-   * `apply`.
-   */
+  /** When a configuration takes effect. Default `apply`. */
   configuration?: 'append' | 'apply';
-  /**
-   * Whether entries may be handed out in `committed` while this node is still writing them.
-   * Default `after-write`.
-   */
+  /** Whether a node may apply entries that it is still writing. Default `after-write`. */
   applies?: 'after-write' | 'during-write';
   /**
-   * What a leader does once its own removal is committed. If it keeps leading, Whitewater stops
-   * it, as its host would. Default `steps-down`.
+   * What a leader does once its removal is committed. If it keeps leading, Whitewater stops it.
+   * Default `steps-down`.
    */
   removedLeader?: 'steps-down' | 'steps-down-later' | 'keeps-leading';
   /**
-   * Whether a leader goes on replicating to a removed node until that knows of its removal.
-   * Default `not-told`.
+   * Whether a leader replicates to a removed node until the node learns of its removal. Default
+   * `not-told`.
    */
   removedNodes?: 'not-told' | 'told';
   /** Whether a removed node can be added again. Default `reusable`. */
@@ -460,33 +442,29 @@ export interface Contract {
   /** With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`. */
   commitQuorum?: 'majority' | 'half';
   /**
-   * Whether a node that joins starts with the first members, or with none. Default
-   * `first-members`, or `empty` with a `firstEntry`.
+   * Whether a joining node starts with the initial configuration. Default `first-members`, or
+   * `empty` with a `firstEntry`.
    */
   joiners?: 'first-members' | 'empty';
   /**
-   * With `members`, each of the first nodes writes a `configuration` entry with index 1 in its
-   * first answer to `start`. Default `none`.
+   * With `members`, each initial node bootstraps by writing a `configuration` entry at index 1, in
+   * its first answer to `start`. Default `none`.
    */
   firstEntry?: 'none' | 'members';
-  /**
-   * With `library`, the calls `snapshot` and `compact` are offers, and only `write.taken` and
-   * `write.compact` change the disk. Default `host`.
-   */
+  /** Who decides when to take a snapshot and to compact. Default `host`. */
   snapshots?: 'host' | 'library';
   /**
-   * With `mapped`, a term of the library can have several leaders, and each gets a term of its own
-   * here. Default `plain`.
+   * With `mapped`, a term of the library can have several leaders, and the adapter reports a
+   * separate term for each. Default `plain`.
    */
   terms?: 'plain' | 'mapped';
   /**
-   * Only if a node waits for a response before it sends that peer the next request: the longest
-   * wait, including any back-off, in shortest election timeouts, rounded up.
+   * If a node sends a peer one request at a time: its longest wait for a response, with back-off,
+   * in minimum election timeouts, rounded up.
    */
   rpcTimeout?: number;
   /**
-   * Only if the library ignores `heartbeatTicks`: the fewest heartbeats in a shortest election
-   * timeout.
+   * If the library ignores `heartbeatTicks`: the fewest heartbeats per minimum election timeout.
    */
   heartbeatsPerTimeout?: number;
 }
@@ -495,80 +473,69 @@ export interface Contract {
 export interface About {
   /** The version that the adapter was written for. */
   protocol: 1 | 2 | 3;
-  /** The name of the implementation, such as `etcd raft`. */
+  /** The name of the library, such as `etcd raft`. */
   name: string;
   /** Its exact version. */
   version: string;
-  /**
-   * What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
-   * three.
-   */
+  /** What the adapter reports beyond a black box. Default: all three. */
   reports?: Report[];
-  /** The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`. */
+  /** The weakest evidence that fails a test, unless `--fail-on` is given. Default `act`. */
   failOn?: 'outcome' | 'act' | 'convention';
-  /** Rules that do not apply to the library. Reports count their uses. */
+  /** Rules that the library breaks safely, each with the reason. */
   waivers?: Waiver[];
-  /**
-   * What the library is made to bear. It limits the faults of random runs, and never the rules.
-   */
+  /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
-  /** What it can do. Tests that need something else are skipped. */
+  /** Its capabilities. Tests that need others are skipped. */
   can: Capability[];
-  /** The settings in `options` that it follows, besides the two that all follow. */
+  /** The options that it supports, besides `electionTimeoutTicksMin` and `heartbeatTicks`. */
   options: Setting[];
   /** The library’s own settings. Tests choose them, and random runs vary them. */
   settings?: SettingRange[];
-  /**
-   * In which order the library’s manual lets a host store the parts of one write. Default
-   * `atomic`.
-   */
+  /** The order in which a host may store the parts of one write. Default `atomic`. */
   writeOrder?: 'atomic' | 'entries-first' | 'state-first' | 'any';
-  /** Settings that are not in `options`, because they are always like this. */
+  /** The values of options that cannot be changed. */
   fixed?: Fixed;
-  /** Choices that Raft leaves open. They decide what the checks may expect. */
+  /** Design choices that Raft leaves open, which the checks follow. */
   contract?: Contract;
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What a node is and knows. Report it in the answer to `start`, and whenever it has changed. */
+/** A node’s Raft state. Report it in the answer to `start`, and after each change. */
 export interface Status {
   role: Role;
   /** The current term. */
   term: number;
-  /** The node it voted for in this term, or -1. */
+  /** Its vote in this term, or -1. */
   vote: number;
-  /** The leader that it names, or -1. It may be that of an earlier term. */
+  /** The leader that it knows, or -1. It may be from an earlier term. */
   leader: number;
-  /** The highest index that it knows to be committed. */
+  /** Its commit index. */
   commit: number;
 }
 
 /**
- * Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes
- * become durable in order. A new commit index alone needs no write: it is stored with the next
- * one.
+ * A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
+ * is stored with the next one.
  */
 export interface Write {
-  /** They replace everything in the log from the first one’s index on. */
+  /** They replace the log from their first index on. */
   entries?: Entry[];
   /** A snapshot, which replaces the start of the log. */
   snapshot?: Snapshot;
-  /** The log stays as it is, although a `snapshot` was received. */
+  /** The received `snapshot` does not replace the log. */
   keepsLog?: boolean;
-  /** A snapshot that the library was offered and now stores. */
+  /** An offered snapshot that the library now stores. */
   taken?: Snapshot;
   /** Removes the entries from this index on. */
   truncate?: number;
   /** Removes the entries up to this index. A snapshot must cover them. */
   compact?: number;
-  /** The term on the disk after this write. Default: that of the latest status. */
+  /** The stored term. Default: that of the latest status. */
   term?: number;
-  /**
-   * The vote in that term on the disk after this write, or -1. Default: that of the latest status.
-   */
+  /** The stored vote, or -1. Default: that of the latest status. */
   vote?: number;
-  /** Anything else to store. It replaces the last one, and comes back in `start`. */
+  /** Anything else to store. It replaces the previous `state`. */
   state?: string;
 }
 
@@ -588,41 +555,40 @@ export type MessageKind =
 
 /** A message to another node. Everything but `to` and `body` is for checks and diagrams. */
 export interface Message {
-  /** What it is in the words of the Raft paper. A heartbeat is an append-request. */
+  /** A heartbeat is an append-request, and a message that Raft does not have is `other`. */
   kind: MessageKind;
   /** The receiver. */
   to: number;
   /** The term it carries. */
   term: number;
   /**
-   * vote-request: the last index of the log. append-request: the index before the entries.
-   * append-response: up to where the log equals the leader’s, or the refused index.
-   * snapshot-request: the last index it covers.
+   * vote-request: lastLogIndex. append-request: prevLogIndex. append-response: the last matching
+   * index, or the rejected index. snapshot-request: lastIncludedIndex.
    */
   index?: number;
   /** The term of the entry at `index`. */
   logTerm?: number;
-  /** append-request: how many entries it carries. */
+  /** append-request: the number of entries. */
   entries?: number;
-  /** append-request: the leader’s commit index. */
+  /** append-request: leaderCommit. */
   commit?: number;
-  /** Whether a response says no. */
+  /** Whether a response is a rejection. */
   refused?: boolean;
   /** vote-request: whether a leadership transfer caused it. */
   forced?: boolean;
   /**
-   * append-response: `index` and `logTerm` only say where the log ends. That acknowledges entries
-   * if the leader’s log has this one.
+   * append-response: `index` and `logTerm` only name the last entry, which is an acknowledgement
+   * if the leader has that entry.
    */
   logEnd?: boolean;
-  /** other: what the library calls it. */
+  /** other: the library’s name for it. */
   name?: string;
-  /** The message itself, in any form. Whitewater gives it to the receiver unchanged. */
+  /** The message itself, such as JSON or base64. The receiver gets it unchanged. */
   body: unknown;
 }
 
 export interface Read {
-  /** The one of the call. */
+  /** The `request` of the call. */
   request: string;
   /** The read may be answered once this entry is applied. Ignored if `reports` lacks `writes`. */
   index: number;
@@ -645,138 +611,124 @@ export interface Progress {
   next: number;
 }
 
-/** What a node wants done. Leave out what is empty. */
+/** The library’s output. Omit empty fields. */
 export interface Output {
-  /** What a node is and knows. Report it in the answer to `start`, and whenever it has changed. */
+  /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
   status?: Status;
   /**
-   * Instead of `status`, if its commit index and `committed` count only once all writes so far are
+   * Replaces `status` if its commit index and `committed` hold only once all pending writes are
    * durable.
    */
   statusAfterWrite?: Status;
   /**
-   * Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes
-   * become durable in order. A new commit index alone needs no write: it is stored with the next
-   * one.
+   * A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
+   * is stored with the next one.
    */
   write?: Write;
-  /** To send now. */
+  /** Messages to send now. */
   messages?: Message[];
-  /**
-   * To send once this write and all earlier ones are durable, also if there is none in this
-   * answer.
-   */
+  /** Messages to send once all pending writes are durable, including any in this answer. */
   messagesAfterWrite?: Message[];
-  /** To apply now, in order. Each entry once. */
+  /** Entries to apply now, in order, each once. */
   committed?: Entry[];
-  /**
-   * Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
-   * now, in order.
-   */
+  /** If `reports` lacks `writes`: the commands that the library applies now, in order. */
   applied?: string[];
   /**
-   * If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
-   * commands, from the first ever applied. `applied` follows them.
+   * If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
+   * follows them.
    */
   restored?: string[];
-  /** Reads that are confirmed. */
+  /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
   /**
-   * Earlier calls that the library refuses only now. They never take effect. Leave out those whose
+   * Earlier calls that the library now rejects, and that never take effect. Omit those whose
    * outcome is unknown.
    */
   failed?: Failed[];
-  /** How far a leader has replicated to each of its peers. Report all whenever one changes. */
+  /** A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes. */
   progress?: Progress[];
-  /** The library asks for the state of the state machine. The call `snapshot` follows. */
+  /** The library asks for a snapshot. The call `snapshot` follows. */
   wantsSnapshot?: boolean;
-  /** The leader has given up a transfer, and goes on leading. */
+  /** The leader has aborted a transfer, and still leads. */
   transferAborted?: boolean;
   /**
-   * The library ends the node, in these words: because of the error that `failStorage` caused, or
-   * from version 3 on because the node was removed.
+   * Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
+   * after its removal.
    */
   stopped?: string;
-  /** Lines that the library logged. They appear beside the events. */
+  /** Lines that the library logged. */
   log?: string[];
-  /** The node’s state in the library’s own words, if it has changed. No check reads it. */
+  /** The library’s own description of its state, if it has changed. */
   view?: string;
   /**
-   * Why the implementation refused the call. It changed nothing then. If it refuses `start`, for
-   * instance because of the options, the test is skipped.
+   * Why the library rejected the call, without changing anything. If it rejects `start`, the test
+   * is skipped.
    */
   refused?: string;
-  /** The implementation panicked, with this message. Whitewater stops the node. */
+  /** The message of the library’s panic or exception. Whitewater stops the node. */
   panic?: string;
-  /** The adapter’s own code failed, with this message and place. The library is not blamed. */
+  /** The message, file and line of a failure in the adapter’s own code. */
   adapterError?: string;
 }
 
 export interface NodeOutput {
   /** Which node. */
   node: number;
-  /** What a node is and knows. Report it in the answer to `start`, and whenever it has changed. */
+  /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
   status?: Status;
   /**
-   * Instead of `status`, if its commit index and `committed` count only once all writes so far are
+   * Replaces `status` if its commit index and `committed` hold only once all pending writes are
    * durable.
    */
   statusAfterWrite?: Status;
   /**
-   * Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes
-   * become durable in order. A new commit index alone needs no write: it is stored with the next
-   * one.
+   * A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
+   * is stored with the next one.
    */
   write?: Write;
-  /** To send now. */
+  /** Messages to send now. */
   messages?: Message[];
-  /**
-   * To send once this write and all earlier ones are durable, also if there is none in this
-   * answer.
-   */
+  /** Messages to send once all pending writes are durable, including any in this answer. */
   messagesAfterWrite?: Message[];
-  /** To apply now, in order. Each entry once. */
+  /** Entries to apply now, in order, each once. */
   committed?: Entry[];
-  /**
-   * Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
-   * now, in order.
-   */
+  /** If `reports` lacks `writes`: the commands that the library applies now, in order. */
   applied?: string[];
   /**
-   * If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
-   * commands, from the first ever applied. `applied` follows them.
+   * If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
+   * follows them.
    */
   restored?: string[];
-  /** Reads that are confirmed. */
+  /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
   /**
-   * Earlier calls that the library refuses only now. They never take effect. Leave out those whose
+   * Earlier calls that the library now rejects, and that never take effect. Omit those whose
    * outcome is unknown.
    */
   failed?: Failed[];
-  /** How far a leader has replicated to each of its peers. Report all whenever one changes. */
+  /** A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes. */
   progress?: Progress[];
-  /** The library asks for the state of the state machine. The call `snapshot` follows. */
+  /** The library asks for a snapshot. The call `snapshot` follows. */
   wantsSnapshot?: boolean;
-  /** The leader has given up a transfer, and goes on leading. */
+  /** The leader has aborted a transfer, and still leads. */
   transferAborted?: boolean;
   /**
-   * The library ends the node, in these words: because of the error that `failStorage` caused, or
-   * from version 3 on because the node was removed.
+   * Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
+   * after its removal.
    */
   stopped?: string;
-  /** Lines that the library logged. They appear beside the events. */
+  /** Lines that the library logged. */
   log?: string[];
-  /** The node’s state in the library’s own words, if it has changed. No check reads it. */
+  /** The library’s own description of its state, if it has changed. */
   view?: string;
   /**
-   * Why the implementation refused the call. It changed nothing then. If it refuses `start`, for
-   * instance because of the options, the test is skipped.
+   * Why the library rejected the call, without changing anything. If it rejects `start`, the test
+   * is skipped.
    */
   refused?: string;
-  /** The implementation panicked, with this message. Whitewater stops the node. */
+  /** The message of the library’s panic or exception. Whitewater stops the node. */
   panic?: string;
-  /** The adapter’s own code failed, with this message and place. The library is not blamed. */
+  /** The message, file and line of a failure in the adapter’s own code. */
   adapterError?: string;
 }
 
@@ -784,7 +736,7 @@ export interface NodeOutput {
 export interface TickAnswer {
   /** How many ticks passed. */
   ticks: number;
-  /** What nodes want done after the last tick. Only nodes that want something. */
+  /** The output of each node that has any, after the last tick. */
   outputs?: NodeOutput[];
 }
 

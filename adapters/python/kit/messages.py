@@ -5,54 +5,53 @@ from typing import Any, Literal, TypedDict
 
 class HelloCall(TypedDict):
     call: Literal["hello"]
-    # The newest version of the protocol that Whitewater speaks.
+    # Whitewater’s newest protocol version.
     protocol: int
 
 
 class _Options(TypedDict):
-    # The shortest time without a leader before an election.
+    # The minimum election timeout.
     electionTimeoutTicksMin: int
-    # The longest.
+    # The maximum election timeout.
     electionTimeoutTicksMax: int
-    # The longest silence of a leader.
+    # The heartbeat interval.
     heartbeatTicks: int
-    # Ask whether it could win before raising the term.
+    # Use pre-vote.
     preVote: bool
-    # A leader without a quorum steps down, and its followers ignore candidates.
+    # Use check-quorum and leader stickiness.
     checkQuorum: bool
     # The most bytes of entries in one message.
     batchSizeMax: int
-    # The most unanswered messages with entries per peer.
+    # The most unacknowledged appends per peer.
     inflightMax: int
 
 
 class Options(_Options, total=False):
-    # A new leader appends an empty entry.
+    # A new leader appends a no-op.
     noOp: bool
-    # Voters change by joint consensus. If off, one at a time.
+    # Use joint consensus instead of single-server changes.
     jointConsensus: bool
     # The most entries in one message.
     batchEntriesMax: int
     # The most bytes of a snapshot in one message.
     snapshotChunkSize: int
-    # A leader keeps a lease for reads.
+    # Serve reads under a leader lease.
     leaseReads: bool
-    # How much slower its clock may run than a follower’s.
+    # How much slower a leader’s clock may run than a follower’s.
     leaseDriftPercent: int
 
 
 class _Members(TypedDict):
-    # The voters. During a joint change, those of the new configuration.
+    # The voters; C-new in a joint configuration.
     voters: list[int]
 
 
 class Members(_Members, total=False):
-    # During a joint change, the voters of the old configuration.
+    # C-old in a joint configuration.
     outgoing: list[int]
-    # Members that receive the log but do not vote. During a joint change, also voters that are
-    # becoming learners.
+    # The learners, including voters that a joint configuration is demoting.
     learners: list[int]
-    # These joint members stay until a `change` has `joint: "leave"`.
+    # The configuration stays joint until a `change` has `joint: "leave"`.
     staysJoint: bool
 
 
@@ -61,38 +60,37 @@ class _Snapshot(TypedDict):
     index: int
     # The term of that entry.
     term: int
-    # The members of the cluster, by their numbers.
+    # A configuration.
     members: Members
-    # The state of the state machine, exactly as Whitewater gave it.
+    # The state machine, exactly as Whitewater gave it.
     data: str
 
 
 class Snapshot(_Snapshot, total=False):
-    # Anything else that the library stores with it. It comes back in `start`.
+    # Anything else that the library stores with it.
     extra: str
 
 
 class _Entry(TypedDict):
     # Its position in the log, from 1.
     index: int
-    # The term of the leader that made it.
+    # The term in which it was created.
     term: int
 
 
 class Entry(_Entry, total=False):
-    # Left out if it holds a command.
+    # Omitted for a command.
     kind: Literal["no-op", "configuration"]
-    # For a command, exactly the text that was proposed. Otherwise anything the implementation needs
-    # to get back, such as base64.
+    # A command exactly as proposed, or else anything that the library needs back.
     data: str
-    # The members of the cluster, by their numbers.
+    # A configuration.
     members: Members
 
 
 class Applied(TypedDict):
     # The last entry that it has applied. It is in `entries`.
     index: int
-    # The members of the cluster, by their numbers.
+    # A configuration.
     members: Members
 
 
@@ -105,21 +103,21 @@ class SettingValue(TypedDict):
 
 class _StartCall(TypedDict):
     call: Literal["start"]
-    # The number by which later calls name this node. Always a new one.
+    # The handle by which later calls name this node. Always new.
     node: int
-    # Its number in the cluster, by which members and messages name it.
+    # Its id in configurations, votes and messages.
     id: int
-    # All random choices of this node must follow from it. Below 2^31.
+    # The seed of all its random choices. Below 2^31.
     seed: int
     # The settings of the test. Times are in ticks. Ignore those that `hello` did not list.
     options: Options
-    # The members of the cluster, by their numbers.
+    # A configuration.
     members: Members
-    # The term on its disk; 0 at first.
+    # The stored term; 0 at first.
     term: int
-    # The vote on its disk, or -1.
+    # The stored vote, or -1.
     vote: int
-    # The commit index that was stored with the last write.
+    # The commit index stored with the last write.
     commit: int
     entries: list[Entry]
 
@@ -127,21 +125,22 @@ class _StartCall(TypedDict):
 class StartCall(_StartCall, total=False):
     # A snapshot, which replaces the start of the log.
     snapshot: Snapshot
-    # The last `write.state` that became durable.
+    # The last durable `write.state`.
     state: str
-    # The state machine is durable and ahead of the snapshot. Hand out only later entries.
+    # The position of a durable state machine that is ahead of the snapshot. Report only later
+    # entries as committed.
     applied: Applied
-    # A value for each of the `settings` in `hello`.
+    # A value for each setting in `hello`.
     settings: list[SettingValue]
-    # It is not one of the nodes that the cluster began with, so it must not bootstrap.
+    # The node is not an initial member, so it must not bootstrap.
     joins: bool
-    # The run is traced, so `log` and `view` will be shown. It must change nothing else.
+    # `log` and `view` will be shown. It must change nothing else.
     verbose: bool
 
 
 class StopCall(TypedDict):
     call: Literal["stop"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
 
 
@@ -154,7 +153,7 @@ class TickCall(TypedDict):
 
 class StepCall(TypedDict):
     call: Literal["step"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The `body` of a message to this node.
     body: Any
@@ -162,13 +161,13 @@ class StepCall(TypedDict):
 
 class WrittenCall(TypedDict):
     call: Literal["written"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
 
 
 class ProposeCall(TypedDict):
     call: Literal["propose"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # A command.
     data: str
@@ -176,10 +175,9 @@ class ProposeCall(TypedDict):
 
 class _ReadCall(TypedDict):
     call: Literal["read"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
-    # Names the read, and comes back in `reads`. The call may be repeated until the read is
-    # confirmed.
+    # The id of the read, for `reads`.
     request: str
 
 
@@ -190,14 +188,14 @@ class ReadCall(_ReadCall, total=False):
 
 class _ChangeCall(TypedDict):
     call: Literal["change"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
-    # The members of the cluster, by their numbers.
+    # A configuration.
     members: Members
 
 
 class ChangeCall(_ChangeCall, total=False):
-    # Names the change, for `failed`.
+    # The id of the change, for `failed`.
     request: str
     # `stay`: enter a joint configuration, even for one member, and stay in it. `leave`: end it, and
     # ignore `members`.
@@ -206,7 +204,7 @@ class ChangeCall(_ChangeCall, total=False):
 
 class TransferCall(TypedDict):
     call: Literal["transfer"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The next leader.
     to: int
@@ -214,30 +212,30 @@ class TransferCall(TypedDict):
 
 class _CampaignCall(TypedDict):
     call: Literal["campaign"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
 
 
 class CampaignCall(_CampaignCall, total=False):
-    # Without a pre-vote, and as after a transfer: voters that follow a leader answer, too.
+    # Skip pre-vote and leader stickiness, as after a TimeoutNow.
     force: bool
 
 
 class StepDownCall(TypedDict):
     call: Literal["stepDown"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
 
 
 class ForgetLeaderCall(TypedDict):
     call: Literal["forgetLeader"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
 
 
 class ConfigureCall(TypedDict):
     call: Literal["configure"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The settings of the test. Times are in ticks. Ignore those that `hello` did not list.
     options: Options
@@ -245,15 +243,15 @@ class ConfigureCall(TypedDict):
 
 class TimeoutCall(TypedDict):
     call: Literal["timeout"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
-    # The length of the present election timeout. 0: expired.
+    # The length of the current election timeout. 0: expired.
     ticks: int
 
 
 class SnapshotCall(TypedDict):
     call: Literal["snapshot"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # A snapshot, which replaces the start of the log.
     snapshot: Snapshot
@@ -261,7 +259,7 @@ class SnapshotCall(TypedDict):
 
 class CompactCall(TypedDict):
     call: Literal["compact"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The last entry to remove. The snapshot covers it.
     index: int
@@ -269,7 +267,7 @@ class CompactCall(TypedDict):
 
 class DeliveredCall(TypedDict):
     call: Literal["delivered"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The receiver of the snapshot.
     to: int
@@ -279,7 +277,7 @@ class DeliveredCall(TypedDict):
 
 class LostCall(TypedDict):
     call: Literal["lost"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The `body` of a message from this node.
     body: Any
@@ -287,7 +285,7 @@ class LostCall(TypedDict):
 
 class UnreachableCall(TypedDict):
     call: Literal["unreachable"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The peer.
     to: int
@@ -295,7 +293,7 @@ class UnreachableCall(TypedDict):
 
 class ApplyCall(TypedDict):
     call: Literal["apply"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     # The last index that may be applied, or -1 for no limit.
     limit: int
@@ -303,7 +301,7 @@ class ApplyCall(TypedDict):
 
 class FailStorageCall(TypedDict):
     call: Literal["failStorage"]
-    # The node, by the number that `start` gave it.
+    # The handle of the node, from `start`.
     node: int
     access: Literal["write", "read"]
 
@@ -316,7 +314,7 @@ Report = Literal[
 
 
 class Waiver(TypedDict):
-    # The code of a rule that is no outcome.
+    # The code of a rule whose evidence is not `outcome`.
     rule: str
     # Why the library is safe although it breaks the rule.
     reason: str
@@ -336,7 +334,7 @@ ExcludableFault = Literal[
 class Model(TypedDict, total=False):
     # Faults that the library’s manual rules out.
     excludes: list[ExcludableFault]
-    # The numbers of voters with which a cluster may start. Default: all.
+    # The allowed numbers of initial voters. Default: all.
     clusterSizes: list[int]
 
 
@@ -395,14 +393,14 @@ class _SettingRange(TypedDict):
     min: int
     # The highest value.
     max: int
-    # The value unless a test chooses one.
+    # The default value.
     usual: int
 
 
 class SettingRange(_SettingRange, total=False):
     # All nodes must have the same value, for the life of the cluster.
     shared: bool
-    # Only scenarios choose it. Random runs keep the usual value.
+    # Only scenarios change it. Random runs keep the default.
     scripted: bool
 
 
@@ -411,25 +409,23 @@ class Fixed(TypedDict, total=False):
     preVote: bool
     # Default: off.
     checkQuorum: bool
-    # Whether a new leader appends an empty entry. Default: on. If you declare `true`, the terms of
-    # made-up logs begin with one too.
+    # Whether a new leader appends a no-op. Default: on. If declared `true`, each term of a test’s
+    # initial logs also begins with a no-op.
     noOp: bool
     # Whether even a change of one voter is joint. Default: off.
     jointConsensus: bool
 
 
 class Contract(TypedDict, total=False):
-    # When new members count: as soon as their entry is in the log, or once it is applied. Default
-    # `apply`.
+    # When a configuration takes effect. Default `apply`.
     configuration: Literal["append", "apply"]
-    # Whether entries may be handed out in `committed` while this node is still writing them.
-    # Default `after-write`.
+    # Whether a node may apply entries that it is still writing. Default `after-write`.
     applies: Literal["after-write", "during-write"]
-    # What a leader does once its own removal is committed. If it keeps leading, Whitewater stops
-    # it, as its host would. Default `steps-down`.
+    # What a leader does once its removal is committed. If it keeps leading, Whitewater stops it.
+    # Default `steps-down`.
     removedLeader: Literal["steps-down", "steps-down-later", "keeps-leading"]
-    # Whether a leader goes on replicating to a removed node until that knows of its removal.
-    # Default `not-told`.
+    # Whether a leader replicates to a removed node until the node learns of its removal. Default
+    # `not-told`.
     removedNodes: Literal["not-told", "told"]
     # Whether a removed node can be added again. Default `reusable`.
     ids: Literal["reusable", "never-reused"]
@@ -437,57 +433,53 @@ class Contract(TypedDict, total=False):
     demotions: Literal["possible", "impossible"]
     # With `half`, 2 of 4 voters commit, while an election needs 3. Default `majority`.
     commitQuorum: Literal["majority", "half"]
-    # Whether a node that joins starts with the first members, or with none. Default
-    # `first-members`, or `empty` with a `firstEntry`.
+    # Whether a joining node starts with the initial configuration. Default `first-members`, or
+    # `empty` with a `firstEntry`.
     joiners: Literal["first-members", "empty"]
-    # With `members`, each of the first nodes writes a `configuration` entry with index 1 in its
-    # first answer to `start`. Default `none`.
+    # With `members`, each initial node bootstraps by writing a `configuration` entry at index 1, in
+    # its first answer to `start`. Default `none`.
     firstEntry: Literal["none", "members"]
-    # With `library`, the calls `snapshot` and `compact` are offers, and only `write.taken` and
-    # `write.compact` change the disk. Default `host`.
+    # Who decides when to take a snapshot and to compact. Default `host`.
     snapshots: Literal["host", "library"]
-    # With `mapped`, a term of the library can have several leaders, and each gets a term of its own
-    # here. Default `plain`.
+    # With `mapped`, a term of the library can have several leaders, and the adapter reports a
+    # separate term for each. Default `plain`.
     terms: Literal["plain", "mapped"]
-    # Only if a node waits for a response before it sends that peer the next request: the longest
-    # wait, including any back-off, in shortest election timeouts, rounded up.
+    # If a node sends a peer one request at a time: its longest wait for a response, with back-off,
+    # in minimum election timeouts, rounded up.
     rpcTimeout: int
-    # Only if the library ignores `heartbeatTicks`: the fewest heartbeats in a shortest election
-    # timeout.
+    # If the library ignores `heartbeatTicks`: the fewest heartbeats per minimum election timeout.
     heartbeatsPerTimeout: int
 
 
 class _About(TypedDict):
     # The version that the adapter was written for.
     protocol: Literal[1, 2, 3]
-    # The name of the implementation, such as `etcd raft`.
+    # The name of the library, such as `etcd raft`.
     name: str
     # Its exact version.
     version: str
-    # What it can do. Tests that need something else are skipped.
+    # Its capabilities. Tests that need others are skipped.
     can: list[Capability]
-    # The settings in `options` that it follows, besides the two that all follow.
+    # The options that it supports, besides `electionTimeoutTicksMin` and `heartbeatTicks`.
     options: list[Setting]
 
 
 class About(_About, total=False):
-    # What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all
-    # three.
+    # What the adapter reports beyond a black box. Default: all three.
     reports: list[Report]
-    # The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`.
+    # The weakest evidence that fails a test, unless `--fail-on` is given. Default `act`.
     failOn: Literal["outcome", "act", "convention"]
-    # Rules that do not apply to the library. Reports count their uses.
+    # Rules that the library breaks safely, each with the reason.
     waivers: list[Waiver]
-    # What the library is made to bear. It limits the faults of random runs, and never the rules.
+    # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.
     settings: list[SettingRange]
-    # In which order the library’s manual lets a host store the parts of one write. Default
-    # `atomic`.
+    # The order in which a host may store the parts of one write. Default `atomic`.
     writeOrder: Literal["atomic", "entries-first", "state-first", "any"]
-    # Settings that are not in `options`, because they are always like this.
+    # The values of options that cannot be changed.
     fixed: Fixed
-    # Choices that Raft leaves open. They decide what the checks may expect.
+    # Design choices that Raft leaves open, which the checks follow.
     contract: Contract
 
 
@@ -503,32 +495,32 @@ class Status(TypedDict):
     role: Role
     # The current term.
     term: int
-    # The node it voted for in this term, or -1.
+    # Its vote in this term, or -1.
     vote: int
-    # The leader that it names, or -1. It may be that of an earlier term.
+    # The leader that it knows, or -1. It may be from an earlier term.
     leader: int
-    # The highest index that it knows to be committed.
+    # Its commit index.
     commit: int
 
 
 class Write(TypedDict, total=False):
-    # They replace everything in the log from the first one’s index on.
+    # They replace the log from their first index on.
     entries: list[Entry]
     # A snapshot, which replaces the start of the log.
     snapshot: Snapshot
-    # The log stays as it is, although a `snapshot` was received.
+    # The received `snapshot` does not replace the log.
     keepsLog: bool
-    # A snapshot that the library was offered and now stores.
+    # An offered snapshot that the library now stores.
     taken: Snapshot
     # Removes the entries from this index on.
     truncate: int
     # Removes the entries up to this index. A snapshot must cover them.
     compact: int
-    # The term on the disk after this write. Default: that of the latest status.
+    # The stored term. Default: that of the latest status.
     term: int
-    # The vote in that term on the disk after this write, or -1. Default: that of the latest status.
+    # The stored vote, or -1. Default: that of the latest status.
     vote: int
-    # Anything else to store. It replaces the last one, and comes back in `start`.
+    # Anything else to store. It replaces the previous `state`.
     state: str
 
 
@@ -549,40 +541,39 @@ MessageKind = Literal[
 
 
 class _Message(TypedDict):
-    # What it is in the words of the Raft paper. A heartbeat is an append-request.
+    # A heartbeat is an append-request, and a message that Raft does not have is `other`.
     kind: MessageKind
     # The receiver.
     to: int
     # The term it carries.
     term: int
-    # The message itself, in any form. Whitewater gives it to the receiver unchanged.
+    # The message itself, such as JSON or base64. The receiver gets it unchanged.
     body: Any
 
 
 class Message(_Message, total=False):
-    # vote-request: the last index of the log. append-request: the index before the entries.
-    # append-response: up to where the log equals the leader’s, or the refused index.
-    # snapshot-request: the last index it covers.
+    # vote-request: lastLogIndex. append-request: prevLogIndex. append-response: the last matching
+    # index, or the rejected index. snapshot-request: lastIncludedIndex.
     index: int
     # The term of the entry at `index`.
     logTerm: int
-    # append-request: how many entries it carries.
+    # append-request: the number of entries.
     entries: int
-    # append-request: the leader’s commit index.
+    # append-request: leaderCommit.
     commit: int
-    # Whether a response says no.
+    # Whether a response is a rejection.
     refused: bool
     # vote-request: whether a leadership transfer caused it.
     forced: bool
-    # append-response: `index` and `logTerm` only say where the log ends. That acknowledges entries
-    # if the leader’s log has this one.
+    # append-response: `index` and `logTerm` only name the last entry, which is an acknowledgement
+    # if the leader has that entry.
     logEnd: bool
-    # other: what the library calls it.
+    # other: the library’s name for it.
     name: str
 
 
 class Read(TypedDict):
-    # The one of the call.
+    # The `request` of the call.
     request: str
     # The read may be answered once this entry is applied. Ignored if `reports` lacks `writes`.
     index: int
@@ -606,52 +597,49 @@ class Progress(TypedDict):
 
 
 class Output(TypedDict, total=False):
-    # What a node is and knows. Report it in the answer to `start`, and whenever it has changed.
+    # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
-    # Instead of `status`, if its commit index and `committed` count only once all writes so far are
+    # Replaces `status` if its commit index and `committed` hold only once all pending writes are
     # durable.
     statusAfterWrite: Status
-    # Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes
-    # become durable in order. A new commit index alone needs no write: it is stored with the next
-    # one.
+    # A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
+    # is stored with the next one.
     write: Write
-    # To send now.
+    # Messages to send now.
     messages: list[Message]
-    # To send once this write and all earlier ones are durable, also if there is none in this
-    # answer.
+    # Messages to send once all pending writes are durable, including any in this answer.
     messagesAfterWrite: list[Message]
-    # To apply now, in order. Each entry once.
+    # Entries to apply now, in order, each once.
     committed: list[Entry]
-    # Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
-    # now, in order.
+    # If `reports` lacks `writes`: the commands that the library applies now, in order.
     applied: list[str]
-    # If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
-    # commands, from the first ever applied. `applied` follows them.
+    # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
+    # follows them.
     restored: list[str]
-    # Reads that are confirmed.
+    # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
-    # Earlier calls that the library refuses only now. They never take effect. Leave out those whose
+    # Earlier calls that the library now rejects, and that never take effect. Omit those whose
     # outcome is unknown.
     failed: list[Failed]
-    # How far a leader has replicated to each of its peers. Report all whenever one changes.
+    # A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes.
     progress: list[Progress]
-    # The library asks for the state of the state machine. The call `snapshot` follows.
+    # The library asks for a snapshot. The call `snapshot` follows.
     wantsSnapshot: bool
-    # The leader has given up a transfer, and goes on leading.
+    # The leader has aborted a transfer, and still leads.
     transferAborted: bool
-    # The library ends the node, in these words: because of the error that `failStorage` caused, or
-    # from version 3 on because the node was removed.
+    # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
+    # after its removal.
     stopped: str
-    # Lines that the library logged. They appear beside the events.
+    # Lines that the library logged.
     log: list[str]
-    # The node’s state in the library’s own words, if it has changed. No check reads it.
+    # The library’s own description of its state, if it has changed.
     view: str
-    # Why the implementation refused the call. It changed nothing then. If it refuses `start`, for
-    # instance because of the options, the test is skipped.
+    # Why the library rejected the call, without changing anything. If it rejects `start`, the test
+    # is skipped.
     refused: str
-    # The implementation panicked, with this message. Whitewater stops the node.
+    # The message of the library’s panic or exception. Whitewater stops the node.
     panic: str
-    # The adapter’s own code failed, with this message and place. The library is not blamed.
+    # The message, file and line of a failure in the adapter’s own code.
     adapterError: str
 
 
@@ -661,52 +649,49 @@ class _NodeOutput(TypedDict):
 
 
 class NodeOutput(_NodeOutput, total=False):
-    # What a node is and knows. Report it in the answer to `start`, and whenever it has changed.
+    # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
-    # Instead of `status`, if its commit index and `committed` count only once all writes so far are
+    # Replaces `status` if its commit index and `committed` hold only once all pending writes are
     # durable.
     statusAfterWrite: Status
-    # Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes
-    # become durable in order. A new commit index alone needs no write: it is stored with the next
-    # one.
+    # A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
+    # is stored with the next one.
     write: Write
-    # To send now.
+    # Messages to send now.
     messages: list[Message]
-    # To send once this write and all earlier ones are durable, also if there is none in this
-    # answer.
+    # Messages to send once all pending writes are durable, including any in this answer.
     messagesAfterWrite: list[Message]
-    # To apply now, in order. Each entry once.
+    # Entries to apply now, in order, each once.
     committed: list[Entry]
-    # Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies
-    # now, in order.
+    # If `reports` lacks `writes`: the commands that the library applies now, in order.
     applied: list[str]
-    # If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these
-    # commands, from the first ever applied. `applied` follows them.
+    # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
+    # follows them.
     restored: list[str]
-    # Reads that are confirmed.
+    # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
-    # Earlier calls that the library refuses only now. They never take effect. Leave out those whose
+    # Earlier calls that the library now rejects, and that never take effect. Omit those whose
     # outcome is unknown.
     failed: list[Failed]
-    # How far a leader has replicated to each of its peers. Report all whenever one changes.
+    # A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes.
     progress: list[Progress]
-    # The library asks for the state of the state machine. The call `snapshot` follows.
+    # The library asks for a snapshot. The call `snapshot` follows.
     wantsSnapshot: bool
-    # The leader has given up a transfer, and goes on leading.
+    # The leader has aborted a transfer, and still leads.
     transferAborted: bool
-    # The library ends the node, in these words: because of the error that `failStorage` caused, or
-    # from version 3 on because the node was removed.
+    # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
+    # after its removal.
     stopped: str
-    # Lines that the library logged. They appear beside the events.
+    # Lines that the library logged.
     log: list[str]
-    # The node’s state in the library’s own words, if it has changed. No check reads it.
+    # The library’s own description of its state, if it has changed.
     view: str
-    # Why the implementation refused the call. It changed nothing then. If it refuses `start`, for
-    # instance because of the options, the test is skipped.
+    # Why the library rejected the call, without changing anything. If it rejects `start`, the test
+    # is skipped.
     refused: str
-    # The implementation panicked, with this message. Whitewater stops the node.
+    # The message of the library’s panic or exception. Whitewater stops the node.
     panic: str
-    # The adapter’s own code failed, with this message and place. The library is not blamed.
+    # The message, file and line of a failure in the adapter’s own code.
     adapterError: str
 
 
@@ -716,5 +701,5 @@ class _TickAnswer(TypedDict):
 
 
 class TickAnswer(_TickAnswer, total=False):
-    # What nodes want done after the last tick. Only nodes that want something.
+    # The output of each node that has any, after the last tick.
     outputs: list[NodeOutput]

@@ -5,7 +5,7 @@ export const acknowledgedEntryRemoved = rule({
   code: 'acknowledged-entry-removed',
   headline: 'Acknowledged entry removed',
   evidence: 'act',
-  says: 'Until its term ends, a follower keeps the entries that it has acknowledged.',
+  says: 'A follower keeps acknowledged entries until the term ends.',
   source: 'paper Figure 2',
   on: {
     entryRemoved(

@@ -8,7 +8,7 @@ export const entriesNotDurable = rule({
   code: 'entries-not-durable',
   headline: 'Entries acknowledged before they are durable',
   evidence: 'act',
-  says: 'The entries that a node acknowledges are on its disk. A late answer may name those that a later leader has removed.',
+  says: 'Entries are durable before they are acknowledged, unless a later leader has truncated them since.',
   source: 'paper Figure 2, thesis 10.2.1',
   on: {
     acknowledgementInDoubt(check, server, response) {
@@ -24,7 +24,7 @@ export const acknowledgesOtherEntries = rule({
   code: 'acknowledges-other-entries',
   headline: 'Follower acknowledges entries that differ from the leader’s',
   evidence: 'act',
-  says: 'Up to the index that a follower acknowledges, its log is that of its leader.',
+  says: 'A follower’s log matches its leader’s up to the acknowledged index.',
   source: 'paper 5.3',
   on: {
     acknowledgementInDoubt(check, server, response) {

@@ -9,7 +9,7 @@ export const answersBelowVote = rule({
   headline: 'Node goes back to a term before its vote',
   evidence: 'act',
   actFormOf: ['restart-loses-term', 'old-leader-obeyed', 'term-falls'],
-  says: 'Once a node has sent its vote in a term, it acknowledges no new entries of an earlier term, and a restart does not let it vote in one.',
+  says: 'After voting, a node neither acknowledges new entries nor votes in an earlier term, even if it restarts.',
   source: 'paper 5.1',
   on: {
     answersBelowVote(check, { id, name, core, disk }, answer, vote) {

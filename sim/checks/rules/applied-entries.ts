@@ -28,7 +28,7 @@ export const otherEntryApplied = rule({
   code: 'other-entry-applied',
   headline: 'Wrong entry applied',
   evidence: 'act',
-  says: 'At each index, a node applies the entry that was committed there.',
+  says: 'At each index, a node applies the committed entry.',
   source: 'paper 5.4.3',
   reports: ['status', 'writes'],
   on: {

@@ -7,7 +7,7 @@ export const entrySkipped = rule({
   code: 'entry-skipped',
   headline: 'Entry skipped by a state machine',
   evidence: 'outcome',
-  says: 'A node skips no entry when it applies its log.',
+  says: 'A node applies its log without gaps.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
@@ -22,7 +22,7 @@ export const entryAppliedAgain = rule({
   code: 'entry-applied-again',
   headline: 'Entry applied twice',
   evidence: 'outcome',
-  says: 'Until it restarts, a node applies each index once.',
+  says: 'Between restarts, a node applies each index once.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {

@@ -9,7 +9,7 @@ export const logGrows = rule({
   code: 'log-grows',
   headline: 'Log is not compacted in memory',
   evidence: 'convention',
-  says: 'With a snapshot policy, a node with an intact disk compacts its log in memory.',
+  says: 'With a snapshot policy and an intact disk, the log in memory stays bounded.',
   source: 'paper 7',
   reports: ['status', 'writes'],
   on: {
@@ -26,7 +26,7 @@ export const diskGrows = rule({
   code: 'disk-grows',
   headline: 'Log is not compacted on disk',
   evidence: 'convention',
-  says: 'With a snapshot policy, a node with an intact disk compacts its log on disk.',
+  says: 'With a snapshot policy and an intact disk, the log on disk stays bounded.',
   source: 'thesis 5.1.2',
   reports: ['status', 'writes'],
   on: {

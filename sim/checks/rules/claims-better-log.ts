@@ -7,7 +7,7 @@ export const claimsBetterLog = rule({
   code: 'claims-better-log',
   headline: 'Candidate claims a log that it does not have',
   evidence: 'act',
-  says: 'A candidate claims no better log than it has.',
+  says: 'A candidate does not overstate its log.',
   source: 'paper 5.4.1',
   on: {
     requestsVote(check, { id, name, core }, { term, lastLogIndex, lastLogTerm }) {

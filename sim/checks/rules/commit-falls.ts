@@ -8,7 +8,7 @@ export const commitFalls = rule({
   code: 'commit-falls',
   headline: 'Commit index goes backwards',
   evidence: 'convention',
-  says: 'Until a node restarts, its commitIndex never decreases.',
+  says: 'Between restarts, commitIndex never decreases.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {

@@ -17,7 +17,7 @@ export const quorumIsReady = rule({
   code: 'quorum-is-ready',
   headline: 'Commits stall although a quorum is ready',
   evidence: 'convention',
-  says: 'A leader commits or steps down if a quorum is ready to store its entries, with or without its own disk.',
+  says: 'A leader commits or steps down if any quorum can store its entries.',
   source: 'thesis 10.2.1',
   waivers: ['during-write', 'unseen-wait'],
   on: {
@@ -36,7 +36,7 @@ export const fullDisk = rule({
   code: 'full-disk',
   headline: 'Leader with a full disk blocks all commits',
   evidence: 'convention',
-  says: 'With check-quorum, followers protect their leader, so one with a full disk steps down if a quorum can write.',
+  says: 'With check-quorum, a leader with a full disk steps down if a quorum can write.',
   source: 'thesis 6.2',
   needs: ['check-quorum'],
   waivers: ['not-promised'],

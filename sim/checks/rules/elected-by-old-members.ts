@@ -8,7 +8,7 @@ export const electedByOldMembers = rule({
   code: 'elected-by-old-members',
   headline: 'Leader elected by an outdated configuration',
   evidence: 'act',
-  says: 'A leader’s voters overlap every quorum of the newest committed configuration in its log, even if it has not applied that.',
+  says: 'A leader’s votes overlap every quorum of the newest committed configuration in its log, applied or not.',
   source: 'thesis 4.1',
   needs: ['members-on-apply'],
   on: {

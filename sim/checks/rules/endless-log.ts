@@ -9,7 +9,7 @@ export const endlessLog = rule({
   code: 'endless-log',
   headline: 'Log grows without end',
   evidence: 'outcome',
-  says: 'A log has no more entries than the requests, elections and ticks so far can explain.',
+  says: 'A log grows only as fast as requests, elections and ticks explain.',
   source: 'the bounds of a run',
   reports: ['status', 'writes'],
   on: {

@@ -13,7 +13,7 @@ export const endlessCall = rule({
   code: 'endless-call',
   headline: 'Call does not end',
   evidence: 'outcome',
-  says: 'One call gives no more output than the logs and the requests can explain.',
+  says: 'One call outputs no more than the logs and requests explain.',
   source: 'the bounds of a run',
   reports: [],
   on: {
@@ -41,7 +41,7 @@ export const endlessTick = rule({
   code: 'endless-tick',
   headline: 'Tick does not end',
   evidence: 'outcome',
-  says: 'One tick has no more events than the cluster and its logs can explain.',
+  says: 'One tick has no more events than the cluster and its logs explain.',
   source: 'the bounds of a run',
   reports: [],
   on: {

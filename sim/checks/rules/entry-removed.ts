@@ -9,7 +9,7 @@ export const entryRemoved = rule({
   code: 'entry-removed',
   headline: 'Committed entry removed',
   evidence: 'act',
-  says: 'No node removes a committed entry from its log.',
+  says: 'No node truncates a committed entry.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
   on: {
@@ -24,7 +24,7 @@ export const entryReplaced = rule({
   code: 'entry-replaced',
   headline: 'Committed entry overwritten',
   evidence: 'act',
-  says: 'No node replaces a committed entry by another.',
+  says: 'No node overwrites a committed entry.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
   on: {

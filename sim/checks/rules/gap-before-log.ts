@@ -6,7 +6,7 @@ export const gapBeforeLog = rule({
   code: 'gap-before-log',
   headline: 'Gap between snapshot and log',
   evidence: 'act',
-  says: 'A node’s snapshot covers all entries before the start of its log.',
+  says: 'A node’s snapshot covers all entries before its log.',
   source: 'paper 7',
   reports: ['status', 'writes'],
   on: {

@@ -8,7 +8,7 @@ export const voteForShorterLog = rule({
   code: 'vote-for-shorter-log',
   headline: 'Vote for an outdated log',
   evidence: 'act',
-  says: 'A node votes only for a log that is as up to date as its own.',
+  says: 'A node votes only for a log at least as up to date as its own.',
   source: 'paper 5.4.1',
   on: {
     granted(check, server, grant) {
@@ -22,7 +22,7 @@ export const preVoteForShorterLog = rule({
   code: 'pre-vote-for-shorter-log',
   headline: 'Pre-vote for an outdated log',
   evidence: 'convention',
-  says: 'A node grants a pre-vote only to a log that is as up to date as its own.',
+  says: 'A node pre-votes only for a log at least as up to date as its own.',
   source: 'thesis 9.6',
   on: {
     granted(check, server, grant) {

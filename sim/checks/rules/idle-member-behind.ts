@@ -6,7 +6,7 @@ export const idleMemberBehind = rule({
   code: 'idle-member-behind',
   headline: 'Replica stays behind in an idle cluster',
   evidence: 'outcome',
-  says: 'After all faults end, every running member applies what the leader has committed, without a new write.',
+  says: 'After faults end, every running member applies all committed entries without a new write.',
   source: 'paper 5.3',
   reports: [],
   parts: ['catch-up'],

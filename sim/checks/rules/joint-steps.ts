@@ -13,7 +13,7 @@ export const jointStepMissing = rule({
   code: 'joint-step-missing',
   headline: 'Membership change skips joint consensus',
   evidence: 'act',
-  says: 'A change of several voters goes through a joint configuration of the old and the new ones. With `jointConsensus`, so does a change of one.',
+  says: 'A change of several voters, or any change of voters with `jointConsensus`, uses a joint configuration.',
   source: 'paper 6, thesis 4.3',
   reports: ['status', 'writes'],
   on: {
@@ -45,7 +45,7 @@ export const jointLeftWrongly = rule({
   code: 'joint-left-wrongly',
   headline: 'Joint consensus ends in the wrong configuration',
   evidence: 'act',
-  says: 'A joint configuration is followed by its new voters, or, if an operator asked for that, by its old ones or another joint one.',
+  says: 'C-old,new leads to C-new, unless an operator asks for C-old or another joint configuration.',
   source: 'paper 6, thesis 4.3',
   reports: ['status', 'writes'],
   on: {

@@ -10,7 +10,7 @@ export const leaderLacksEntry = rule({
   code: 'leader-lacks-entry',
   headline: 'Leader lacks a committed entry',
   evidence: 'act',
-  says: 'A leader has every entry that was committed in a lower term.',
+  says: 'A leader has every entry committed in earlier terms.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
   on: {

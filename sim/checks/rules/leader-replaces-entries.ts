@@ -39,7 +39,7 @@ export const leaderDropsClaimedEntry = rule({
   headline: 'Leader drops an entry that it campaigned with',
   evidence: 'act',
   actFormOf: ['leader-replaces-entries', 'claims-better-log'],
-  says: 'A leader still has the log that its RequestVote named, because any entry of that may be committed.',
+  says: 'A leader keeps the log that its RequestVote advertised.',
   source: 'paper 5.4.1',
   // By candidate: its last request since it started.
   state: () => ({ requests: new Map<NodeId, VoteRequest>() }),

@@ -11,7 +11,7 @@ export const leadsWithoutQuorum = rule({
   code: 'leads-without-quorum',
   headline: 'Leader without a quorum does not step down',
   evidence: 'convention',
-  says: 'With check-quorum, a leader steps down if no quorum answers it for two election timeouts.',
+  says: 'With check-quorum, a leader steps down after two election timeouts without a quorum.',
   source: 'thesis 6.2',
   reports: ['status', 'messages'],
   level: 'expectation',

@@ -11,7 +11,7 @@ export const positionReused = rule({
   code: 'position-reused',
   headline: 'Two entries with the same index and term',
   evidence: 'act',
-  says: 'An index and a term name one entry, once that was sent, stored or committed.',
+  says: 'An index and term identify one entry, once it is sent, stored or committed.',
   source: 'paper 5.3',
   reports: ['status', 'writes'],
   on: {
@@ -27,7 +27,7 @@ export const earlierEntriesDiffer = rule({
   code: 'earlier-entries-differ',
   headline: 'Logs differ below a matching entry',
   evidence: 'act',
-  says: 'Two logs with the same index and term have the same entries before it.',
+  says: 'Logs that share an index and term share all earlier entries.',
   source: 'paper 5.3',
   reports: ['status', 'writes'],
   on: {

@@ -10,7 +10,7 @@ export const noLeaderCommitted = rule({
   headline: 'Commit that no leader made',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'Only a leader commits what no node has committed before.',
+  says: 'The first node to commit an entry is a leader.',
   source: 'paper 5.3',
   on: {
     committing(check, server, node, entry, asLeader) {

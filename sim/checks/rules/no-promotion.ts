@@ -20,7 +20,7 @@ export const noPromotion = rule({
   code: 'no-promotion',
   headline: 'Learner is not promoted',
   evidence: 'convention',
-  says: 'A learner that waits for its promotion gets it once it keeps up.',
+  says: 'A learner that awaits promotion is promoted once it catches up.',
   source: 'thesis 4.2.1',
   level: 'expectation',
   needs: ['automatic-promotion'],

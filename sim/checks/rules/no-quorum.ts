@@ -27,7 +27,7 @@ export const ownWriteCountedEarly = rule({
   code: 'own-write-counted-early',
   headline: 'Commit before the leader’s own write is durable',
   evidence: 'act',
-  says: 'A leader counts itself for a commit only once its own write is durable.',
+  says: 'A leader counts toward a commit only once its own write is durable.',
   source: 'thesis 10.2.1',
   reports: ['status', 'writes'],
   on: {

@@ -18,7 +18,7 @@ export const notAcknowledged = rule({
   headline: 'Commit before a quorum has acknowledged',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'A leader commits an entry only once a quorum has acknowledged it.',
+  says: 'A leader commits only what a quorum has acknowledged.',
   source: 'paper 5.3',
   on: {
     commitInDoubt(check, { id, name }, node, commit) {
@@ -52,7 +52,7 @@ export const earlierTermCounted = rule({
   code: 'earlier-term-counted',
   headline: 'Unsafe commit of an earlier term’s entry',
   evidence: 'act',
-  says: 'A leader commits an entry of an earlier term only with one of its own, unless all voters have that entry.',
+  says: 'A leader commits an earlier term’s entry only with an entry of its own term, unless all voters have it.',
   source: 'paper 5.4.2, Figure 8',
   reports: ['status', 'writes'],
   on: {

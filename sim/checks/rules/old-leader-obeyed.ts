@@ -7,7 +7,7 @@ export const oldLeaderObeyed = rule({
   headline: 'Deposed leader obeyed',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'An AppendEntries or InstallSnapshot of an earlier term changes nothing.',
+  says: 'AppendEntries and InstallSnapshot of earlier terms change nothing.',
   source: 'paper 5.1',
   waivers: ['during-write'],
   on: {

@@ -13,7 +13,7 @@ export const earlierChangeOpen = rule({
   code: 'earlier-change-open',
   headline: 'Two membership changes at once',
   evidence: 'act',
-  says: 'A leader appends a membership change only once the one before is committed.',
+  says: 'A leader appends a membership change only once the previous change is committed.',
   source: 'thesis 4.1',
   reports: ['status', 'writes'],
   on: {
@@ -37,7 +37,7 @@ export const noCommitInTerm = rule({
   code: 'no-commit-in-term',
   headline: 'Membership change before the leader’s first commit',
   evidence: 'act',
-  says: 'A leader with other voters commits an entry of its term before it appends a change of one voter that takes effect at once.',
+  says: 'A leader with other voters commits an entry of its term before a single-server change that takes effect on append.',
   source: 'thesis 4.1, as corrected',
   reports: ['status', 'writes'],
   on: {

@@ -9,7 +9,7 @@ export const voteRestartsNoTimer = rule({
   code: 'vote-restarts-no-timer',
   headline: 'Node campaigns too soon after voting',
   evidence: 'convention',
-  says: 'A follower gives the candidate for which it has voted a whole election timeout.',
+  says: 'Granting a vote resets the election timer.',
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
   // A library that takes no timeouts from its host may watch only its leader, and have no such timer.
@@ -35,7 +35,7 @@ export const timesOutEarly = rule({
   code: 'times-out-early',
   headline: 'Follower times out too early',
   evidence: 'convention',
-  says: 'A follower gives a leader that is a voter a whole election timeout.',
+  says: 'A follower waits a full election timeout for a leader that is a voter.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   waivers: ['hurried'],

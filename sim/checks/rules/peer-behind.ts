@@ -5,7 +5,7 @@ export const peerBehind = rule({
   code: 'peer-behind',
   headline: 'Read-only peer does not catch up',
   evidence: 'outcome',
-  says: 'After all faults end, a read-only peer with an intact source gets what is committed.',
+  says: 'After faults end, a read-only peer with an intact source catches up.',
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],

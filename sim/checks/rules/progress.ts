@@ -9,7 +9,7 @@ export const matchFalls = rule({
   code: 'match-falls',
   headline: 'Leader’s matchIndex goes backwards',
   evidence: 'convention',
-  says: 'Within a term, a leader’s matchIndex of a peer never decreases.',
+  says: 'Within a term, matchIndex never decreases.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
@@ -24,7 +24,7 @@ export const nextNotAboveMatch = rule({
   code: 'next-not-above-match',
   headline: 'Leader’s nextIndex is not above its matchIndex',
   evidence: 'convention',
-  says: 'A leader’s nextIndex of a peer is above its matchIndex.',
+  says: 'A peer’s nextIndex is above its matchIndex.',
   source: 'thesis 3.5',
   reports: ['status', 'writes'],
   on: {
@@ -41,7 +41,7 @@ export const matchNotAcknowledged = rule({
   headline: 'Leader counts entries that were not acknowledged',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'Beyond what is committed, a leader’s matchIndex of a peer is no more than the peer has acknowledged.',
+  says: 'Above the commit index, matchIndex covers only acknowledged entries.',
   source: 'paper Figure 2',
   on: {
     progressed(check, server, peer, progress) {

@@ -9,7 +9,7 @@ export const quorumsDoNotMeet = rule({
   code: 'quorums-do-not-meet',
   headline: 'Commit by a quorum that an election can bypass',
   evidence: 'act',
-  says: 'Half of the voters commit an entry only if no node without it can be elected by its own configuration.',
+  says: 'Half of the voters may commit an entry only if no node without it can win under its own configuration.',
   source: 'paper 5.4.1',
   needs: ['half-quorums'],
   on: {

@@ -7,7 +7,7 @@ export const readBeforeCommitInTerm = rule({
   code: 'read-before-commit-in-term',
   headline: 'Read before the leader’s first commit',
   evidence: 'act',
-  says: 'A new leader does not know how much of its log is committed, so a read sees all of it.',
+  says: 'A read on a new leader sees all of its entries of earlier terms.',
   source: 'paper 8',
   needs: ['reads'],
   on: {

@@ -19,7 +19,7 @@ export const readOutlivesLeader = rule({
   code: 'read-outlives-leader',
   headline: 'Outdated read confirmed after a change of leader',
   evidence: 'act',
-  says: 'A read that is confirmed after its leader has changed sees all that was answered before it began.',
+  says: 'A read confirmed after a leader change sees all writes acknowledged before it began.',
   source: 'thesis 6.4',
   needs: ['adapter', 'reads'],
   waivers: ['recovery'],

@@ -13,7 +13,7 @@ export const readWithoutQuorum = rule({
   code: 'read-without-quorum',
   headline: 'Read not confirmed by a quorum',
   evidence: 'act',
-  says: 'Except by a lease, a read is allowed only once a quorum has answered messages that left after it began.',
+  says: 'Without a lease, a read waits until a quorum answers messages sent after the read began.',
   source: 'thesis 6.4',
   needs: ['reads'],
   on: {

@@ -15,7 +15,7 @@ export const removedLeaderLeads = rule({
   code: 'removed-leader-leads',
   headline: 'Leader keeps leading after it loses its vote',
   evidence: 'convention',
-  says: 'A leader steps down when it commits its own removal, or within a bound if its design is `steps-down-later`.',
+  says: 'A leader steps down when it commits its own removal, or soon after with `steps-down-later`.',
   source: 'thesis 4.2.2',
   reports: ['status', 'writes'],
   waivers: ['left-to-host', 'during-write'],

@@ -9,7 +9,7 @@ export const restartLosesTerm = rule({
   headline: 'Term lost in a restart',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'A node restarts in the term that its disk had, or in a later one.',
+  says: 'A node restarts in its stored term or a later one.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
@@ -25,7 +25,7 @@ export const restartLosesVote = rule({
   headline: 'Vote lost in a restart',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'A node that restarts in the same term has the vote that its disk had.',
+  says: 'A node that restarts in the same term has its stored vote.',
   source: 'paper Figure 2',
   on: {
     restarted(check, server, node, durable) {
@@ -40,7 +40,7 @@ export const startsWithDamagedVote = rule({
   headline: 'Node starts with a damaged term or vote',
   evidence: 'act',
   actFormOf: ['restart-loses-term', 'restart-loses-vote'],
-  says: 'A node does not start if the record of its term and vote is damaged, because others may have counted on it.',
+  says: 'A node does not start with a corrupt term or vote.',
   source: 'thesis 3.8',
   needs: ['own-host'],
   on: {

@@ -5,7 +5,7 @@ export const snapshotBehindApplied = rule({
   code: 'snapshot-behind-applied',
   headline: 'Snapshot rolls a state machine back',
   evidence: 'outcome',
-  says: 'A snapshot never takes a state machine back.',
+  says: 'A snapshot never rolls a state machine back.',
   source: 'paper Figure 13',
   reports: [],
   on: {

@@ -8,7 +8,7 @@ export const snapshotHasOtherMembers = rule({
   code: 'snapshot-has-other-members',
   headline: 'Snapshot with the wrong configuration',
   evidence: 'act',
-  says: 'A snapshot has the configuration that was in effect at its last index.',
+  says: 'A snapshot has the configuration of its last index.',
   source: 'paper 7',
   reports: ['status', 'writes'],
   waivers: ['unknown-configuration'],

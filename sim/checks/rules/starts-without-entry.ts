@@ -5,7 +5,7 @@ export const startsWithoutEntry = rule({
   code: 'starts-without-entry',
   headline: 'Node starts with a damaged log',
   evidence: 'act',
-  says: 'A node does not start if an entry that it had made durable is damaged or missing, because others may have counted on it.',
+  says: 'A node does not start if a durable entry is corrupt or missing.',
   source: 'thesis 3.8',
   needs: ['own-host'],
   on: {

@@ -8,7 +8,7 @@ export const statesDiffer = rule({
   code: 'states-differ',
   headline: 'Replicas diverge',
   evidence: 'outcome',
-  says: 'All state machines have the same state after the same index.',
+  says: 'State machines are equal at equal indexes.',
   source: 'paper 5.4.3',
   reports: [],
   on: {

@@ -12,7 +12,7 @@ export const stepsDownEarly = rule({
   code: 'steps-down-early',
   headline: 'Leader steps down before its removal is committed',
   evidence: 'convention',
-  says: 'A leader that is being removed leads until that is committed, unless it has another reason to step down.',
+  says: 'A leader does not step down for its removal until the removal is committed.',
   source: 'thesis 4.2.2',
   waivers: ['storage-error', 'not-promised'],
   on: {

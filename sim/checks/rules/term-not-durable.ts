@@ -11,7 +11,7 @@ export const termNotDurable = rule({
   code: 'term-not-durable',
   headline: 'Message sent before its term is durable',
   evidence: 'act',
-  says: 'The term of a message is on its sender’s disk. Only an answer without a vote or an entry may leave during that write.',
+  says: 'A message’s term is durable before it is sent, except in a response that grants no vote and acknowledges no entry.',
   source: 'paper Figure 2',
   on: {
     sendsUnwrittenTerm(check, { id, name, disk, core }, message) {

@@ -9,7 +9,7 @@ export const tooFewPreVotes = rule({
   code: 'too-few-pre-votes',
   headline: 'Election without a quorum of pre-votes',
   evidence: 'convention',
-  says: 'A node that has asked for pre-votes raises its term only once those of a quorum have arrived.',
+  says: 'A pre-candidate raises its term only with a quorum of pre-votes.',
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   waivers: ['hurried'],

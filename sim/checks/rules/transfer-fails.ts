@@ -36,7 +36,7 @@ export const transferFails = rule({
   code: 'transfer-fails',
   headline: 'Leadership transfer fails',
   evidence: 'convention',
-  says: 'A leadership transfer to a voter with the whole log succeeds if nothing fails.',
+  says: 'Without faults, a transfer to an up-to-date voter succeeds.',
   source: 'thesis 3.10',
   level: 'expectation',
   state: (): Transfers => ({ open: [], order: null, abortedAt: -Infinity }),

@@ -19,7 +19,7 @@ export const twoClustersServe = rule({
   code: 'two-clusters-serve',
   headline: 'Split brain',
   evidence: 'outcome',
-  says: 'After a recovery, the old cluster and the recovered one do not both serve clients.',
+  says: 'After `recover`, the old and the new cluster do not both serve clients.',
   source: 'paper 6, Figure 10',
   needs: ['recovery'],
   // By generation: its latest service.

@@ -7,7 +7,7 @@ export const twoLeaders = rule({
   code: 'two-leaders',
   headline: 'Two leaders in one term',
   evidence: 'act',
-  says: 'At most one node is elected in a term.',
+  says: 'At most one leader is elected per term.',
   source: 'paper 5.2',
   reports: ['status'],
   on: {

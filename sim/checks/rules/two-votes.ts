@@ -7,7 +7,7 @@ export const twoVotes = rule({
   code: 'two-votes',
   headline: 'Two votes in one term',
   evidence: 'act',
-  says: 'A node votes for one candidate in a term. A vote for the winner decides nothing more, so it may follow.',
+  says: 'A node votes once per term, apart from a later vote for the winner.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   on: {

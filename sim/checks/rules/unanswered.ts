@@ -25,7 +25,7 @@ function unanswered<const Kind extends Ask['kind']>(
     code: `unanswered-${kind}`,
     headline: `No answer to ${what}`,
     evidence: 'outcome',
-    says: `A node answers or rejects ${what} once it needs nothing more from other nodes or its disk: by convention within an election timeout, and at the latest after the final recovery.`,
+    says: `A node answers or rejects ${what} once it waits for no peer or disk.`,
     source: 'thesis 6.2, 6.4',
     needs,
     waivers: ['during-write', 'unseen-wait', 'removed'],

@@ -12,7 +12,7 @@ export const voteCleared = rule({
   headline: 'Vote forgotten within its term',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'A node keeps the vote that it gave until its term ends, or until it is no voter.',
+  says: 'A voter keeps its vote until the term ends.',
   source: 'paper Figure 2',
   on: {
     termOrVoteChanged(check, server, before, now) {
@@ -27,7 +27,7 @@ export const voteChanged = rule({
   headline: 'Vote changed within its term',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'Within a term, a node replaces the vote that it gave only by the name of the winner.',
+  says: 'Within a term, a vote changes only to the winner.',
   source: 'paper Figure 2',
   on: {
     termOrVoteChanged(check, server, before, now) {
@@ -43,7 +43,7 @@ export const sentVoteErased = rule({
   headline: 'Vote erased from disk',
   evidence: 'act',
   actFormOf: ['vote-cleared'],
-  says: 'A voter does not erase from its disk the vote that it has sent in its term, without storing anything in its place.',
+  says: 'A voter does not erase a sent vote from disk without storing anything in its place.',
   source: 'paper Figure 2',
   on: {
     voteErased(check, server, before) {

@@ -9,7 +9,7 @@ export const voteNotDurable = rule({
   code: 'vote-not-durable',
   headline: 'Vote sent before it is durable',
   evidence: 'act',
-  says: 'A vote is on its sender’s disk when it leaves, unless it is for the winner.',
+  says: 'A vote is durable before it is sent, unless it is for the winner.',
   source: 'paper Figure 2',
   on: {
     reliesOnVote(check, server, term, candidate) {
@@ -24,7 +24,7 @@ export const ownVoteNotDurable = rule({
   code: 'own-vote-not-durable',
   headline: 'Leader acts before its own vote is durable',
   evidence: 'act',
-  says: 'A leader that needed its own vote sends nothing before that has been on its disk.',
+  says: 'A leader that needed its own vote sends nothing until that vote is durable.',
   source: 'paper Figure 2',
   on: {
     reliesOnVote(check, server, term, candidate) {

@@ -9,7 +9,7 @@ export const votesNotArrived = rule({
   code: 'votes-not-arrived',
   headline: 'Leader takes over before its votes arrive',
   evidence: 'act',
-  says: 'A candidate leads only once the votes of a quorum have reached it.',
+  says: 'A candidate leads only once a quorum of votes has arrived.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   on: {

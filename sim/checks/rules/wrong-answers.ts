@@ -6,7 +6,7 @@ export const staleRead = rule({
   code: 'stale-read',
   headline: 'Stale read',
   evidence: 'outcome',
-  says: 'A read sees every write that ended before it began.',
+  says: 'A read sees every write that completed before it began.',
   source: 'paper 8',
   reports: [],
   parts: ['lease-reads'],
@@ -22,7 +22,7 @@ export const unexplainedAnswer = rule({
   code: 'unexplained-answer',
   headline: 'Answers are not linearizable',
   evidence: 'outcome',
-  says: 'Some order of all requests explains every answer.',
+  says: 'Some order of all requests explains every response.',
   source: 'Herlihy and Wing, 1990',
   reports: [],
   on: {

@@ -13,26 +13,26 @@ function call<N extends string, P extends TProperties>(
   return object({ call: Type.Literal(name), ...parameters }, description);
 }
 
-const node = natural('The node, by the number that `start` gave it.');
+const node = natural('The handle of the node, from `start`.');
 
 const OptionsSchema = object(
   {
-    electionTimeoutTicksMin: natural('The shortest time without a leader before an election.'),
-    electionTimeoutTicksMax: natural('The longest.'),
-    heartbeatTicks: natural('The longest silence of a leader.'),
-    preVote: Type.Boolean({ description: 'Ask whether it could win before raising the term.' }),
+    electionTimeoutTicksMin: natural('The minimum election timeout.'),
+    electionTimeoutTicksMax: natural('The maximum election timeout.'),
+    heartbeatTicks: natural('The heartbeat interval.'),
+    preVote: Type.Boolean({ description: 'Use pre-vote.' }),
     checkQuorum: Type.Boolean({
-      description: 'A leader without a quorum steps down, and its followers ignore candidates.',
+      description: 'Use check-quorum and leader stickiness.',
     }),
     batchSizeMax: natural('The most bytes of entries in one message.'),
-    inflightMax: natural('The most unanswered messages with entries per peer.'),
-    noOp: flag('A new leader appends an empty entry.'),
-    jointConsensus: flag('Voters change by joint consensus. If off, one at a time.'),
+    inflightMax: natural('The most unacknowledged appends per peer.'),
+    noOp: flag('A new leader appends a no-op.'),
+    jointConsensus: flag('Use joint consensus instead of single-server changes.'),
     batchEntriesMax: Type.Optional(natural('The most entries in one message.')),
     snapshotChunkSize: Type.Optional(natural('The most bytes of a snapshot in one message.')),
-    leaseReads: flag('A leader keeps a lease for reads.'),
+    leaseReads: flag('Serve reads under a leader lease.'),
     leaseDriftPercent: Type.Optional(
-      natural('How much slower its clock may run than a follower’s.'),
+      natural('How much slower a leader’s clock may run than a follower’s.'),
     ),
   },
   'The settings of the test. Times are in ticks. Ignore those that `hello` did not list.',
@@ -41,122 +41,118 @@ const OptionsSchema = object(
 export const CALLS = {
   hello: call(
     'hello',
-    { protocol: natural('The newest version of the protocol that Whitewater speaks.') },
-    'The first call. The adapter says what it is, what it can do, and which version it speaks.',
+    { protocol: natural('Whitewater’s newest protocol version.') },
+    'The first call. The adapter describes itself and its library.',
   ),
   start: call(
     'start',
     {
-      node: natural('The number by which later calls name this node. Always a new one.'),
-      id: nodeId('Its number in the cluster, by which members and messages name it.'),
-      seed: natural('All random choices of this node must follow from it. Below 2^31.'),
+      node: natural('The handle by which later calls name this node. Always new.'),
+      id: nodeId('Its id in configurations, votes and messages.'),
+      seed: natural('The seed of all its random choices. Below 2^31.'),
       options: OptionsSchema,
       members: MembersSchema,
-      term: natural('The term on its disk; 0 at first.'),
-      vote: nodeOrNone('The vote on its disk, or -1.'),
-      commit: natural('The commit index that was stored with the last write.'),
+      term: natural('The stored term; 0 at first.'),
+      vote: nodeOrNone('The stored vote, or -1.'),
+      commit: natural('The commit index stored with the last write.'),
       snapshot: Type.Optional(SnapshotSchema),
       entries: Type.Array(EntrySchema),
-      state: Type.Optional(text('The last `write.state` that became durable.')),
+      state: Type.Optional(text('The last durable `write.state`.')),
       applied: Type.Optional(
         object(
           {
             index: natural('The last entry that it has applied. It is in `entries`.'),
             members: MembersSchema,
           },
-          'The state machine is durable and ahead of the snapshot. Hand out only later entries.',
+          'The position of a durable state machine that is ahead of the snapshot. Report only later entries as committed.',
         ),
       ),
       settings: Type.Optional(
         Type.Array(object({ name: text('As in `hello`.'), value: natural('Within its range.') }), {
-          description: 'A value for each of the `settings` in `hello`.',
+          description: 'A value for each setting in `hello`.',
         }),
       ),
-      joins: flag(
-        'It is not one of the nodes that the cluster began with, so it must not bootstrap.',
-      ),
-      verbose: flag(
-        'The run is traced, so `log` and `view` will be shown. It must change nothing else.',
-      ),
+      joins: flag('The node is not an initial member, so it must not bootstrap.'),
+      verbose: flag('`log` and `view` will be shown. It must change nothing else.'),
     },
-    'Starts a node with what its disk holds. `members` are those at the end of the snapshot or, without one, those that the cluster started with, to which this node need not belong.',
+    'Starts a node from its disk. `members` is the configuration of the snapshot, or else the initial configuration, which need not include this node.',
   ),
-  stop: call('stop', { node }, 'Ends a node, as a crash would. Nothing follows for it.'),
+  stop: call('stop', { node }, 'Crashes a node. Its handle is never used again.'),
   tick: call(
     'tick',
     {
       nodes: Type.Array(Type.Integer({ minimum: 0 })),
       count: natural('How many ticks, at least 1.'),
     },
-    'Moves the clocks of these nodes, one tick at a time, in this order. Stop after the first tick in which any of them wants something done.',
+    'Advances the clocks of `nodes` by up to `count` ticks, until a node has output.',
   ),
   step: call(
     'step',
     { node, body: Type.Unknown({ description: 'The `body` of a message to this node.' }) },
-    'A message arrives. It may be late, arrive twice, or out of order.',
+    'Delivers a message, which may be late, duplicated or out of order.',
   ),
-  written: call('written', { node }, 'The oldest write that was not confirmed yet is durable.'),
-  propose: call('propose', { node, data: text('A command.') }, 'A client sends a command.'),
+  written: call('written', { node }, 'The oldest pending write is durable.'),
+  propose: call('propose', { node, data: text('A command.') }, 'Proposes a client’s command.'),
   read: call(
     'read',
     {
       node,
-      request: text(
-        'Names the read, and comes back in `reads`. The call may be repeated until the read is confirmed.',
-      ),
+      request: text('The id of the read, for `reads`.'),
       lease: flag('A leader with a lease may confirm it at once.'),
     },
-    'From which index may this node answer a read?',
+    'Requests a ReadIndex. The call may be repeated until the read is confirmed.',
   ),
   change: call(
     'change',
     {
       node,
       members: MembersSchema,
-      request: Type.Optional(text('Names the change, for `failed`.')),
+      request: Type.Optional(text('The id of the change, for `failed`.')),
       joint: choice(
         ['stay', 'leave'],
         '`stay`: enter a joint configuration, even for one member, and stay in it. `leave`: end it, and ignore `members`.',
       ),
     },
-    'Changes the members to these. `outgoing` is never given.',
+    'Requests a membership change. `members` is the target configuration, without `outgoing`.',
   ),
-  transfer: call('transfer', { node, to: nodeId('The next leader.') }, 'Hands leadership over.'),
+  transfer: call(
+    'transfer',
+    { node, to: nodeId('The next leader.') },
+    'Starts a leadership transfer.',
+  ),
   campaign: call(
     'campaign',
     {
       node,
-      force: flag(
-        'Without a pre-vote, and as after a transfer: voters that follow a leader answer, too.',
-      ),
+      force: flag('Skip pre-vote and leader stickiness, as after a TimeoutNow.'),
     },
-    'Starts an election now.',
+    'Starts an election now, with `force` as after a TimeoutNow.',
   ),
-  stepDown: call('stepDown', { node }, 'Makes a leader a follower in its term.'),
+  stepDown: call('stepDown', { node }, 'Makes a leader step down in its term.'),
   forgetLeader: call(
     'forgetLeader',
     { node },
-    'Makes a follower forget its leader, so that it answers candidates at once.',
+    'Makes a follower forget its leader, so that it can vote at once.',
   ),
   configure: call(
     'configure',
     { node, options: OptionsSchema },
-    'Changes the settings of a node while it runs.',
+    'Changes the options of a running node.',
   ),
   timeout: call(
     'timeout',
-    { node, ticks: natural('The length of the present election timeout. 0: expired.') },
-    'Sets the election timeout that is running. The implementation chooses the next one again.',
+    { node, ticks: natural('The length of the current election timeout. 0: expired.') },
+    'Sets the length of the current election timeout only. With 0 ticks, it has expired.',
   ),
   snapshot: call(
     'snapshot',
     { node, snapshot: SnapshotSchema },
-    'The host took a snapshot of what the node has applied. It is for followers that need it.',
+    'Gives the node a snapshot of its applied state, to keep for followers.',
   ),
   compact: call(
     'compact',
     { node, index: natural('The last entry to remove. The snapshot covers it.') },
-    'The start of the log is removed.',
+    'Compacts the log up to `index`, which the snapshot covers.',
   ),
   delivered: call(
     'delivered',
@@ -165,26 +161,26 @@ export const CALLS = {
       to: nodeId('The receiver of the snapshot.'),
       arrived: Type.Boolean({ description: 'Whether the snapshot-request reached it.' }),
     },
-    'What became of a snapshot that this node sent. A host learns that from the connection it used.',
+    'Reports whether a snapshot that this node sent has arrived.',
   ),
   lost: call(
     'lost',
     { node, body: Type.Unknown({ description: 'The `body` of a message from this node.' }) },
-    'The network lost a message that this node sent, as a broken connection would show.',
+    'Reports that a message from this node was lost, as a broken connection would.',
   ),
   unreachable: call(
     'unreachable',
     { node, to: nodeId('The peer.') },
-    'The host could not reach a peer. The report may be wrong or late, and the node may not lead.',
+    'Reports a peer as unreachable. The report may be wrong or late, and may reach a follower.',
   ),
   apply: call(
     'apply',
     { node, limit: nodeOrNone('The last index that may be applied, or -1 for no limit.') },
-    'The state machine lags: later entries wait until another call raises the limit.',
+    'Makes the state machine lag: entries above `limit` wait. -1 removes the limit.',
   ),
   failStorage: call(
     'failStorage',
     { node, access: Type.Union([Type.Literal('write'), Type.Literal('read')]) },
-    'The library’s next such access to its storage returns an error, and changes nothing.',
+    'Makes the library’s next `write` or `read` of its storage return an error.',
   ),
 };

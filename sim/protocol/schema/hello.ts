@@ -15,40 +15,39 @@ export const PROTOCOL = 3;
 
 /** What an implementation may be able to do, each with what it makes possible. */
 export const CAPABILITIES = {
-  campaign: 'the call `campaign`',
-  timeouts: 'the call `timeout`, which sets an election timeout',
-  changes: 'the call `change`, which adds and removes members',
+  campaign: '`campaign`',
+  timeouts: '`timeout`',
+  changes: '`change`',
   'joint-consensus': 'changes of several voters in one step',
-  learners: 'members that do not vote',
-  transfer: 'the call `transfer`, which hands leadership over',
-  reads: 'the call `read`, which confirms a read without writing to the log',
-  snapshots: 'the calls `snapshot` and `compact`',
+  learners: '`learners` in configurations',
+  transfer: '`transfer`',
+  reads: '`read`',
+  snapshots: '`snapshot` and `compact`',
   'concurrent-writes':
-    'going on during a write: a leader commits without its own disk, and a follower answers heartbeats',
+    'asynchronous writes: a leader commits without its own disk, and a follower answers heartbeats meanwhile',
   progress: '`progress` in answers',
-  'forced-campaigns': '`force` in the call `campaign`',
-  'step-down': 'the call `stepDown`',
-  'forget-leader': 'the call `forgetLeader`',
-  'lease-reads': '`lease` in the call `read`, which chooses for each read',
-  'changing-options': 'the call `configure`',
-  'exact-leader': 'a stricter check: `leader` in the status is never that of an earlier term',
+  'forced-campaigns': '`force` in `campaign`',
+  'step-down': '`stepDown`',
+  'forget-leader': '`forgetLeader`',
+  'lease-reads': '`lease` in `read`',
+  'changing-options': '`configure`',
+  'exact-leader': 'a check that `status.leader` is the elected leader of the current term',
   'exact-snapshots':
-    'a check that the log stays short, for a library that takes every offer of a snapshot or a compaction',
-  'stalled-disks':
-    'a check that, with check-quorum, a leader steps down if its disk holds up commits',
+    'a check that the log stays bounded, if the library takes every offered snapshot and compaction',
+  'stalled-disks': 'a check that a leader with check-quorum steps down if its disk blocks commits',
   'probing-heartbeats':
-    'a stricter check: a leader commits even while messages are lost, because the response to each heartbeat makes it send what is missing',
+    'a check that a leader commits despite message loss, once a quorum has answered three heartbeats in a row',
   'prompt-answers':
-    'a stricter check: a node appends, forwards or refuses a request at once, and any later responses of a quorum confirm a read',
+    'a check that a node appends, forwards or rejects a request at once, and that any later responses of a quorum confirm a read',
   'steady-quorum-checks':
-    'a stricter check: a leader checks its quorum once per shortest election timeout, also during a transfer, and counts all responses in that time',
-  'lost-messages': 'the call `lost`',
-  'explicit-joint': '`joint` in the call `change`',
-  'slow-apply': 'the call `apply`, with which the library notices that its state machine lags',
-  'durable-state-machine': '`applied` in the call `start`',
-  'write-errors': 'the call `failStorage` for writes',
-  'read-errors': 'the call `failStorage` for reads',
-  'unreachable-peers': 'the call `unreachable`',
+    'a check that a leader tests its quorum once per minimum election timeout, even during a transfer, and counts all responses in that time',
+  'lost-messages': '`lost`',
+  'explicit-joint': '`joint` in `change`',
+  'slow-apply': '`apply`',
+  'durable-state-machine': '`applied` in `start`',
+  'write-errors': '`failStorage` for writes',
+  'read-errors': '`failStorage` for reads',
+  'unreachable-peers': '`unreachable`',
   'aborted-transfers': '`transferAborted` in answers',
 } as const;
 
@@ -84,25 +83,24 @@ export const HelloAnswerSchema = object(
     protocol: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(PROTOCOL)], {
       description: 'The version that the adapter was written for.',
     }),
-    name: text('The name of the implementation, such as `etcd raft`.'),
+    name: text('The name of the library, such as `etcd raft`.'),
     version: text('Its exact version.'),
     reports: Type.Optional(
       Type.Array(Type.Union(REPORTS.map((report) => Type.Literal(report))), {
-        description:
-          'What it reports beyond a black box. `messages` and `writes` each need `status`. Default: all three.',
+        description: 'What the adapter reports beyond a black box. Default: all three.',
       }),
     ),
     failOn: choice(
       EVIDENCE_KINDS,
-      'The weakest evidence that fails a test, unless `--fail-on` says otherwise. Default `act`.',
+      'The weakest evidence that fails a test, unless `--fail-on` is given. Default `act`.',
     ),
     waivers: Type.Optional(
       Type.Array(
         object({
-          rule: text('The code of a rule that is no outcome.'),
+          rule: text('The code of a rule whose evidence is not `outcome`.'),
           reason: text('Why the library is safe although it breaks the rule.'),
         }),
-        { description: 'Rules that do not apply to the library. Reports count their uses.' },
+        { description: 'Rules that the library breaks safely, each with the reason.' },
       ),
     ),
     model: Type.Optional(
@@ -121,21 +119,22 @@ export const HelloAnswerSchema = object(
           clusterSizes: Type.Optional(
             Type.Array(Type.Integer({ minimum: 1 }), {
               minItems: 1,
-              description: 'The numbers of voters with which a cluster may start. Default: all.',
+              description: 'The allowed numbers of initial voters. Default: all.',
             }),
           ),
         },
-        'What the library is made to bear. It limits the faults of random runs, and never the rules.',
+        'The library’s fault model. It limits the faults of random runs, and never the rules.',
       ),
     ),
     can: Type.Array(
       Type.Union(
         (Object.keys(CAPABILITIES) as Capability[]).map((capability) => Type.Literal(capability)),
       ),
-      { description: 'What it can do. Tests that need something else are skipped.' },
+      { description: 'Its capabilities. Tests that need others are skipped.' },
     ),
     options: Type.Array(Type.Union(ADJUSTABLE.map((option) => Type.Literal(option))), {
-      description: 'The settings in `options` that it follows, besides the two that all follow.',
+      description:
+        'The options that it supports, besides `electionTimeoutTicksMin` and `heartbeatTicks`.',
     }),
     settings: Type.Optional(
       Type.Array(
@@ -143,9 +142,9 @@ export const HelloAnswerSchema = object(
           name: text('Letters and digits, such as `asyncWrites`.'),
           min: natural('The lowest value. A switch goes from 0 to 1.'),
           max: natural('The highest value.'),
-          usual: natural('The value unless a test chooses one.'),
+          usual: natural('The default value.'),
           shared: flag('All nodes must have the same value, for the life of the cluster.'),
-          scripted: flag('Only scenarios choose it. Random runs keep the usual value.'),
+          scripted: flag('Only scenarios change it. Random runs keep the default.'),
         }),
         {
           description: 'The library’s own settings. Tests choose them, and random runs vary them.',
@@ -154,7 +153,7 @@ export const HelloAnswerSchema = object(
     ),
     writeOrder: choice(
       ['atomic', 'entries-first', 'state-first', 'any'],
-      `In which order the library’s manual lets a host store the parts of one write. ${byDefault(HELLO_DEFAULTS.writeOrder)}.`,
+      `The order in which a host may store the parts of one write. ${byDefault(HELLO_DEFAULTS.writeOrder)}.`,
     ),
     fixed: Type.Optional(
       object(
@@ -162,13 +161,13 @@ export const HelloAnswerSchema = object(
           preVote: flag(`${byDefault(HELLO_DEFAULTS.fixed.preVote)}.`),
           checkQuorum: flag(`${byDefault(HELLO_DEFAULTS.fixed.checkQuorum)}.`),
           noOp: flag(
-            `Whether a new leader appends an empty entry. ${byDefault(HELLO_DEFAULTS.fixed.noOp)}. If you declare \`true\`, the terms of made-up logs begin with one too.`,
+            `Whether a new leader appends a no-op. ${byDefault(HELLO_DEFAULTS.fixed.noOp)}. If declared \`true\`, each term of a test’s initial logs also begins with a no-op.`,
           ),
           jointConsensus: flag(
             `Whether even a change of one voter is joint. ${byDefault(HELLO_DEFAULTS.fixed.jointConsensus)}.`,
           ),
         },
-        'Settings that are not in `options`, because they are always like this.',
+        'The values of options that cannot be changed.',
       ),
     ),
     contract: Type.Optional(
@@ -176,21 +175,21 @@ export const HelloAnswerSchema = object(
         {
           configuration: Type.Optional(
             Type.Union([Type.Literal('append'), Type.Literal('apply')], {
-              description: `When new members count: as soon as their entry is in the log, or once it is applied. ${byDefault(HELLO_DEFAULTS.contract.configuration)}.`,
+              description: `When a configuration takes effect. ${byDefault(HELLO_DEFAULTS.contract.configuration)}.`,
             }),
           ),
           applies: Type.Optional(
             Type.Union([Type.Literal('after-write'), Type.Literal('during-write')], {
-              description: `Whether entries may be handed out in \`committed\` while this node is still writing them. ${byDefault(HELLO_DEFAULTS.contract.applies)}.`,
+              description: `Whether a node may apply entries that it is still writing. ${byDefault(HELLO_DEFAULTS.contract.applies)}.`,
             }),
           ),
           removedLeader: choice(
             ['steps-down', 'steps-down-later', 'keeps-leading'],
-            `What a leader does once its own removal is committed. If it keeps leading, Whitewater stops it, as its host would. ${byDefault(HELLO_DEFAULTS.contract.removedLeader)}.`,
+            `What a leader does once its removal is committed. If it keeps leading, Whitewater stops it. ${byDefault(HELLO_DEFAULTS.contract.removedLeader)}.`,
           ),
           removedNodes: choice(
             ['not-told', 'told'],
-            `Whether a leader goes on replicating to a removed node until that knows of its removal. ${byDefault(HELLO_DEFAULTS.contract.removedNodes)}.`,
+            `Whether a leader replicates to a removed node until the node learns of its removal. ${byDefault(HELLO_DEFAULTS.contract.removedNodes)}.`,
           ),
           ids: choice(
             ['reusable', 'never-reused'],
@@ -206,37 +205,37 @@ export const HelloAnswerSchema = object(
           ),
           joiners: choice(
             ['first-members', 'empty'],
-            `Whether a node that joins starts with the first members, or with none. ${byDefault(HELLO_DEFAULTS.contract.joiners)}, or \`empty\` with a \`firstEntry\`.`,
+            `Whether a joining node starts with the initial configuration. ${byDefault(HELLO_DEFAULTS.contract.joiners)}, or \`empty\` with a \`firstEntry\`.`,
           ),
           firstEntry: choice(
             ['none', 'members'],
-            `With \`members\`, each of the first nodes writes a \`configuration\` entry with index 1 in its first answer to \`start\`. ${byDefault(HELLO_DEFAULTS.contract.firstEntry)}.`,
+            `With \`members\`, each initial node bootstraps by writing a \`configuration\` entry at index 1, in its first answer to \`start\`. ${byDefault(HELLO_DEFAULTS.contract.firstEntry)}.`,
           ),
           snapshots: choice(
             ['host', 'library'],
-            `With \`library\`, the calls \`snapshot\` and \`compact\` are offers, and only \`write.taken\` and \`write.compact\` change the disk. ${byDefault(HELLO_DEFAULTS.contract.snapshots)}.`,
+            `Who decides when to take a snapshot and to compact. ${byDefault(HELLO_DEFAULTS.contract.snapshots)}.`,
           ),
           terms: choice(
             ['plain', 'mapped'],
-            `With \`mapped\`, a term of the library can have several leaders, and each gets a term of its own here. ${byDefault(HELLO_DEFAULTS.contract.terms)}.`,
+            `With \`mapped\`, a term of the library can have several leaders, and the adapter reports a separate term for each. ${byDefault(HELLO_DEFAULTS.contract.terms)}.`,
           ),
           rpcTimeout: Type.Optional(
             Type.Integer({
               minimum: 1,
               maximum: 100,
               description:
-                'Only if a node waits for a response before it sends that peer the next request: the longest wait, including any back-off, in shortest election timeouts, rounded up.',
+                'If a node sends a peer one request at a time: its longest wait for a response, with back-off, in minimum election timeouts, rounded up.',
             }),
           ),
           heartbeatsPerTimeout: Type.Optional(
             Type.Integer({
               minimum: 2,
               description:
-                'Only if the library ignores `heartbeatTicks`: the fewest heartbeats in a shortest election timeout.',
+                'If the library ignores `heartbeatTicks`: the fewest heartbeats per minimum election timeout.',
             }),
           ),
         },
-        'Choices that Raft leaves open. They decide what the checks may expect.',
+        'Design choices that Raft leaves open, which the checks follow.',
       ),
     ),
   },

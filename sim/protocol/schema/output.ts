@@ -1,4 +1,4 @@
-// What a node wants done after a call.
+// The library's output after a call.
 
 import { Type } from '@sinclair/typebox';
 import { EntrySchema, SnapshotSchema } from './data.ts';
@@ -10,11 +10,11 @@ export const StatusSchema = object(
   {
     role: Type.Union(ROLES.map((role) => Type.Literal(role))),
     term: natural('The current term.'),
-    vote: nodeOrNone('The node it voted for in this term, or -1.'),
-    leader: nodeOrNone('The leader that it names, or -1. It may be that of an earlier term.'),
-    commit: natural('The highest index that it knows to be committed.'),
+    vote: nodeOrNone('Its vote in this term, or -1.'),
+    leader: nodeOrNone('The leader that it knows, or -1. It may be from an earlier term.'),
+    commit: natural('Its commit index.'),
   },
-  'What a node is and knows. Report it in the answer to `start`, and whenever it has changed.',
+  'A node’s Raft state. Report it in the answer to `start`, and after each change.',
 );
 
 export const MESSAGE_KINDS = [
@@ -37,30 +37,30 @@ export const MessageSchema = object(
     kind: Type.Union(
       MESSAGE_KINDS.map((kind) => Type.Literal(kind)),
       {
-        description: 'What it is in the words of the Raft paper. A heartbeat is an append-request.',
+        description:
+          'A heartbeat is an append-request, and a message that Raft does not have is `other`.',
       },
     ),
     to: nodeId('The receiver.'),
     term: natural('The term it carries.'),
     index: Type.Optional(
       natural(
-        'vote-request: the last index of the log. append-request: the index before the entries. append-response: up to where the log equals the leader’s, or the refused index. snapshot-request: the last index it covers.',
+        'vote-request: lastLogIndex. append-request: prevLogIndex. append-response: the last matching index, or the rejected index. snapshot-request: lastIncludedIndex.',
       ),
     ),
     logTerm: Type.Optional(natural('The term of the entry at `index`.')),
-    entries: Type.Optional(natural('append-request: how many entries it carries.')),
-    commit: Type.Optional(natural('append-request: the leader’s commit index.')),
-    refused: Type.Optional(Type.Boolean({ description: 'Whether a response says no.' })),
+    entries: Type.Optional(natural('append-request: the number of entries.')),
+    commit: Type.Optional(natural('append-request: leaderCommit.')),
+    refused: Type.Optional(Type.Boolean({ description: 'Whether a response is a rejection.' })),
     forced: Type.Optional(
       Type.Boolean({ description: 'vote-request: whether a leadership transfer caused it.' }),
     ),
     logEnd: flag(
-      'append-response: `index` and `logTerm` only say where the log ends. That acknowledges entries if the leader’s log has this one.',
+      'append-response: `index` and `logTerm` only name the last entry, which is an acknowledgement if the leader has that entry.',
     ),
-    name: Type.Optional(text('other: what the library calls it.')),
+    name: Type.Optional(text('other: the library’s name for it.')),
     body: Type.Unknown({
-      description:
-        'The message itself, in any form. Whitewater gives it to the receiver unchanged.',
+      description: 'The message itself, such as JSON or base64. The receiver gets it unchanged.',
     }),
   },
   'A message to another node. Everything but `to` and `body` is for checks and diagrams.',
@@ -71,7 +71,7 @@ const output = {
   statusAfterWrite: Type.Optional(
     object(
       StatusSchema.properties,
-      'Instead of `status`, if its commit index and `committed` count only once all writes so far are durable.',
+      'Replaces `status` if its commit index and `committed` hold only once all pending writes are durable.',
     ),
   ),
   write: Type.Optional(
@@ -79,16 +79,13 @@ const output = {
       {
         entries: Type.Optional(
           Type.Array(EntrySchema, {
-            description: 'They replace everything in the log from the first one’s index on.',
+            description: 'They replace the log from their first index on.',
           }),
         ),
         snapshot: Type.Optional(SnapshotSchema),
-        keepsLog: flag('The log stays as it is, although a `snapshot` was received.'),
+        keepsLog: flag('The received `snapshot` does not replace the log.'),
         taken: Type.Optional(
-          object(
-            SnapshotSchema.properties,
-            'A snapshot that the library was offered and now stores.',
-          ),
+          object(SnapshotSchema.properties, 'An offered snapshot that the library now stores.'),
         ),
         truncate: Type.Optional(
           Type.Integer({ minimum: 1, description: 'Removes the entries from this index on.' }),
@@ -96,52 +93,46 @@ const output = {
         compact: Type.Optional(
           natural('Removes the entries up to this index. A snapshot must cover them.'),
         ),
-        term: Type.Optional(
-          natural('The term on the disk after this write. Default: that of the latest status.'),
-        ),
+        term: Type.Optional(natural('The stored term. Default: that of the latest status.')),
         vote: Type.Optional(
-          nodeOrNone(
-            'The vote in that term on the disk after this write, or -1. Default: that of the latest status.',
-          ),
+          nodeOrNone('The stored vote, or -1. Default: that of the latest status.'),
         ),
-        state: Type.Optional(
-          text('Anything else to store. It replaces the last one, and comes back in `start`.'),
-        ),
+        state: Type.Optional(text('Anything else to store. It replaces the previous `state`.')),
       },
-      'Store the term, the vote, and this. Whitewater answers `written` when it is durable. Writes become durable in order. A new commit index alone needs no write: it is stored with the next one.',
+      'A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it is stored with the next one.',
     ),
   ),
-  messages: Type.Optional(Type.Array(MessageSchema, { description: 'To send now.' })),
+  messages: Type.Optional(Type.Array(MessageSchema, { description: 'Messages to send now.' })),
   messagesAfterWrite: Type.Optional(
     Type.Array(MessageSchema, {
       description:
-        'To send once this write and all earlier ones are durable, also if there is none in this answer.',
+        'Messages to send once all pending writes are durable, including any in this answer.',
     }),
   ),
   committed: Type.Optional(
-    Type.Array(EntrySchema, { description: 'To apply now, in order. Each entry once.' }),
+    Type.Array(EntrySchema, { description: 'Entries to apply now, in order, each once.' }),
   ),
   applied: Type.Optional(
     Type.Array(Type.String(), {
       description:
-        'Instead of `committed`, if `reports` lacks `writes`: the commands that the library applies now, in order.',
+        'If `reports` lacks `writes`: the commands that the library applies now, in order.',
     }),
   ),
   restored: Type.Optional(
     Type.Array(Type.String(), {
       description:
-        'If `reports` lacks `writes`: the library has loaded a snapshot of its own, which holds these commands, from the first ever applied. `applied` follows them.',
+        'If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied` follows them.',
     }),
   ),
   reads: Type.Optional(
     Type.Array(
       object({
-        request: text('The one of the call.'),
+        request: text('The `request` of the call.'),
         index: natural(
           'The read may be answered once this entry is applied. Ignored if `reports` lacks `writes`.',
         ),
       }),
-      { description: 'Reads that are confirmed.' },
+      { description: 'Confirmed reads, each with its ReadIndex.' },
     ),
   ),
   failed: Type.Optional(
@@ -153,7 +144,7 @@ const output = {
       }),
       {
         description:
-          'Earlier calls that the library refuses only now. They never take effect. Leave out those whose outcome is unknown.',
+          'Earlier calls that the library now rejects, and that never take effect. Omit those whose outcome is unknown.',
       },
     ),
   ),
@@ -166,49 +157,45 @@ const output = {
       }),
       {
         description:
-          'How far a leader has replicated to each of its peers. Report all whenever one changes.',
+          'A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes.',
       },
     ),
   ),
-  wantsSnapshot: flag(
-    'The library asks for the state of the state machine. The call `snapshot` follows.',
-  ),
-  transferAborted: flag('The leader has given up a transfer, and goes on leading.'),
+  wantsSnapshot: flag('The library asks for a snapshot. The call `snapshot` follows.'),
+  transferAborted: flag('The leader has aborted a transfer, and still leads.'),
   stopped: Type.Optional(
     text(
-      'The library ends the node, in these words: because of the error that `failStorage` caused, or from version 3 on because the node was removed.',
+      'Why the library shuts the node down: after an error from `failStorage`, or from version 3 on, after its removal.',
     ),
   ),
   log: Type.Optional(
     Type.Array(Type.String(), {
-      description: 'Lines that the library logged. They appear beside the events.',
+      description: 'Lines that the library logged.',
     }),
   ),
-  view: Type.Optional(
-    text('The node’s state in the library’s own words, if it has changed. No check reads it.'),
-  ),
+  view: Type.Optional(text('The library’s own description of its state, if it has changed.')),
   refused: Type.Optional(
     text(
-      'Why the implementation refused the call. It changed nothing then. If it refuses `start`, for instance because of the options, the test is skipped.',
+      'Why the library rejected the call, without changing anything. If it rejects `start`, the test is skipped.',
     ),
   ),
   panic: Type.Optional(
-    text('The implementation panicked, with this message. Whitewater stops the node.'),
+    text('The message of the library’s panic or exception. Whitewater stops the node.'),
   ),
   adapterError: Type.Optional(
-    text('The adapter’s own code failed, with this message and place. The library is not blamed.'),
+    text('The message, file and line of a failure in the adapter’s own code.'),
   ),
 };
 
-/** What a node wants done after a call. All parts are optional, and `{}` means nothing. */
-export const OutputSchema = object(output, 'What a node wants done. Leave out what is empty.');
+/** The library's output after a call. All parts are optional, and `{}` means nothing. */
+export const OutputSchema = object(output, 'The library’s output. Omit empty fields.');
 
 export const TickAnswerSchema = object(
   {
     ticks: natural('How many ticks passed.'),
     outputs: Type.Optional(
       Type.Array(object({ node: natural('Which node.'), ...output }), {
-        description: 'What nodes want done after the last tick. Only nodes that want something.',
+        description: 'The output of each node that has any, after the last tick.',
       }),
     ),
   },

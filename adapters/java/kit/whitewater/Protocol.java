@@ -47,16 +47,16 @@ public final class Protocol {
 
     public Name call;
 
-    /** The newest version of the protocol that Whitewater speaks. */
+    /** Whitewater's newest protocol version. */
     public Integer protocol;
 
-    /** The number by which later calls name this node. Always a new one. */
+    /** The handle by which later calls name this node. Always new. */
     public Integer node;
 
-    /** Its number in the cluster, by which members and messages name it. */
+    /** Its id in configurations, votes and messages. */
     public Integer id;
 
-    /** All random choices of this node must follow from it. Below 2^31. */
+    /** The seed of all its random choices. Below 2^31. */
     public Integer seed;
 
     /**
@@ -64,16 +64,16 @@ public final class Protocol {
      */
     public Options options;
 
-    /** The members of the cluster, by their numbers. */
+    /** A configuration. */
     public Members members;
 
-    /** The term on its disk; 0 at first. */
+    /** The stored term; 0 at first. */
     public Long term;
 
-    /** The vote on its disk, or -1. */
+    /** The stored vote, or -1. */
     public Integer vote;
 
-    /** The commit index that was stored with the last write. */
+    /** The commit index stored with the last write. */
     public Long commit;
 
     /** A snapshot, which replaces the start of the log. */
@@ -81,22 +81,22 @@ public final class Protocol {
 
     public List<Entry> entries;
 
-    /** The last {@code write.state} that became durable. */
+    /** The last durable {@code write.state}. */
     public String state;
 
-    /** The state machine is durable and ahead of the snapshot. Hand out only later entries. */
+    /**
+     * The position of a durable state machine that is ahead of the snapshot. Report only later
+     * entries as committed.
+     */
     public Applied applied;
 
-    /** A value for each of the {@code settings} in {@code hello}. */
+    /** A value for each setting in {@code hello}. */
     public List<SettingValue> settings;
 
-    /** It is not one of the nodes that the cluster began with, so it must not bootstrap. */
+    /** The node is not an initial member, so it must not bootstrap. */
     public Boolean joins;
 
-    /**
-     * The run is traced, so {@code log} and {@code view} will be shown. It must change nothing
-     * else.
-     */
+    /** {@code log} and {@code view} will be shown. It must change nothing else. */
     public Boolean verbose;
 
     public List<Integer> nodes;
@@ -110,10 +110,7 @@ public final class Protocol {
     /** A command. */
     public String data;
 
-    /**
-     * Names the read, and comes back in {@code reads}. The call may be repeated until the read is
-     * confirmed.
-     */
+    /** The id of the read, for {@code reads}. */
     public String request;
 
     /** A leader with a lease may confirm it at once. */
@@ -128,10 +125,10 @@ public final class Protocol {
     /** The next leader. */
     public Integer to;
 
-    /** Without a pre-vote, and as after a transfer: voters that follow a leader answer, too. */
+    /** Skip pre-vote and leader stickiness, as after a TimeoutNow. */
     public Boolean force;
 
-    /** The length of the present election timeout. 0: expired. */
+    /** The length of the current election timeout. 0: expired. */
     public Integer ticks;
 
     /** The last entry to remove. The snapshot covers it. */
@@ -154,31 +151,31 @@ public final class Protocol {
    * The settings of the test. Times are in ticks. Ignore those that {@code hello} did not list.
    */
   public static final class Options {
-    /** The shortest time without a leader before an election. */
+    /** The minimum election timeout. */
     public int electionTimeoutTicksMin;
 
-    /** The longest. */
+    /** The maximum election timeout. */
     public int electionTimeoutTicksMax;
 
-    /** The longest silence of a leader. */
+    /** The heartbeat interval. */
     public int heartbeatTicks;
 
-    /** Ask whether it could win before raising the term. */
+    /** Use pre-vote. */
     public boolean preVote;
 
-    /** A leader without a quorum steps down, and its followers ignore candidates. */
+    /** Use check-quorum and leader stickiness. */
     public boolean checkQuorum;
 
     /** The most bytes of entries in one message. */
     public int batchSizeMax;
 
-    /** The most unanswered messages with entries per peer. */
+    /** The most unacknowledged appends per peer. */
     public int inflightMax;
 
-    /** A new leader appends an empty entry. */
+    /** A new leader appends a no-op. */
     public Boolean noOp;
 
-    /** Voters change by joint consensus. If off, one at a time. */
+    /** Use joint consensus instead of single-server changes. */
     public Boolean jointConsensus;
 
     /** The most entries in one message. */
@@ -187,10 +184,10 @@ public final class Protocol {
     /** The most bytes of a snapshot in one message. */
     public Integer snapshotChunkSize;
 
-    /** A leader keeps a lease for reads. */
+    /** Serve reads under a leader lease. */
     public Boolean leaseReads;
 
-    /** How much slower its clock may run than a follower's. */
+    /** How much slower a leader's clock may run than a follower's. */
     public Integer leaseDriftPercent;
 
     public Options(int electionTimeoutTicksMin, int electionTimeoutTicksMax, int heartbeatTicks, boolean preVote, boolean checkQuorum, int batchSizeMax, int inflightMax) {
@@ -204,21 +201,18 @@ public final class Protocol {
     }
   }
 
-  /** The members of the cluster, by their numbers. */
+  /** A configuration. */
   public static final class Members {
-    /** The voters. During a joint change, those of the new configuration. */
+    /** The voters; C-new in a joint configuration. */
     public List<Integer> voters;
 
-    /** During a joint change, the voters of the old configuration. */
+    /** C-old in a joint configuration. */
     public List<Integer> outgoing;
 
-    /**
-     * Members that receive the log but do not vote. During a joint change, also voters that are
-     * becoming learners.
-     */
+    /** The learners, including voters that a joint configuration is demoting. */
     public List<Integer> learners;
 
-    /** These joint members stay until a {@code change} has {@code joint: "leave"}. */
+    /** The configuration stays joint until a {@code change} has {@code joint: "leave"}. */
     public Boolean staysJoint;
 
     public Members(List<Integer> voters) {
@@ -249,13 +243,13 @@ public final class Protocol {
     /** The term of that entry. */
     public long term;
 
-    /** The members of the cluster, by their numbers. */
+    /** A configuration. */
     public Members members;
 
-    /** The state of the state machine, exactly as Whitewater gave it. */
+    /** The state machine, exactly as Whitewater gave it. */
     public String data;
 
-    /** Anything else that the library stores with it. It comes back in {@code start}. */
+    /** Anything else that the library stores with it. */
     public String extra;
 
     public Snapshot(long index, long term, Members members, String data) {
@@ -272,8 +266,8 @@ public final class Protocol {
   }
 
   /**
-   * A log entry. A {@code configuration} entry has the {@code members} that it leads to: always
-   * in {@code committed}, and also in {@code write} if they count once appended.
+   * A log entry. A {@code configuration} entry has the resulting {@code members}: always in
+   * {@code committed}, and also in {@code write} if configurations take effect on append.
    */
   public static final class Entry {
     public enum Kind {
@@ -284,19 +278,16 @@ public final class Protocol {
     /** Its position in the log, from 1. */
     public long index;
 
-    /** The term of the leader that made it. */
+    /** The term in which it was created. */
     public long term;
 
-    /** Left out if it holds a command. */
+    /** Omitted for a command. */
     public Kind kind;
 
-    /**
-     * For a command, exactly the text that was proposed. Otherwise anything the implementation
-     * needs to get back, such as base64.
-     */
+    /** A command exactly as proposed, or else anything that the library needs back. */
     public String data;
 
-    /** The members of the cluster, by their numbers. */
+    /** A configuration. */
     public Members members;
 
     public Entry(long index, long term) {
@@ -320,7 +311,10 @@ public final class Protocol {
     }
   }
 
-  /** The state machine is durable and ahead of the snapshot. Hand out only later entries. */
+  /**
+   * The position of a durable state machine that is ahead of the snapshot. Report only later
+   * entries as committed.
+   */
   public record Applied(long index, Members members) {}
 
   public record SettingValue(String name, int value) {}
@@ -343,14 +337,12 @@ public final class Protocol {
     @SerializedName("clients") CLIENTS,
   }
 
-  /**
-   * What the library is made to bear. It limits the faults of random runs, and never the rules.
-   */
+  /** The library's fault model. It limits the faults of random runs, and never the rules. */
   public static final class Model {
     /** Faults that the library's manual rules out. */
     public List<ExcludableFault> excludes;
 
-    /** The numbers of voters with which a cluster may start. Default: all. */
+    /** The allowed numbers of initial voters. Default: all. */
     public List<Integer> clusterSizes;
 
     public Model() {}
@@ -422,13 +414,13 @@ public final class Protocol {
     /** The highest value. */
     public int max;
 
-    /** The value unless a test chooses one. */
+    /** The default value. */
     public int usual;
 
     /** All nodes must have the same value, for the life of the cluster. */
     public Boolean shared;
 
-    /** Only scenarios choose it. Random runs keep the usual value. */
+    /** Only scenarios change it. Random runs keep the default. */
     public Boolean scripted;
 
     public SettingRange(String name, int min, int max, int usual) {
@@ -449,7 +441,7 @@ public final class Protocol {
     }
   }
 
-  /** Settings that are not in {@code options}, because they are always like this. */
+  /** The values of options that cannot be changed. */
   public static final class Fixed {
     /** Default: off. */
     public Boolean preVote;
@@ -458,8 +450,8 @@ public final class Protocol {
     public Boolean checkQuorum;
 
     /**
-     * Whether a new leader appends an empty entry. Default: on. If you declare {@code true}, the
-     * terms of made-up logs begin with one too.
+     * Whether a new leader appends a no-op. Default: on. If declared {@code true}, each term of a
+     * test's initial logs also begins with a no-op.
      */
     public Boolean noOp;
 
@@ -489,7 +481,7 @@ public final class Protocol {
     }
   }
 
-  /** Choices that Raft leaves open. They decide what the checks may expect. */
+  /** Design choices that Raft leaves open, which the checks follow. */
   public static final class Contract {
     public enum Configuration {
       @SerializedName("append") APPEND,
@@ -547,27 +539,23 @@ public final class Protocol {
       @SerializedName("mapped") MAPPED,
     }
 
-    /**
-     * When new members count: as soon as their entry is in the log, or once it is applied. Default
-     * {@code apply}.
-     */
+    /** When a configuration takes effect. Default {@code apply}. */
     public Configuration configuration;
 
     /**
-     * Whether entries may be handed out in {@code committed} while this node is still writing
-     * them. Default {@code after-write}.
+     * Whether a node may apply entries that it is still writing. Default {@code after-write}.
      */
     public Applies applies;
 
     /**
-     * What a leader does once its own removal is committed. If it keeps leading, Whitewater stops
-     * it, as its host would. Default {@code steps-down}.
+     * What a leader does once its removal is committed. If it keeps leading, Whitewater stops it.
+     * Default {@code steps-down}.
      */
     public RemovedLeader removedLeader;
 
     /**
-     * Whether a leader goes on replicating to a removed node until that knows of its removal.
-     * Default {@code not-told}.
+     * Whether a leader replicates to a removed node until the node learns of its removal. Default
+     * {@code not-told}.
      */
     public RemovedNodes removedNodes;
 
@@ -584,38 +572,35 @@ public final class Protocol {
     public CommitQuorum commitQuorum;
 
     /**
-     * Whether a node that joins starts with the first members, or with none. Default {@code
-     * first-members}, or {@code empty} with a {@code firstEntry}.
+     * Whether a joining node starts with the initial configuration. Default {@code first-members},
+     * or {@code empty} with a {@code firstEntry}.
      */
     public Joiners joiners;
 
     /**
-     * With {@code members}, each of the first nodes writes a {@code configuration} entry with
-     * index 1 in its first answer to {@code start}. Default {@code none}.
+     * With {@code members}, each initial node bootstraps by writing a {@code configuration} entry
+     * at index 1, in its first answer to {@code start}. Default {@code none}.
      */
     public FirstEntry firstEntry;
 
-    /**
-     * With {@code library}, the calls {@code snapshot} and {@code compact} are offers, and only
-     * {@code write.taken} and {@code write.compact} change the disk. Default {@code host}.
-     */
+    /** Who decides when to take a snapshot and to compact. Default {@code host}. */
     public Snapshots snapshots;
 
     /**
-     * With {@code mapped}, a term of the library can have several leaders, and each gets a term of
-     * its own here. Default {@code plain}.
+     * With {@code mapped}, a term of the library can have several leaders, and the adapter reports
+     * a separate term for each. Default {@code plain}.
      */
     public Terms terms;
 
     /**
-     * Only if a node waits for a response before it sends that peer the next request: the longest
-     * wait, including any back-off, in shortest election timeouts, rounded up.
+     * If a node sends a peer one request at a time: its longest wait for a response, with
+     * back-off, in minimum election timeouts, rounded up.
      */
     public Integer rpcTimeout;
 
     /**
-     * Only if the library ignores {@code heartbeatTicks}: the fewest heartbeats in a shortest
-     * election timeout.
+     * If the library ignores {@code heartbeatTicks}: the fewest heartbeats per minimum election
+     * timeout.
      */
     public Integer heartbeatsPerTimeout;
 
@@ -705,51 +690,46 @@ public final class Protocol {
     /** The version that the adapter was written for. */
     public int protocol;
 
-    /** The name of the implementation, such as {@code etcd raft}. */
+    /** The name of the library, such as {@code etcd raft}. */
     public String name;
 
     /** Its exact version. */
     public String version;
 
-    /**
-     * What it reports beyond a black box. {@code messages} and {@code writes} each need {@code
-     * status}. Default: all three.
-     */
+    /** What the adapter reports beyond a black box. Default: all three. */
     public List<Report> reports;
 
     /**
-     * The weakest evidence that fails a test, unless {@code --fail-on} says otherwise. Default
-     * {@code act}.
+     * The weakest evidence that fails a test, unless {@code --fail-on} is given. Default {@code
+     * act}.
      */
     public FailOn failOn;
 
-    /** Rules that do not apply to the library. Reports count their uses. */
+    /** Rules that the library breaks safely, each with the reason. */
     public List<Waiver> waivers;
 
-    /**
-     * What the library is made to bear. It limits the faults of random runs, and never the rules.
-     */
+    /** The library's fault model. It limits the faults of random runs, and never the rules. */
     public Model model;
 
-    /** What it can do. Tests that need something else are skipped. */
+    /** Its capabilities. Tests that need others are skipped. */
     public List<Capability> can;
 
-    /** The settings in {@code options} that it follows, besides the two that all follow. */
+    /**
+     * The options that it supports, besides {@code electionTimeoutTicksMin} and {@code
+     * heartbeatTicks}.
+     */
     public List<Setting> options;
 
     /** The library's own settings. Tests choose them, and random runs vary them. */
     public List<SettingRange> settings;
 
-    /**
-     * In which order the library's manual lets a host store the parts of one write. Default {@code
-     * atomic}.
-     */
+    /** The order in which a host may store the parts of one write. Default {@code atomic}. */
     public WriteOrder writeOrder;
 
-    /** Settings that are not in {@code options}, because they are always like this. */
+    /** The values of options that cannot be changed. */
     public Fixed fixed;
 
-    /** Choices that Raft leaves open. They decide what the checks may expect. */
+    /** Design choices that Raft leaves open, which the checks follow. */
     public Contract contract;
 
     public About(int protocol, String name, String version, List<Capability> can, List<Setting> options) {
@@ -808,28 +788,24 @@ public final class Protocol {
     @SerializedName("leader") LEADER,
   }
 
-  /**
-   * What a node is and knows. Report it in the answer to {@code start}, and whenever it has
-   * changed.
-   */
+  /** A node's Raft state. Report it in the answer to {@code start}, and after each change. */
   public record Status(Role role, long term, int vote, int leader, long commit) {}
 
   /**
-   * Store the term, the vote, and this. Whitewater answers {@code written} when it is durable.
-   * Writes become durable in order. A new commit index alone needs no write: it is stored with
-   * the next one.
+   * A disk write, which Whitewater confirms with {@code written}. A new commit index needs no
+   * write: it is stored with the next one.
    */
   public static final class Write {
-    /** They replace everything in the log from the first one's index on. */
+    /** They replace the log from their first index on. */
     public List<Entry> entries;
 
     /** A snapshot, which replaces the start of the log. */
     public Snapshot snapshot;
 
-    /** The log stays as it is, although a {@code snapshot} was received. */
+    /** The received {@code snapshot} does not replace the log. */
     public Boolean keepsLog;
 
-    /** A snapshot that the library was offered and now stores. */
+    /** An offered snapshot that the library now stores. */
     public Snapshot taken;
 
     /** Removes the entries from this index on. */
@@ -838,16 +814,13 @@ public final class Protocol {
     /** Removes the entries up to this index. A snapshot must cover them. */
     public Long compact;
 
-    /** The term on the disk after this write. Default: that of the latest status. */
+    /** The stored term. Default: that of the latest status. */
     public Long term;
 
-    /**
-     * The vote in that term on the disk after this write, or -1. Default: that of the latest
-     * status.
-     */
+    /** The stored vote, or -1. Default: that of the latest status. */
     public Integer vote;
 
-    /** Anything else to store. It replaces the last one, and comes back in {@code start}. */
+    /** Anything else to store. It replaces the previous {@code state}. */
     public String state;
 
     public Write() {}
@@ -918,7 +891,9 @@ public final class Protocol {
    * diagrams.
    */
   public static final class Message {
-    /** What it is in the words of the Raft paper. A heartbeat is an append-request. */
+    /**
+     * A heartbeat is an append-request, and a message that Raft does not have is {@code other}.
+     */
     public MessageKind kind;
 
     /** The receiver. */
@@ -928,37 +903,36 @@ public final class Protocol {
     public long term;
 
     /**
-     * vote-request: the last index of the log. append-request: the index before the entries.
-     * append-response: up to where the log equals the leader's, or the refused index.
-     * snapshot-request: the last index it covers.
+     * vote-request: lastLogIndex. append-request: prevLogIndex. append-response: the last matching
+     * index, or the rejected index. snapshot-request: lastIncludedIndex.
      */
     public Long index;
 
     /** The term of the entry at {@code index}. */
     public Long logTerm;
 
-    /** append-request: how many entries it carries. */
+    /** append-request: the number of entries. */
     public Integer entries;
 
-    /** append-request: the leader's commit index. */
+    /** append-request: leaderCommit. */
     public Long commit;
 
-    /** Whether a response says no. */
+    /** Whether a response is a rejection. */
     public Boolean refused;
 
     /** vote-request: whether a leadership transfer caused it. */
     public Boolean forced;
 
     /**
-     * append-response: {@code index} and {@code logTerm} only say where the log ends. That
-     * acknowledges entries if the leader's log has this one.
+     * append-response: {@code index} and {@code logTerm} only name the last entry, which is an
+     * acknowledgement if the leader has that entry.
      */
     public Boolean logEnd;
 
-    /** other: what the library calls it. */
+    /** other: the library's name for it. */
     public String name;
 
-    /** The message itself, in any form. Whitewater gives it to the receiver unchanged. */
+    /** The message itself, such as JSON or base64. The receiver gets it unchanged. */
     public JsonElement body;
 
     public Message(MessageKind kind, int to, long term, JsonElement body) {
@@ -1021,96 +995,87 @@ public final class Protocol {
 
   public record Progress(int id, long match, long next) {}
 
-  /** What a node wants done. Leave out what is empty. */
+  /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
     public Integer node;
 
-    /**
-     * What a node is and knows. Report it in the answer to {@code start}, and whenever it has
-     * changed.
-     */
+    /** A node's Raft state. Report it in the answer to {@code start}, and after each change. */
     public Status status;
 
     /**
-     * Instead of {@code status}, if its commit index and {@code committed} count only once all
-     * writes so far are durable.
+     * Replaces {@code status} if its commit index and {@code committed} hold only once all pending
+     * writes are durable.
      */
     public Status statusAfterWrite;
 
     /**
-     * Store the term, the vote, and this. Whitewater answers {@code written} when it is durable.
-     * Writes become durable in order. A new commit index alone needs no write: it is stored with
-     * the next one.
+     * A disk write, which Whitewater confirms with {@code written}. A new commit index needs no
+     * write: it is stored with the next one.
      */
     public Write write;
 
-    /** To send now. */
+    /** Messages to send now. */
     public List<Message> messages;
 
-    /**
-     * To send once this write and all earlier ones are durable, also if there is none in this
-     * answer.
-     */
+    /** Messages to send once all pending writes are durable, including any in this answer. */
     public List<Message> messagesAfterWrite;
 
-    /** To apply now, in order. Each entry once. */
+    /** Entries to apply now, in order, each once. */
     public List<Entry> committed;
 
     /**
-     * Instead of {@code committed}, if {@code reports} lacks {@code writes}: the commands that the
-     * library applies now, in order.
+     * If {@code reports} lacks {@code writes}: the commands that the library applies now, in
+     * order.
      */
     public List<String> applied;
 
     /**
-     * If {@code reports} lacks {@code writes}: the library has loaded a snapshot of its own, which
-     * holds these commands, from the first ever applied. {@code applied} follows them.
+     * If {@code reports} lacks {@code writes}: all commands in a snapshot that the library has
+     * loaded. {@code applied} follows them.
      */
     public List<String> restored;
 
-    /** Reads that are confirmed. */
+    /** Confirmed reads, each with its ReadIndex. */
     public List<Read> reads;
 
     /**
-     * Earlier calls that the library refuses only now. They never take effect. Leave out those
-     * whose outcome is unknown.
+     * Earlier calls that the library now rejects, and that never take effect. Omit those whose
+     * outcome is unknown.
      */
     public List<Failed> failed;
 
-    /** How far a leader has replicated to each of its peers. Report all whenever one changes. */
+    /** A leader's matchIndex and nextIndex for each peer. Report all whenever one changes. */
     public List<Progress> progress;
 
-    /**
-     * The library asks for the state of the state machine. The call {@code snapshot} follows.
-     */
+    /** The library asks for a snapshot. The call {@code snapshot} follows. */
     public Boolean wantsSnapshot;
 
-    /** The leader has given up a transfer, and goes on leading. */
+    /** The leader has aborted a transfer, and still leads. */
     public Boolean transferAborted;
 
     /**
-     * The library ends the node, in these words: because of the error that {@code failStorage}
-     * caused, or from version 3 on because the node was removed.
+     * Why the library shuts the node down: after an error from {@code failStorage}, or from
+     * version 3 on, after its removal.
      */
     public String stopped;
 
-    /** Lines that the library logged. They appear beside the events. */
+    /** Lines that the library logged. */
     public List<String> log;
 
-    /** The node's state in the library's own words, if it has changed. No check reads it. */
+    /** The library's own description of its state, if it has changed. */
     public String view;
 
     /**
-     * Why the implementation refused the call. It changed nothing then. If it refuses {@code
-     * start}, for instance because of the options, the test is skipped.
+     * Why the library rejected the call, without changing anything. If it rejects {@code start},
+     * the test is skipped.
      */
     public String refused;
 
-    /** The implementation panicked, with this message. Whitewater stops the node. */
+    /** The message of the library's panic or exception. Whitewater stops the node. */
     public String panic;
 
-    /** The adapter's own code failed, with this message and place. The library is not blamed. */
+    /** The message, file and line of a failure in the adapter's own code. */
     public String adapterError;
 
     public Output() {}
@@ -1121,7 +1086,7 @@ public final class Protocol {
     /** How many ticks passed. */
     public int ticks;
 
-    /** What nodes want done after the last tick. Only nodes that want something. */
+    /** The output of each node that has any, after the last tick. */
     public List<Output> outputs;
 
     public TickAnswer(int ticks) {
