@@ -8,7 +8,7 @@ import type { Action, Statement, Predicate } from '../syntax/ast.ts';
 
 type Comparison = Extract<Predicate, { kind: 'compare' }>;
 
-/** No leader has a lower term if terms are mapped: see docs/designs.md. */
+/** No leader has a lower term if terms are mapped: see docs/reference/protocol.md. */
 const MAPPED_TERM_MIN = 100;
 /** Families of statements that can lead to an entry. */
 const APPENDING: readonly string[] = ['clients', 'membership', 'random runs', 'recovery'];

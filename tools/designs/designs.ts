@@ -1,4 +1,4 @@
-// The legal designs of docs/designs.md, as switches of the implementation in raft/.
+// The legal designs of Raft, as switches of the implementation in raft/. See README.md.
 
 import { type Answerer, createAdapter, isSwitch, type Switch } from './raft/index.ts';
 

@@ -1,58 +1,71 @@
-// The manual's tables of rules, of what they need, and of waivers.
+// The manual's tables of rules, of what they need, and of why a check may not apply.
 
 import {
+  EXCUSES,
   levelOf,
   needsOf,
+  OMISSIONS,
   PROPERTIES,
   REPORTS,
   reportsOf,
   RULES,
   WAIVERS,
 } from '../../sim/index.ts';
-import { DESIGNS } from '../../sim/checks/design.ts';
-import { code, list, table } from './table.ts';
+import { type Cells, code, codes, table } from './table.ts';
 
-function evidenceText({ evidence, guardsSafety = false }: (typeof RULES)[number]): string {
-  if (guardsSafety === false) return evidence;
-  return `${evidence}, guards ${guardsSafety === true ? 'safety' : 'leases'}`;
-}
+type Rule = (typeof RULES)[number];
 
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   rules: () =>
     table(
-      [
-        'rule',
-        'property',
-        'evidence',
-        'what must be true',
-        'source',
-        'reports',
-        'needs',
-        'waivers',
-      ],
-      PROPERTIES.flatMap(({ id, name, level }) =>
-        RULES.filter(({ property }) => property === id).map((rule) => [
-          code(rule.code),
-          levelOf(id, rule.code) === level ? name : `${name}, as ${levelOf(id, rule.code)}`,
-          evidenceText(rule),
-          rule.says,
-          rule.source,
-          reportsOf(rule).length === REPORTS.length ? 'all' : list(reportsOf(rule)),
-          list(needsOf(rule)),
-          list(rule.waivers ?? []),
-        ]),
-      ),
-    ),
-  designs: () =>
-    table(
-      ['need', 'why the rule is off without it'],
-      Object.entries(DESIGNS).map(([name, { otherwise }]) => [code(name), otherwise]),
+      ['rule', 'what must hold', 'evidence', 'source', 'needs', 'waivers'],
+      PROPERTIES.flatMap(({ id, name, level, statement }) => [
+        [
+          `**${name}**${id === name.replaceAll(' ', '-') ? '' : ` (${code(id)})`}`,
+          level === 'rule' ? `_${statement}_` : `_${statement}_ Level ${code(level)}.`,
+          ...['', '', '', ''],
+        ],
+        ...RULES.filter(({ property }) => property === id).map((rule) => ruleCells(rule, level)),
+      ]),
     ),
   waivers: () =>
-    table(
-      ['waiver', 'reason'],
-      Object.entries(WAIVERS)
-        .filter(([name]) => RULES.some(({ waivers = [] }) => waivers.some((one) => one === name)))
-        .map(([name, reason]) => [code(name), reason]),
+    reasons(
+      'waiver',
+      Object.entries(WAIVERS).filter(([name]) =>
+        RULES.some(({ waivers = [] }) => waivers.some((one) => one === name)),
+      ),
     ),
+  excuses: () => reasons('reason', Object.entries(EXCUSES)),
+  omissions: () => reasons('reason', Object.entries(OMISSIONS)),
 };
+
+function ruleCells(rule: Rule, levelOfProperty: string): Cells {
+  const level = levelOf(rule.property, rule.code);
+  return [
+    code(rule.code),
+    level === levelOfProperty ? rule.says : `${rule.says} Level ${code(level)}.`,
+    evidenceText(rule),
+    rule.source.replace(/^paper /, ''),
+    [...reportText(rule), ...needsOf(rule)].join(', '),
+    codes(rule.waivers ?? []),
+  ];
+}
+
+function evidenceText({ evidence, guardsSafety = false }: Rule): string {
+  if (guardsSafety === false) return evidence;
+  return `${evidence}${guardsSafety === true ? '†' : '‡'}`;
+}
+
+/** The other reports include `status`, so only the last one is named. */
+function reportText(rule: Rule): readonly string[] {
+  const reports = reportsOf(rule);
+  if (reports.length === REPORTS.length) return ['all'];
+  return reports.length > 1 ? reports.filter((report) => report !== 'status') : reports;
+}
+
+function reasons(head: string, of: readonly (readonly [string, string])[]): string {
+  return table(
+    [head, 'meaning'],
+    of.map(([name, meaning]) => [code(name), meaning]),
+  );
+}

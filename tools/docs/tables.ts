@@ -18,8 +18,10 @@ import {
   parseFile,
   runTest,
 } from '../../dsl/index.ts';
+import { FOR, MESSAGES, ON_LINK, THROUGH, TO_NODE } from '../../dsl/statements/shared-options.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
-import { CAPABILITIES, EXCUSES, OMISSIONS, PROPERTIES, SITUATIONS } from '../../sim/index.ts';
+import { CAPABILITIES } from '../../sim/index.ts';
+import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
 import { EXIT } from '../../apps/system/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import * as glossary from './glossary.ts';
@@ -27,21 +29,27 @@ import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
 import { PROTOCOL_TABLES } from './protocol.ts';
 import { RULE_TABLES } from './rules.ts';
-import { type Cells, code, list, table } from './table.ts';
+import { type Cells, code, codes, inline, list, table } from './table.ts';
 
-/** Options that more than three statements have with the same effect. They are explained once. */
-const SHARED_OPTIONS = new Map(
-  commands
-    .flatMap(({ options }) => Object.entries(options))
-    .filter(
-      ([option, effect]) => commands.filter(({ options }) => options[option] === effect).length > 3,
-    ),
-);
+/** Options that several statements have. They are explained once, and a statement names their group. */
+const SHARED_OPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  duration: FOR,
+  filters: MESSAGES,
+  link: ON_LINK,
+  target: TO_NODE,
+  through: THROUGH,
+};
 
 const TABLES: Readonly<Record<string, () => string>> = {
   statements: () =>
     [
-      words('shared option', 'effect', Object.fromEntries(SHARED_OPTIONS)),
+      table(
+        ['group', 'options'],
+        Object.entries(SHARED_OPTIONS).map(([group, options]) => [
+          `_${group}_`,
+          optionLines(options).join('<br>'),
+        ]),
+      ),
       ...[...new Set(commands.map(({ family }) => family))].map(statementsOf),
     ].join('\n'),
   stories: () =>
@@ -69,56 +77,48 @@ const TABLES: Readonly<Record<string, () => string>> = {
       ],
     ),
   conditions: () => words('example', 'true if', CONDITION_HELP),
-  states: () => words('state', 'meaning', glossary.STATES),
+  states: () => inline(glossary.STATES),
   events: () => words('event', 'meaning', glossary.EVENTS),
-  messages: () => words('message', 'content', glossary.MESSAGES),
-  capabilities: () => words('capability', 'the implementation can', CAPABILITIES),
-  'request refusals': () => refusals('reason', glossary.REQUEST_REFUSALS),
-  'node refusals': () => refusals('reason', glossary.NODE_REFUSALS),
-  'peer refusals': () => refusals('reason', glossary.PEER_REFUSALS),
-  profiles: () => words('profile', 'families of faults', glossary.PROFILES),
+  messages: () => inline(glossary.MESSAGES),
+  capabilities: () =>
+    words(
+      'capability',
+      'the implementation can',
+      Object.fromEntries(Object.entries(CAPABILITIES).filter(([name]) => !(name in DECLARED))),
+    ),
+  'request refusals': () =>
+    table(
+      ['error', 'meaning', 'example in `scenarios`'],
+      Object.entries(glossary.REQUEST_REFUSALS).map(([reason, { meaning, scenarios }]) => [
+        code(reason),
+        meaning,
+        list(scenarios),
+      ]),
+    ),
+  'node refusals': () => inline(glossary.NODE_REFUSALS),
+  'peer refusals': () => inline(glossary.PEER_REFUSALS),
+  profiles: () => inline(glossary.PROFILES),
   faults: () =>
     table(
-      ['name', 'family', 'what happens'],
-      FAULT_KINDS.map(({ name, family }) => [code(name), family, FAULT_HELP[name]]),
-    ),
-  invariants: () =>
-    table(
-      ['property', '[level](../known-findings.md#levels)', 'what must be true', 'source'],
-      PROPERTIES.map(({ id, name, level, statement, source }) => [
-        `${name} (\`${id}\`)`,
-        level,
-        statement,
-        source,
+      ['fault', 'what happens'],
+      [...new Set(FAULT_KINDS.map(({ family }) => family))].flatMap((family) => [
+        [`**${family}**`, ''],
+        ...FAULT_KINDS.filter((kind) => kind.family === family).map(({ name }) => [
+          code(name),
+          FAULT_HELP[name],
+        ]),
       ]),
-    ),
-  excuses: () =>
-    table(
-      ['excuse', 'when it holds'],
-      Object.entries(EXCUSES).map(([id, text]) => [code(id), text]),
-    ),
-  omissions: () =>
-    table(
-      ['reason', 'meaning'],
-      Object.entries(OMISSIONS).map(([id, text]) => [code(id), text]),
-    ),
-  situations: () =>
-    table(
-      ['situation', 'what happened', 'source'],
-      SITUATIONS.map(({ id, sentence, source }) => [code(id), sentence, source]),
     ),
   limits: () =>
-    table(
-      ['at most', ''],
-      Object.entries(glossary.LIMITS).map(([name, what]) => [
-        DEFAULT_LIMITS[name as keyof typeof DEFAULT_LIMITS].toLocaleString('en'),
-        what,
-      ]),
-    ),
+    `${Object.entries(glossary.LIMITS)
+      .map(([name, what]) => {
+        const limit = DEFAULT_LIMITS[name as keyof typeof DEFAULT_LIMITS];
+        return `- ${limit.toLocaleString('en')} ${what}`;
+      })
+      .join('\n')}\n`,
   'cluster options': () =>
-    documented('api/setup.ts', /^ {2}\/\*\* (.+?) \*\/\n {2}readonly (\w+)\?:/gm, 'option'),
-  'cluster methods': () =>
-    documented('api/verbs.ts', /^ {2}\/\*\* (.+?) \*\/\n {2}(\w+)\(/gm, 'method'),
+    words('option', 'meaning', documented('api/setup.ts', /readonly (\w+)\?:/)),
+  'cluster methods': () => `${codes(Object.keys(documented('api/verbs.ts', /(\w+)\(/)))}.\n`,
   'exit status': () =>
     table(
       ['status', 'meaning'],
@@ -153,15 +153,20 @@ function statementsOf(family: string): string {
   );
 }
 
+/** A line for each option of its own, and one for the groups that it shares. */
 function optionsIn(options: Readonly<Record<string, string>>): readonly string[] {
-  const all = Object.entries(options);
-  const shared = all.filter(([option, effect]) => SHARED_OPTIONS.get(option) === effect);
-  return [
-    ...all
-      .filter((one) => !shared.includes(one))
-      .map(([option, effect]) => `${code(option)}: ${effect}`),
-    ...(shared.length === 0 ? [] : [shared.map(([option]) => code(option)).join(', ')]),
-  ];
+  const groups = Object.entries(SHARED_OPTIONS).filter(([, group]) =>
+    Object.entries(group).every(([option, effect]) => options[option] === effect),
+  );
+  const own = Object.entries(options).filter(([option]) =>
+    groups.every(([, group]) => !(option in group)),
+  );
+  const shared = groups.map(([name]) => `_${name}_`).join(', ');
+  return [...optionLines(Object.fromEntries(own)), ...(shared === '' ? [] : [shared])];
+}
+
+function optionLines(options: Readonly<Record<string, string>>): readonly string[] {
+  return Object.entries(options).map(([option, effect]) => `${code(option)}: ${effect}`);
 }
 
 function isSetting(property: Property): boolean {
@@ -169,7 +174,7 @@ function isSetting(property: Property): boolean {
 }
 
 function propertyCells({ name, aliases, help }: Property): Cells {
-  return [list([name, ...aliases]), help];
+  return [codes([name, ...aliases]), help];
 }
 
 /** What a new node has, as a check that fails says. */
@@ -182,25 +187,11 @@ function defaultOf(setting: string): string {
   return value === 'unknown' ? 'random' : value;
 }
 
-function refusals(head: string, of: Readonly<Record<string, glossary.Refusal>>): string {
-  return table(
-    [head, 'meaning', 'what happens next', 'scenarios'],
-    Object.entries(of).map(([reason, { meaning, next, scenarios }]) => [
-      code(reason),
-      meaning,
-      next,
-      list(scenarios),
-    ]),
-  );
-}
-
-/** Members of a source file with their doc comments. */
-function documented(file: string, member: RegExp, head: string): string {
-  const members = [...readFileSync(file, 'utf8').matchAll(member)];
-  return table(
-    [head, 'meaning'],
-    members.map(([, comment = '', name = '']) => [code(name), comment]),
-  );
+/** The doc comments of the members of a source file, by the name that `member` captures. */
+function documented(file: string, member: RegExp): Readonly<Record<string, string>> {
+  const pattern = new RegExp(String.raw`^ {2}/\*\* (.+?) \*/\n {2}${member.source}`, 'gm');
+  const members = [...readFileSync(file, 'utf8').matchAll(pattern)];
+  return Object.fromEntries(members.map(([, comment = '', name = '']) => [name, comment]));
 }
 
 function words(head: string, meaning: string, of: Readonly<Record<string, string>>): string {

@@ -76,7 +76,7 @@ function readBug(folder: string): Target | { readonly problem: string } {
   const property = findProperty(bug.property)?.id;
   if (property === undefined) {
     const problem = `planted bug ${bug.id}: there is no property ${bug.property}`;
-    return { problem: `${problem}; docs/reference/language.md lists them` };
+    return { problem: `${problem}; docs/reference/rules.md lists them` };
   }
   return { bug, property, handwritten: handwrittenSize(folder) };
 }

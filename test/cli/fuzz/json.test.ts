@@ -1,4 +1,4 @@
-// What campaigns print for programs. The page on campaigns lists the fields that `--json` prints.
+// What campaigns print for programs. The reference lists the fields that `--json` prints.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const DEPRECATED = ['drawn', 'shownBug', 'kinds', 'missingKinds', 'unaudited'];
 
 /** Fields by type, as in the table. */
 function documented(): Map<string, string[]> {
-  const page = readFileSync('docs/fuzzing.md', 'utf8');
+  const page = readFileSync('docs/reference/files.md', 'utf8');
   const rows = page.split('\n').filter((line) => /^\| `[a-z]+` +\|.*\|.*\|$/.test(line));
   return new Map(
     rows.map((row) => {
