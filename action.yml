@@ -20,14 +20,17 @@ inputs:
     description: Rules that do not apply, separated by spaces
     default: ''
   minutes:
-    description: How many minutes to fuzz
+    description: How many minutes to fuzz at most
     default: '10'
   runs:
-    description: The most random runs to make in that time
+    description: How many random runs to make, unless `minutes` ends the search first
     default: ''
   seed:
     description: The seed of the random runs (default is the id of the workflow's run)
     default: ''
+  cache:
+    description: Whether to run the failures that this job saved in earlier runs. With `false`, earlier runs cannot affect the result
+    default: 'true'
   working-directory:
     description: The folder in which all commands run, from the top of the repository
     default: '.'
@@ -50,7 +53,12 @@ runs:
         BUILD: ${{ inputs.build }}
         ADAPTER: ${{ inputs.adapter }}
         FOLDER: ${{ inputs.working-directory }}
+        CACHE: ${{ inputs.cache }}
       run: |
+        if [[ $CACHE != true && $CACHE != false ]]; then
+          echo 'whitewater: set the input "cache" to true or false' >&2
+          exit 2
+        fi
         sum() { printf %s "$1" | cksum | cut -d ' ' -f 1; }
         words=$(printf %s "$GITHUB_JOB ${MATRIX#null}" | tr -cs 'A-Za-z0-9._' - | cut -c 1-60)
         job="$GITHUB_WORKFLOW $GITHUB_JOB $MATRIX $PLACE"
@@ -66,6 +74,7 @@ runs:
         } >>"$GITHUB_OUTPUT"
     # Scenarios that failed before are run first. The job's newest cache outlasts an edit of `build` or `adapter`.
     - id: newest
+      if: ${{ inputs.cache == 'true' }}
       uses: actions/cache/restore@v5
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
@@ -75,6 +84,7 @@ runs:
           ${{ steps.job.outputs.any_adapter }}
     # Calls of a reusable workflow may differ only in `build`, and then the newest is another's. The last key is that of 0.6.0.
     - id: own
+      if: ${{ inputs.cache == 'true' }}
       uses: actions/cache/restore@v5
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
@@ -84,7 +94,7 @@ runs:
           whitewater-${{ steps.job.outputs.name }}-
     # The cache of 0.5.0. A cache is found only by the path that saved it, letter for letter, so this key matches no later one.
     - uses: actions/cache/restore@v5
-      if: ${{ steps.job.outputs.top == 'true' && !steps.newest.outputs.cache-matched-key && !steps.own.outputs.cache-matched-key }}
+      if: ${{ inputs.cache == 'true' && steps.job.outputs.top == 'true' && !steps.newest.outputs.cache-matched-key && !steps.own.outputs.cache-matched-key }}
       with:
         path: whitewater-out
         key: whitewater-${{ github.run_id }}-${{ github.run_attempt }}
@@ -103,7 +113,7 @@ runs:
         WHITEWATER_TESTS: ${{ inputs.tests }}
         WHITEWATER_WAIVE: ${{ inputs.waive }}
     - uses: actions/cache/save@v5
-      if: ${{ always() && steps.job.outputs.folder != '' }}
+      if: ${{ always() && inputs.cache == 'true' && steps.job.outputs.folder != '' }}
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
         key: ${{ steps.job.outputs.this_build }}${{ github.run_id }}-${{ github.run_attempt }}

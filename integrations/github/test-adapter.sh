@@ -81,7 +81,8 @@ if [[ -n ${tests[*]:-} ]]; then
 else
   printf '### Your tests: none, because there are no .raft files in a folder "scenarios"\n\n' >>"$scratch/summary.md"
 fi
-part 'Random runs' fuzz --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "$WHITEWATER_RUNS"} \
+# A cancelled job leaves its progress in the cache, and that may be the progress of another commit.
+part 'Random runs' fuzz --fresh --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "$WHITEWATER_RUNS"} \
   --seed "${WHITEWATER_SEED:-random}"
 test ! -f "$scratch/annotations" || cat "$scratch/annotations" >&2
 if ((failed == 1)); then

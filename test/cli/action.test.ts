@@ -59,6 +59,28 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect((await ran(shell, {}, caches, '2')).restored).toEqual([]);
   });
 
+  test('with `cache: false`, restores and saves no cache, but uploads its artifacts', async () => {
+    const shell = repository();
+    const caches = [
+      ...(await ran(shell)).caches,
+      { key: 'whitewater-3-1', path: 'whitewater-out' },
+    ];
+    const { used, status } = await ran(shell, { cache: 'false' }, caches);
+    expect(status).toBe(0);
+    expect(used.map(({ uses }) => uses.split('@')[0])).toEqual([
+      'actions/upload-artifact',
+      'actions/upload-artifact',
+    ]);
+    const mistyped = await ran(shell, { cache: 'no' }, caches);
+    expect(mistyped).toMatchObject({ status: 2, restored: [] });
+    expect(mistyped.log).toContain('to true or false');
+  });
+
+  test('does not continue the fuzz session of a cancelled job', async () => {
+    const { log } = await ran(repository({}, { fuzz: 'echo "$@"' }), { seed: '1', runs: '9' });
+    expect(log).toContain(' fuzz --fresh --minutes 10 --runs 9 --seed 1 ');
+  });
+
   test.each<[Record<string, string>, boolean]>([
     [{ 'scenarios/login.feature': '' }, false],
     [{ 'scenarios/a.raft': '', 'scenarios/.whitewaterignore': 'a.raft' }, false],
