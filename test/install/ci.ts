@@ -1,16 +1,17 @@
 // The action, the workflows and the plain recipe are green on the first day, and red on a new bug.
 
 import assert from 'node:assert/strict';
-import { copyFileSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
 import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';
-import { type Action, Job, type Step } from './runner.ts';
+import { type Action, Job, type Step, workflowIn } from './runner.ts';
 import { programsOf, type Shell } from './shell.ts';
 
-const WORKFLOW = '.github/workflows/whitewater.yml';
+const WORKFLOWS = [PUSH_WORKFLOW, NIGHTLY_WORKFLOW];
 /** Of the kit for JavaScript. It needs no build. */
 const ADAPTER = 'node main.mjs';
 const RUNS = '3';
@@ -21,7 +22,8 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
   const workflows: string[] = [];
   for (const language of Object.keys(LANGUAGES)) {
     await shell.run(`whitewater init ${language} projects/${language}`, [0, 1]);
-    workflows.push(readFileSync(shell.path(`projects/${language}/${WORKFLOW}`), 'utf8'));
+    for (const file of WORKFLOWS)
+      workflows.push(readFileSync(shell.path(`projects/${language}/${file}`), 'utf8'));
   }
   for (const { language, text } of PAGES.flatMap(blocksOf)) {
     if (language === 'yaml' && /^jobs:/m.test(text)) workflows.push(text);
@@ -49,32 +51,31 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
   await tools.run(`cd '${process.cwd()}' && shellcheck integrations/github/*.sh .ci/run`);
 }
 
-/** Runs the workflow that `init` writes, which uses the action. */
+/** Runs the workflows that `init` writes, which use the action. */
 export async function checkAction(shell: Shell): Promise<void> {
   const project = shell.in('project');
   const said = await project.run('whitewater init javascript .');
   await project.run(/npm pack .*/.exec(said)?.[0] ?? 'false');
-  const { jobs } = parse(readFileSync(project.path(WORKFLOW), 'utf8')) as {
-    jobs: { raft: { steps: Step[] } };
-  };
-  const { steps } = jobs.raft;
-  const [install, action] = [steps.slice(0, -1), steps[steps.length - 1]];
+  const [push, nightly] = WORKFLOWS.map((file) =>
+    workflowIn(readFileSync(project.path(file), 'utf8')),
+  );
   let count = 0;
   const newJob = (matrix = {}): Job => new Job(project, shell.in(`job-${++count}`), matrix);
-  const using = (inputs: object): Step[] => [
+  const using = (inputs: object, { action } = push): Step[] => [
     { ...action, with: { ...action.with, build: 'true', adapter: ADAPTER, runs: RUNS, ...inputs } },
   ];
 
   // The first day.
-  const first = await newJob({ node: '22' }).run([...install, ...using({})]);
+  const first = await newJob({ node: '22' }).run([...push.install, ...using({})]);
   assert.equal(first.status, 0, first.log);
   assert.match(first.log, /✓ a planted fault/);
   assert.match(first.summary, /^### The suite: ✓ \d\d+ tests passed/m);
   assert.match(first.summary, /^### Your tests: ✓ 1 test passed/m);
   assert.match(first.summary, /^### Random runs: ✓ 3 random runs/m);
   assert.doesNotMatch(first.log, /^::error/m);
+  assert(!first.used.some(({ uses }) => uses.startsWith('actions/cache')));
 
-  // Later, the project is a folder of its repository. It has a known failure, a new one, and a new bug.
+  // Some nights later, the project is a folder of its repository. It has a known failure, a new one, and a new bug.
   project.write('scenarios/old.raft', FAILING.replace('99', '98'));
   await project.run(
     `whitewater run scenarios --adapter '${ADAPTER}' --known known.json --update-known`,
@@ -85,7 +86,7 @@ export async function checkAction(shell: Shell): Promise<void> {
   const raft = readFileSync(project.path('raft.mjs'), 'utf8');
   project.write('raft.mjs', raft.replace('isFree && isUpToDate', 'isFree'));
   const later = await new Job(shell, shell.in('job-later'), { node: '24' }).run(
-    using({ 'working-directory': 'project' }).map((step) => ({
+    using({ 'working-directory': 'project' }, nightly).map((step) => ({
       ...step,
       uses: `./project/${String(step.uses)}`,
     })),
@@ -123,8 +124,10 @@ export async function checkAction(shell: Shell): Promise<void> {
 /** Types the lines of the manual for other CI systems. */
 export async function checkRecipe(shell: Shell, packed: string): Promise<void> {
   const recipe = blocksOf('docs/ci.md').find(({ word }) => word === 'recipe')?.text ?? '';
-  assert(recipe.includes('--minutes 10'));
-  shell.write('recipe.sh', recipe.replace('--minutes 10', `--runs ${RUNS}`));
+  assert.match(recipe, /--seed 1 --runs 200 /);
+  assert.match(recipe, /--seed random --minutes 30 /);
+  const [push, nightly] = [`--runs ${RUNS}`, '--runs 50 --ticks 100 --bail --no-shrink --no-cause'];
+  shell.write('recipe.sh', recipe.replace('--runs 200', push).replace('--minutes 30', nightly));
   await shell.run('whitewater init javascript .');
   shell.write('raft-adapter', `#!/bin/sh\nexec ${ADAPTER}\n`);
   copyFileSync(packed, shell.path(basename(packed)));
@@ -133,12 +136,17 @@ export async function checkRecipe(shell: Shell, packed: string): Promise<void> {
   await shell.run(
     'whitewater run scenarios --adapter ./raft-adapter --known known.json --update-known',
   );
+  // Failures that earlier jobs have left do not reach a push.
+  for (const job of ['out', 'push', 'nightly']) shell.write(`whitewater-${job}/old.raft`, FAILING);
   const said = await shell.run('sh recipe.sh');
   assert.match(said, /^1 passed, 1 known/m);
-  assert.match(said, /seed \d+, drawn at random/);
+  assert.match(said, /: 3 passed {2}\(seed 1, /);
   await shell.run('ls suite.xml tests.xml');
 
-  rmSync(shell.path('suite.xml'));
   shell.write('raft.mjs', withBug(readFileSync(shell.path('raft.mjs'), 'utf8')));
   await shell.run('sh recipe.sh', 1);
+  // The nightly search reports the bug, and fails only if it cannot search.
+  assert.match(await shell.run('sh recipe.sh nightly'), /^ +replay +whitewater replay /m);
+  shell.write('raft-adapter', '#!/bin/sh\nexit 9\n');
+  assert.notEqual((await shell.ended('sh recipe.sh nightly')).status, 0);
 }

@@ -31,6 +31,25 @@ export interface Cache {
   readonly path: string;
 }
 
+export interface Workflow {
+  readonly events: readonly string[];
+  readonly mayFail: boolean;
+  /** The steps before the action. */
+  readonly install: readonly Step[];
+  readonly action: Step;
+}
+
+/** Reads a workflow with one job, whose last step is the action. */
+export function workflowIn(text: string): Workflow {
+  const { on, jobs } = parse(text) as {
+    on: object;
+    jobs: Record<string, { steps: Step[]; 'continue-on-error'?: boolean }>;
+  };
+  const [{ steps, 'continue-on-error': mayFail = false }] = Object.values(jobs);
+  const [install, action] = [steps.slice(0, -1), steps[steps.length - 1]];
+  return { events: Object.keys(on), mayFail, install, action };
+}
+
 export class Job {
   status = 0;
   log = '';

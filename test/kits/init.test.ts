@@ -4,8 +4,10 @@ import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
 import { REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../install/steps.ts';
 import { CAN_LINK } from '../platform.ts';
 import { lastLines } from '../excerpts.ts';
@@ -40,9 +42,19 @@ test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name,
   const full = REPORTS.reduce((text, one) => afterStep(text, textOf('README.md'), one), blackBox);
   const reportsWrites = /reports.*writes/i;
   expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
-  expect(textOf('.github/workflows/whitewater.yml')).toContain(
-    `          adapter: ${language.programs[0].adapter}\n`,
-  );
+  const { adapter } = language.programs[0];
+  const [push, nightly] = [PUSH_WORKFLOW, NIGHTLY_WORKFLOW].map((file) => workflowIn(textOf(file)));
+  expect(push.events).toEqual(['push', 'pull_request']);
+  expect(push.action.with).toMatchObject({
+    adapter,
+    seed: 1,
+    runs: 200,
+    minutes: 360,
+    cache: false,
+  });
+  expect(nightly).toMatchObject({ events: ['schedule', 'workflow_dispatch'], mayFail: true });
+  expect(nightly.action.with).toMatchObject({ adapter });
+  expect(nightly.action.with).not.toHaveProperty('seed');
 });
 
 test('without a language, it writes a first test that passes, and never replaces it', async () => {

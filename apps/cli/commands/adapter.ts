@@ -3,9 +3,9 @@
 import { adapterTimeoutOption, nonEmpty, type Setting } from '../commander.ts';
 
 const INIT_HELP = `
-The project works as it is, with a small Raft in the place of yours. If a file
-is in the way, nothing is written. The exit status is 1 if a tool that the
-project needs is missing or too old.
+The project works as it is, on a small example Raft. If a file is in the way,
+nothing is written. The exit status is 1 if a tool that the project needs is
+missing or too old.
 
 Examples:
   whitewater init
@@ -17,7 +17,7 @@ export function addInit({ program, host, onStatus }: Setting): void {
     .command('init')
     .description(
       'Writes a first test. With a language, it writes a project that connects a Raft implementation ' +
-        'to Whitewater: the kit of that language, an adapter, a first test and a workflow for CI',
+        'to Whitewater: the kit of that language, an adapter, a first test and CI workflows',
     )
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python or typescript')

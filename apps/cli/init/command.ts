@@ -74,21 +74,21 @@ export function initCommand(
   }
   const style = paintFor(host.out);
   const rows = [
-    ...programs.map((program) => [program.edit, `for ${program.for}`]),
+    ...programs.map((program) => [program.edit, `the adapter for ${program.for}`]),
     [FIRST_TEST, 'a first test'],
-    ['README.md', 'how to connect your library as a black box, and then report more'],
-    ['WHITEWATER.md', 'all commands, and the workflow for CI'],
+    ['README.md', 'how to replace the example with your library'],
+    ['WHITEWATER.md', 'the commands to run, and the CI workflows'],
   ];
   const width = Math.max(...rows.map(([file]) => file.length));
   const lines = [
-    `Wrote ${files.size} files to ${printable(folder)}, with a small Raft in the place of yours.`,
+    `Wrote ${files.size} files to ${printable(folder)}, with a small example Raft and its adapter.`,
     '',
     ...rows.map(([file, what]) => `  ${file.padEnd(width)}  ${style.faint(what)}`),
     '',
     problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',
     `  ${style.strong(next)}`,
     '',
-    'The workflow installs Whitewater from a file. Make it in the new folder, and commit it:',
+    'The CI workflows install Whitewater from a file. Create it in the new folder, and commit it:',
     `  ${style.strong(pack)}`,
   ];
   host.out.write(`${lines.join('\n')}\n`);

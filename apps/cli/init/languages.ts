@@ -24,7 +24,7 @@ export interface Language {
   /** In adapters/. */
   readonly folder: string;
   readonly tools: readonly Tool[];
-  /** The first one is a black box. The workflow, the next command and the README's steps use it. */
+  /** The first one is a black box. The workflows, the next command and the README's steps use it. */
   readonly programs: readonly [Program, ...Program[]];
   /** What the builds write. */
   readonly ignored: readonly string[];
@@ -33,7 +33,7 @@ export interface Language {
 }
 
 const TICKED = 'a library that is driven by ticks and messages';
-const PLAIN = 'a library that goes on while its host writes';
+const PLAIN = 'a library with asynchronous writes, like etcd’s raft';
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   go: {
@@ -42,7 +42,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     programs: [
       { for: TICKED, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
       {
-        for: 'a Raft from a university lab, or any other with goroutines (Go 1.25 to 1.27)',
+        for: 'a Raft with goroutines, such as a course’s (Go 1.25 to 1.27)',
         edit: 'lab/raft',
         build: 'go run ./goroutines/simgo build -o bin/lab ./lab',
         adapter: 'bin/lab',
@@ -75,7 +75,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: 'a library that lets you give it an executor and a clock',
+        for: 'a library that accepts an executor and a clock',
         edit: 'src/main/java/raft/Main.java',
         build: 'mvn -q package',
         adapter: 'java -jar target/adapter.jar',
@@ -96,7 +96,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: 'a library that waits for its storage',
+        for: 'a library with blocking storage',
         edit: 'adapter.py',
         adapter: 'python3 adapter.py',
       },

@@ -2,25 +2,25 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
-import { packageRoot, packageVersion } from '../../system/version.ts';
+import { packageRoot } from '../../system/version.ts';
 import { quoted } from '../../../sim/view/index.ts';
 import { type Language, languageOn, type Program } from './languages.ts';
+import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
 const LEFT_OUT =
   /^(\.(?!cargo$).*|target|bin|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 export const FIRST_TEST = 'scenarios/first.raft';
-const WORKFLOW = '.github/workflows/whitewater.yml';
 
-/** The text of each file, by its path in the project. The workflow is for Linux on every platform. */
+/** The text of each file, by its path in the project. The workflows are for Linux on every platform. */
 export function projectFiles(language: Language, platform = process.platform): Map<string, string> {
   const adapters = join(packageRoot(), 'adapters');
   const ignored = [...language.ignored, 'whitewater-out/', 'whitewater-pages/'];
   return new Map([
     ...copies(join(adapters, language.folder), ''),
     ['.gitignore', `${ignored.join('\n')}\n`],
-    [WORKFLOW, workflow(language)],
+    ...workflows(language),
     ...firstFiles(),
     ['WHITEWATER.md', guide(languageOn(platform, language))],
   ]);
@@ -64,62 +64,38 @@ export function checksOf({ adapter }: Program): string[] {
   ];
 }
 
-/** The workflow uses the action in the installed package, so both have the same version. */
-function workflow({ programs: [{ build, adapter }], setUp }: Language): string {
-  const steps = [
-    'uses: actions/checkout@v6',
-    'uses: actions/setup-node@v6\n  with: { node-version: 22 }',
-    setUp ?? [],
-    `name: Install Whitewater
-  env:
-    # Commit this package, or set the repository's variable to its address or to a Git URL.
-    WHITEWATER: \${{ vars.WHITEWATER || './${packageFile()}' }}
-  run: npm install --prefix .whitewater "$WHITEWATER"`,
-    `uses: ./.whitewater/node_modules/whitewater
-  with:
-    # If the project is a folder of your repository, name it here, and move this file and
-    # the package to the top.
-    working-directory: .
-${build === undefined ? '' : `    build: ${build}\n`}    adapter: ${adapter}
-    minutes: 5`,
-  ].flat();
-  return `name: Whitewater
-on: { push: {}, pull_request: {} }
-jobs:
-  raft:
-    runs-on: ubuntu-latest
-    steps:
-${steps.map((step) => `- ${step}`.replace(/^/gm, '      ')).join('\n')}
-`;
-}
-
-function packageFile(): string {
-  return `whitewater-${packageVersion()}.tgz`;
-}
-
 function guide({ programs }: Language): string {
   const sections = programs.map((program) => {
     const commands = [program.build ?? [], checksOf(program).map((one) => `whitewater ${one}`)];
     const lines = commands.flat().map((command) => `$ ${command}\n`);
-    return `## For ${program.for}\n\nChange \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
+    return `## For ${program.for}\n\nThe adapter is \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
   });
   return `# Test your Raft with Whitewater
 
-This project works as it is, with a small Raft in the place of yours. [README.md](README.md) says how
-to connect yours as a black box, and then add its status, messages and writes. \`docs/testing-your-library.md\` in
-Whitewater's package says what to do about failures.
+This project works as it is, on a small example Raft. [README.md](README.md) explains how to replace
+that Raft with yours. The guide is \`docs/testing-your-library.md\` in Whitewater's package, which is
+usually in \`node_modules/whitewater\`.
 
-\`check-adapter\` checks the adapter, so make it pass first. \`run\` runs your own tests, such as
-[${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs those that ship, and \`fuzz\` makes random runs.
+Make \`check-adapter\` pass first, because a faulty adapter looks like a faulty library. \`run\` runs your
+own tests, such as [${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs Whitewater's tests, and
+\`fuzz\` searches for bugs with random faults. If Whitewater is not on your PATH, put \`npx --no-install\`
+before \`whitewater\`.
 
 ${sections.join('\n')}
 ## In CI
 
-[The workflow](${WORKFLOW}) runs the first list of commands on GitHub, so change it if you use
-another adapter. It installs \`${packageFile()}\`, so commit that file. \`npm pack FOLDER\` makes it
-from the folder in which Whitewater is installed.
+The project has two workflows for GitHub Actions. Both use the adapter in \`${programs[0].edit}\`.
 
-If your library fails today, add \`--known known.json --update-known\` to \`suite\` and \`fuzz\`, and commit
-what they write. The job then fails only on other bugs. Whitewater's \`docs/ci.md\` has more.
+- [The workflow for pushes and pull requests](${PUSH_WORKFLOW}) has a fixed seed and a fixed
+  number of runs, so a commit always gets the same result.
+- [The nightly workflow](${NIGHTLY_WORKFLOW}) searches with a new seed. It reports failures in
+  its summary and artifacts, and blocks no push.
+
+Both install Whitewater from \`${packageFile()}\`, so commit that file. To create it, run
+\`npm pack FOLDER\`, where FOLDER is Whitewater's package.
+
+If your library has bugs that you cannot fix yet, add \`--known known.json --update-known\` to \`suite\` and
+\`fuzz\`, and commit the files that they write. CI then fails only on other bugs. See \`docs/ci.md\` in
+Whitewater's package.
 `;
 }

@@ -1,0 +1,68 @@
+// The GitHub workflows of a new project: a repeatable check for pushes, and a nightly search.
+
+import { packageVersion } from '../../system/version.ts';
+import type { Language } from './languages.ts';
+
+export const PUSH_WORKFLOW = '.github/workflows/whitewater.yml';
+export const NIGHTLY_WORKFLOW = '.github/workflows/whitewater-nightly.yml';
+
+export function workflows(language: Language): [path: string, text: string][] {
+  const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
+name: Whitewater
+on: { push: {}, pull_request: {} }
+jobs:
+  raft:
+    runs-on: ubuntu-latest
+    steps:
+${steps(language, [
+  'seed: 1',
+  'runs: 200',
+  'minutes: 360 # as long as a job can take, so that a slow machine makes all runs too',
+  'cache: false # failures that earlier jobs saved do not count',
+])}
+`;
+  const nightly = `# Searches with a new seed, and reports failures in the job's summary and artifacts.
+name: Whitewater nightly
+on: { schedule: [{ cron: '0 3 * * *' }], workflow_dispatch: {} }
+jobs:
+  search:
+    runs-on: ubuntu-latest
+    continue-on-error: true # remove this line to make a failure fail the workflow
+    steps:
+${steps(language, ['minutes: 30'])}
+`;
+  return [
+    [PUSH_WORKFLOW, push],
+    [NIGHTLY_WORKFLOW, nightly],
+  ];
+}
+
+export function packageFile(): string {
+  return `whitewater-${packageVersion()}.tgz`;
+}
+
+/** They use the action in the installed package, so the action and the command have the same version. */
+function steps({ programs: [{ build, adapter }], setUp }: Language, search: string[]): string {
+  const inputs = [
+    '# If the project is a folder of your repository, name it here, and move this file and',
+    '# the package to the top.',
+    'working-directory: .',
+    build === undefined ? [] : `build: ${build}`,
+    `adapter: ${adapter}`,
+    search,
+  ].flat();
+  return [
+    'uses: actions/checkout@v6',
+    'uses: actions/setup-node@v6\n  with: { node-version: 22 }',
+    setUp ?? [],
+    `name: Install Whitewater
+  env:
+    # Commit this package, or set the repository variable to its URL or to a Git URL.
+    WHITEWATER: \${{ vars.WHITEWATER || './${packageFile()}' }}
+  run: npm install --prefix .whitewater "$WHITEWATER"`,
+    ['uses: ./.whitewater/node_modules/whitewater\n  with:', ...inputs].join('\n    '),
+  ]
+    .flat()
+    .map((step) => `- ${step}`.replace(/^/gm, '      '))
+    .join('\n');
+}
