@@ -1,7 +1,7 @@
 // Every example of the pages is run. A `raft` block without a `cluster of` line stands in a test of five
 // nodes that n0 leads; one with the word `error` is refused and one with `fails` fails, both in the words of
 // the next `text` block; one with a file's name is a file for the blocks and commands of its page. A line
-// `…` in what is shown stands for lines that are left out.
+// `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`.
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -181,7 +181,11 @@ for (const page of withExamples) {
           });
         }
       });
-    } else if (block.language === 'console' && (IS_LONG || !hasSweep)) {
+    } else if (
+      block.language === 'console' &&
+      block.word !== 'installed' &&
+      (IS_LONG || !hasSweep)
+    ) {
       test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
         if (isNpmLine(typed.command)) return;
         expect(typed.command).toMatch(/^whitewater /);

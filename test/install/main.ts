@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
+import { checkGuide } from './guide.ts';
 import { checkKit, checkSteps } from './kits.ts';
 import { checkLab } from './lab.ts';
 import { checkClone, checkSize, gitUrl, pack } from './package.ts';
@@ -61,6 +62,7 @@ const PACKAGE: Parts = {
 
 const ADAPTERS: Parts = {
   action: async () => checkAction(await withCommand('action')),
+  guide: () => checkGuide(home.in('guide'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(

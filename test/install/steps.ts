@@ -9,7 +9,12 @@ export function afterStep(adapter: string, readme: string, report: string): stri
   const heading = `### Step ${number}: ${report}`;
   const diff = new RegExp(`^${heading}\\n[^]*?^\`\`\`diff\\n([^]*?)^\`\`\`$`, 'm').exec(readme);
   assert(diff !== null, `the README has no diff under “${heading}”`);
-  return diff[1].split(/^@@\n/m).reduce((text, hunk) => {
+  return patched(adapter, diff[1], heading);
+}
+
+/** Errors: throws, with `heading`, if a hunk does not fit exactly one place. */
+export function patched(adapter: string, diff: string, heading: string): string {
+  return diff.split(/^@@\n/m).reduce((text, hunk) => {
     const [before, after] = ['+', '-'].map((other) => sideOf(hunk, other));
     const parts = text.split(before);
     assert(parts.length === 2, `${heading}: these lines occur ${parts.length - 1} times:${before}`);

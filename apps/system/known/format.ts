@@ -1,4 +1,4 @@
-// The file of known findings, which docs/known-findings.md describes. It names scenarios, and never a program.
+// The file of known findings, which docs/reference/files.md describes. It names scenarios, and never a program.
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
@@ -72,7 +72,7 @@ export type KnownFile = Static<typeof File>;
 /** How the reasons begin that `--update-known` writes. */
 export const UNEXPLAINED = 'Not explained yet';
 
-const REPAIR = 'correct it or restore it; docs/known-findings.md describes the file';
+const REPAIR = 'correct it or restore it; docs/reference/files.md describes the file';
 const CREATE = 'to start a list, name a file that does not exist, and add --update-known';
 
 /** Reads a list. Errors: a `UsageError` that names the first mistake. */

@@ -1,0 +1,43 @@
+// Follows "Testing your library" as a reader would: types its commands, and makes its change.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { blocksOf } from '../../tools/docs/pages.ts';
+import type { Shell } from './shell.ts';
+import { patched } from './steps.ts';
+
+const PAGE = 'docs/testing-your-library.md';
+
+export async function checkGuide(empty: Shell, packed: string): Promise<void> {
+  let shell = empty;
+  const textOf = (file: string): string => readFileSync(shell.path(file), 'utf8');
+  for (const { language, word, text } of blocksOf(PAGE)) {
+    if (language === 'diff') {
+      shell.write('src/adapter.ts', patched(textOf('src/adapter.ts'), text, PAGE));
+    } else if (word === 'forgetful') {
+      const file = 'dist/src/forgetful.js';
+      shell.write(file, textOf('dist/src/adapter.js').replace('log: stored.log', 'log: []'));
+      const line = `whitewater check-adapter "node ${file}" --grep "a restart"`;
+      assertShown(`…\n${text}…`, await shell.run(line, 1));
+    } else {
+      assert.equal(word, 'installed', text);
+      for (const part of text.split(/^\$ /m).slice(1)) {
+        const [command, ...shown] = part.trimEnd().split('\n');
+        if (command.startsWith('cd ')) shell = shell.in(command.slice('cd '.length));
+        else if (command.startsWith('export '))
+          shell = shell.with({ PATH: await shell.run(`${command}; printf %s "$PATH"`) });
+        else
+          assertShown(
+            shown.join('\n') || '…',
+            await shell.run(command.replace(/PATH\/TO\S+/, `'${packed}'`)),
+          );
+      }
+    }
+  }
+}
+
+/** `…` stands for any text. */
+function assertShown(shown: string, actual: string): void {
+  const parts = shown.split(/\n?…\n?/).map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+  assert.match(actual, new RegExp(`^${parts.join('[^]*?')}\\s*$`));
+}
