@@ -1,5 +1,5 @@
 // An operator's last resort after a majority is lost: survivors continue as a new generation of the
-// cluster. See docs/decisions/0012-the-host-excludes-old-members.md.
+// cluster. See "Disaster recovery" in docs/internals/deviations.md.
 
 import { type DurableState, type NodeId, recoveredState } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';

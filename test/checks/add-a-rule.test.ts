@@ -12,7 +12,7 @@ import { withRule } from './extended.ts';
 const CODE = 'announces-beyond-log';
 
 function blockFor(file: string): string {
-  const [block] = blocksOf('docs/internals/architecture.md').filter(
+  const [block] = blocksOf('sim/checks/README.md').filter(
     ({ word }) => word === `sim/checks/rules/${file}`,
   );
   return block.text.replace(/^ {3}/gm, '');

@@ -28,7 +28,7 @@ afterAll(() => rmSync(copy, { recursive: true }));
 
 /** The block of the page that belongs to a file. */
 function blockFor(file: string): string {
-  const found = blocksOf('docs/internals/architecture.md').filter(({ word }) => word === file);
+  const found = blocksOf('CONTRIBUTING.md').filter(({ word }) => word === file);
   expect(found, file).toHaveLength(1);
   return found[0].text.replace(/^ {3}/gm, '');
 }

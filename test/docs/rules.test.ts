@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 it('the map of rules names only codes that a check reports', () => {
-  const [, rest] = readFileSync('docs/internals/raft.md', 'utf8').split(
+  const [, rest] = readFileSync('sim/checks/README.md', 'utf8').split(
     '## Which check guards which rule?',
   );
   const rows = rest.split('\n## ')[0].match(/^\|.*/gm)!;

@@ -10,8 +10,8 @@ import { home, useExample } from './built-example.ts';
 
 useExample();
 
-describe('docs/internals/embedding.md', () => {
-  const excerpts = blocksOf('docs/internals/embedding.md').filter(
+describe('examples/embedding/README.md', () => {
+  const excerpts = blocksOf('examples/embedding/README.md').filter(
     ({ language }) => language === 'js',
   );
 
@@ -20,8 +20,9 @@ describe('docs/internals/embedding.md', () => {
   });
 
   it('names every file', () => {
-    const page = readFileSync('docs/internals/embedding.md', 'utf8');
-    for (const name of readdirSync('examples/embedding')) expect(page).toContain(`| \`${name}\``);
+    const page = readFileSync('examples/embedding/README.md', 'utf8');
+    const names = readdirSync('examples/embedding').filter((name) => name !== 'README.md');
+    for (const name of names) expect(page).toContain(`| \`${name}\``);
   });
 });
 

@@ -4,11 +4,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 /** Every page, by its path from the repository's root. */
 export const PAGES: readonly string[] = [
-  ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'tools/bench/README.md'],
+  ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'],
+  ...['examples/embedding', 'sim/checks', 'tools/bench', 'tools/mutants', 'tools/planting'].map(
+    (folder) => `${folder}/README.md`,
+  ),
   ...markdownIn('docs'),
   ...markdownIn('docs/reference'),
   ...markdownIn('docs/internals'),
-  ...markdownIn('docs/decisions'),
 ];
 
 function markdownIn(folder: string): readonly string[] {

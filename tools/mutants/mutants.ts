@@ -23,7 +23,7 @@ const SETS = 'fixtures/mutants';
 
 const HELP = `
 Needs Go. Results are kept in .whitewater/mutants/results, so an interrupted
-command goes on where it was. docs/internals/benchmarks.md explains how to add a bug.
+command goes on where it was. tools/mutants/README.md explains how to add a bug.
 
 Examples:
   npm run mutants -- --library etcd --judge suite runs

@@ -61,7 +61,7 @@ function idsIn(folder: string, shown: string): string[] {
   if (ids.length > 0) return ids;
   throw new UsageError(
     `there are no bugs in ${shown}`,
-    'a bug is a folder with a bug.json; docs/internals/benchmarks.md describes it',
+    'a bug is a folder with a bug.json; tools/planting/README.md describes it',
   );
 }
 

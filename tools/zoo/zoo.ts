@@ -31,7 +31,7 @@ import { openWorkers, type Workers } from './workers.ts';
 const HELP = `
 Each bug is planted in the Raft implementation and hunted with random runs,
 which know nothing of it. First, a bug that cannot be missed must be found, and
-the implementation without a bug must pass. docs/internals/benchmarks.md explains how to
+the implementation without a bug must pass. tools/planting/README.md explains how to
 add your own bugs.
 
 Examples:

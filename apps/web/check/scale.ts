@@ -1,4 +1,4 @@
-// `npm run bench -- page`: how long the page takes to open a run, to step and to scroll. See tools/bench/README.md.
+// `npm run bench -- page`: how long the page takes to open a run, to step and to scroll. See docs/internals/benchmarks.md.
 
 import type { Page } from 'playwright-core';
 import { parseFile, TestRun } from '../../../dsl/index.ts';
