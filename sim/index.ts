@@ -46,12 +46,14 @@ export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-boo
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
   crashFacts,
+  detailedName,
   type Finding,
   findingName,
   findingOf,
   type FindingPattern,
   type Level,
   matchesFinding,
+  ruleName,
   type Tolerated,
 } from './common/finding.ts';
 export type { Subjects, Violation } from './common/violation.ts';
@@ -246,5 +248,6 @@ export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
+export { acceptorsOf } from './known-chains.ts';
 export { takeWarnings } from './tolerance.ts';
 export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

@@ -5,6 +5,7 @@ import { findingOf, matchesFinding } from './common/finding.ts';
 import { answersTo, propertyOf } from './common/properties.ts';
 import { fails, type RuleWarning } from './common/strictness.ts';
 import type { Violation } from './common/violation.ts';
+import { acceptorsOf } from './known-chains.ts';
 import type { World } from './world.ts';
 
 /** Whether the world goes on past a violation. Notes why. */
@@ -60,15 +61,24 @@ export function takeWarnings(world: World, copy: World): void {
   }
 }
 
-/** Notes the first of each kind. */
+/** Notes the first of each kind, and again if it continues the chain of another entry. */
 function isKnown(world: World, violation: Violation): boolean {
   const { setup, tolerated } = world;
   const { name } = propertyOf(violation.property);
   const level = levelOf(violation.property, violation.rule);
   if (setup.known === undefined || level === 'harm' || world.halted) return false;
   const finding = findingOf(violation, tolerated);
-  if (tolerated.some((earlier) => matchesFinding(earlier, finding))) return true;
-  if (!setup.known.some((pattern) => matchesFinding(pattern, finding))) return false;
+  const acceptors = acceptorsOf(setup.known, [...tolerated, finding]);
+  const own = acceptors[tolerated.length];
+  if (own.length === 0) return false;
+  const isRepeated = tolerated.some(
+    (earlier, at) =>
+      matchesFinding(earlier, finding) &&
+      own.every(
+        ({ version, entry }) => !version || acceptors[at].some((one) => one.entry === entry),
+      ),
+  );
+  if (isRepeated) return true;
   const { tick, message } = violation;
   world.tolerated = [...tolerated, { ...finding, tick, message }];
   world.remark('note', `known violation of ${name}: ${message}`);

@@ -21,7 +21,7 @@ import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
-import { isSpecific, type KnownPattern } from './known/match.ts';
+import { isSpecific, type KnownPattern, patternsIn } from './known/match.ts';
 import { withOptions } from './with-options.ts';
 
 /** What is tested, and how. Plain data. */
@@ -34,6 +34,8 @@ export interface EngineOptions extends Tested {
   /** See `Taps.sharesCore`. By default, all threads but the main one, which starts the others. */
   readonly sharesCore?: boolean;
   readonly updateKnown?: boolean | undefined;
+  /** Whether the command verifies known findings itself, as its results rely on them. Otherwise all are verified first. */
+  readonly verifiesLater?: boolean | undefined;
   /** For a thread: the known findings that count, so that it does not read the list again. */
   readonly patterns?: readonly KnownPattern[] | undefined;
 }
@@ -156,25 +158,30 @@ export async function loadModules(
 }
 
 async function knowing(modules: Modules, options: EngineOptions, folder: string): Promise<Modules> {
-  const { known: file, updateKnown = false, patterns } = options;
-  if (patterns !== undefined) return withKnown(modules, patterns);
+  const { known: file, updateKnown = false, verifiesLater = false, patterns } = options;
+  if (patterns !== undefined) return withKnown(modules, patterns, folder);
   if (file === undefined && !updateKnown) return modules;
   try {
     if (file === undefined)
       throw new UsageError('--update-known needs the file to write', 'add --known known.json');
     const { KnownFindings } = await import('./known/list.ts');
     const known = new KnownFindings(file, updateKnown, modules, folder);
-    await known.verify();
-    return { ...withKnown(modules, known.patterns), known };
+    if (updateKnown) await known.beginUpdate();
+    else if (!verifiesLater) await known.verify();
+    return { ...withKnown(modules, known.patterns, folder), known };
   } catch (error) {
     modules.raft?.end();
     throw error;
   }
 }
 
-/** Patterns that are added to the array count from the next run on. */
-function withKnown(modules: Modules, patterns: readonly KnownPattern[]): Modules {
-  return { ...withOptions(modules, () => ({ known: patterns.filter(isSpecific) })), patterns };
+/** Changes to the array of patterns count from the next run on. */
+function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: string): Modules {
+  const knownIn = (test?: TestCase): KnownPattern[] => {
+    const place = test && { path: resolve(folder, test.file), test: test.name };
+    return patternsIn(patterns, place).filter(isSpecific);
+  };
+  return { ...withOptions(modules, (test) => ({ known: knownIn(test) })), patterns };
 }
 
 async function modulesOf(

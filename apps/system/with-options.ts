@@ -1,26 +1,29 @@
 // Modules whose runs all have some options, such as the known findings. Every command gets its runs from here, so none
 // can forget them.
 
-import type { RunOptions } from '../../dsl/index.ts';
+import type { RunOptions, TestCase } from '../../dsl/index.ts';
 import type { Modules } from './engine-loader.ts';
 
 type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
   ConstructorParameters<Modules[Name]>;
 
-/** `shared` is asked at the start of each run. */
+/** `shared` is asked at the start of each run, with its test if that is from a file. */
 export function withOptions(
   modules: Modules,
-  shared: () => Pick<RunOptions, 'known' | 'failOn' | 'waive'>,
+  shared: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive'>,
 ): Modules {
-  const completed = <Options>(options: Options): Options & ReturnType<typeof shared> => ({
-    ...shared(),
+  const completed = <Options>(
+    options: Options,
+    test?: TestCase,
+  ): Options & ReturnType<typeof shared> => ({
+    ...shared(test),
     ...options,
   });
   return {
     ...modules,
     TestRun: class extends modules.TestRun {
       constructor(...[test, options, copied]: Arguments<'TestRun'>) {
-        super(test, completed(options), copied);
+        super(test, completed(options, test), copied);
       }
     },
     RandomRun: class extends modules.RandomRun {
@@ -38,8 +41,8 @@ export function withOptions(
         super(completed(settings));
       }
     },
-    findCause: (test, result, options) => modules.findCause(test, result, completed(options)),
+    findCause: (test, result, options) => modules.findCause(test, result, completed(options, test)),
     strictResult: (test, all, result, options) =>
-      modules.strictResult(test, all, result, completed(options)),
+      modules.strictResult(test, all, result, completed(options, test)),
   };
 }

@@ -38,6 +38,7 @@ export interface Problem {
   /** Of a property: see `Violation`. */
   readonly rule?: string;
   readonly facts?: readonly string[];
+  readonly details?: readonly string[];
   /** Also of a failed claim. A line without it could not be done. */
   readonly evidence?: EvidenceKind;
   /** See `Violation`. */

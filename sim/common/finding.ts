@@ -13,6 +13,8 @@ export interface Finding {
   readonly rule: string;
   /** The circumstances, sorted. */
   readonly facts: readonly string[];
+  /** What else may have caused it, sorted. A known case names those that its defect needs. Signatures leave them out. */
+  readonly details?: readonly string[];
   /** The known rules and expectations that broke earlier in the run, each as `ruleName` writes it. */
   readonly after: readonly string[];
 }
@@ -21,6 +23,10 @@ export interface Finding {
 export interface FindingPattern extends Finding {
   /** Facts that make no difference. */
   readonly ignoring?: readonly string[];
+  /** The place of its entry in a list of known findings. */
+  readonly entry?: number;
+  /** That of the list, from 2 on. Then the rules in `after` count only if the same entry has accepted them. */
+  readonly version?: 2;
 }
 
 /** The first time in a run that a known rule or expectation broke. The run went on. */
@@ -35,14 +41,22 @@ export function findingOf(
     property,
     rule = '',
     facts = [],
-  }: Pick<Finding, 'property'> & Pick<Violation, 'rule' | 'facts'>,
+    details,
+  }: Pick<Finding, 'property'> & Pick<Violation, 'rule' | 'facts' | 'details'>,
   earlier: readonly Finding[],
 ): Finding {
   const sorted = (codes: readonly string[]): string[] => [...new Set(codes)].sort();
-  return { property, rule, facts: sorted(facts), after: sorted(earlier.map(ruleName)) };
+  const after = sorted(earlier.map(ruleName));
+  return {
+    property,
+    rule,
+    facts: sorted(facts),
+    ...(details && { details: sorted(details) }),
+    after,
+  };
 }
 
-/** Whether the rule and all facts are the same, and everything that the pattern says must come first did. */
+/** Whether the rule and all facts are the same, the finding has the pattern's details, and what must come first did. */
 export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
   if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
   const covers = ({ facts }: Finding, other: Finding): boolean =>
@@ -50,12 +64,13 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
   return (
     covers(pattern, finding) &&
     covers(finding, pattern) &&
+    (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
     pattern.after.every((name) => finding.after.includes(name))
   );
 }
 
 /** `durable-promises/vote-not-durable`. */
-function ruleName({ property, rule }: Finding): string {
+export function ruleName({ property, rule }: Finding): string {
   return rule === '' ? property : `${property}/${rule}`;
 }
 
@@ -63,6 +78,11 @@ function ruleName({ property, rule }: Finding): string {
 export function findingName(finding: Finding): string {
   const { facts } = finding;
   return `${ruleName(finding)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`;
+}
+
+/** The same with its details. */
+export function detailedName(finding: Finding): string {
+  return findingName({ ...finding, facts: [...finding.facts, ...(finding.details ?? [])] });
 }
 
 /** What an implementation said as it crashed, as a fact: the first line, without numbers and addresses. */

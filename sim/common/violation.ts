@@ -19,6 +19,8 @@ export interface Violation {
   readonly rule?: string;
   /** Circumstances that tell causes apart, sorted: stable codes without nodes, indexes or ticks. */
   readonly facts?: readonly string[];
+  /** What else may have caused it. New codes go here, because released lists and signatures rely on `facts` as they are. */
+  readonly details?: readonly string[];
   /** Absent if it is that of the rule. */
   readonly evidence?: EvidenceKind;
   readonly tick: number;

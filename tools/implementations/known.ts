@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { findProperty, type Level, levelOf } from '../../sim/index.ts';
 import { shownPath } from '../../apps/system/files/port.ts';
 import { type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
-import { Scenarios } from '../../apps/system/known/scenarios.ts';
+import { scenarioPath } from '../../apps/system/known/scenarios.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { Program } from './programs.ts';
 
@@ -47,7 +47,7 @@ export function worstLevel(entries: readonly Listed[]): Level {
 /** The file of an entry's first case. */
 export function scenarioOf({ program, cases: [first] }: Listed): string {
   const folder = process.cwd();
-  return shownPath(new Scenarios(resolve(listOf(program)), folder).pathOf(first), folder);
+  return shownPath(scenarioPath(resolve(listOf(program)), first), folder);
 }
 
 /** The arguments that show an entry's first case. It needs the list only if it follows another finding. */

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
-import type { KnownSummary } from '../../apps/system/known/list.ts';
+import type { KnownSummary } from '../../apps/system/known/summary.ts';
 import { observeAction } from './action.ts';
 import { entriesOf } from './declarations.ts';
 import { contentsOf } from './junit.ts';
@@ -142,7 +142,7 @@ export const PARTS: Record<string, Part> = {
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
       const implementation = { name: 'whitewater' };
       writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
-      const { of, stderr } = user.whitewater(`run one-write.raft --known ${name}`);
+      const { of, stderr } = user.whitewater(`suite requirements/alone.raft --known ${name}`);
       user.gives(`list ${name}`, staleText(of('summary').at(0)) ?? firstLine(stderr));
     }
   },

@@ -42,7 +42,8 @@ const HeadSchema = closed({
       ...FindingSchema.properties,
       ignoring: Type.Optional(Texts),
       entry: Count,
-    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test'>>),
+      version: Type.Optional(Type.Literal(2)),
+    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn'>>),
   ),
 });
 const RangeWork = closed({ range: RangeSchema });
@@ -68,7 +69,9 @@ export function queueOf({ version, checksum }: Identity): string {
 
 /** The others match only in their own test, and so in no random run. */
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
-  return patterns.filter(isSpecific).map(({ path: _path, test: _test, ...rest }) => rest);
+  return patterns
+    .filter(isSpecific)
+    .map(({ path: _path, test: _test, alsoIn: _alsoIn, ...rest }) => rest);
 }
 
 /** Why a worker does not take a job; undefined if it does. */

@@ -3,9 +3,10 @@
 import type { RaftFactory } from '../../../sim/index.ts';
 import { type Engine, engineOf } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
-import type { KnownSummary } from '../../system/known/list.ts';
+import type { KnownSummary } from '../../system/known/summary.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
+import { listedFailures } from '../run/listed-failures.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
 import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
@@ -26,6 +27,8 @@ export interface Examiner {
   examine(file: string, bug: Bug): Promise<{ outcome: SavedOutcome | null; signature: string }>;
   /** Writes the page of a failure, if pages are wanted. */
   withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
+  /** The scenarios of known findings that have run, and have ended in a user-visible failure that is not known. */
+  listed(): Promise<readonly SavedOutcome[]>;
   /** With `--update-known`, lists these failures. Returns whether all are known now. */
   list(failures: readonly (SavedOutcome | null)[]): boolean;
   knownSummary(totals: Totals): KnownSummary | undefined;
@@ -55,6 +58,8 @@ export async function localExaminer(
       if (!isFailure(outcome)) return outcome;
       return { ...outcome, replay: (await keepPage?.(outcome)) ?? outcome.replay };
     },
+    listed: async () =>
+      known ? listedFailures({ known, engine: engineOf(modules), host, tested: options }) : [],
     list: (failures) =>
       known !== undefined && options.updateKnown === true && updateKnown(known, failures, host),
     knownSummary: ({ seen }) => known?.summary(seen),

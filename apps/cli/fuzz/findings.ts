@@ -71,6 +71,20 @@ export class Findings {
     }
   }
 
+  /** Reports the scenarios of known findings that have come to fail in another way. */
+  async showListed(): Promise<void> {
+    const { examiner, reporter } = this.tools;
+    const outcomes = await examiner.listed();
+    for (const file of new Set(outcomes.map(({ result }) => result.file))) {
+      const own = outcomes.filter(({ result }) => result.file === file);
+      const run = { kind: 'ran', outcomes: own, isListed: true } as const;
+      this.saved.push({ file, run });
+      reporter.saved(file, run);
+      this.savedFailing += 1;
+      this.failures.push(...own);
+    }
+  }
+
   /** Saves, shrinks and shows every bug, and removes no `earlier` file. Returns how many bugs there are. */
   async show(totals: Totals, earlier: readonly string[]): Promise<number> {
     const { examiner, folder, reporter } = this.tools;

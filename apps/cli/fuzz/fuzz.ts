@@ -25,6 +25,7 @@ import { isRunSeed, seedReplayLine } from './run-seed.ts';
 import { givenIn, loadSubject, type Subject } from './subject.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import { isBrief } from './useful-jobs.ts';
+import { verifying } from './verifying.ts';
 import { type Setup, spareWorker, THREADS, type Workers } from './workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
@@ -42,7 +43,9 @@ export async function fuzzCommand(
     ? setup.openWorkers(options.jobs, given, host.interrupted, isBrief(options))
     : undefined;
   try {
-    const subject = await loadSubject(options, host, setup, given);
+    // Other machines cannot run the scenarios of a list, and shards must agree on it.
+    const verifiesLater = !options.queue && options.shard === undefined;
+    const subject = await loadSubject({ ...options, verifiesLater }, host, setup, given);
     return await fuzzOn(subject, { typed, options, edition, host, setup, early });
   } finally {
     await early?.close();
@@ -105,9 +108,10 @@ async function fuzzOn(
   };
   const reporter = fuzzReporter(options, engineOf(modules), host);
   const signal = host.interrupted;
-  const workers = queue
+  const opened = queue
     ? spareWorker(setup, tested, signal)
     : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
+  const workers = modules.known ? verifying(opened, modules.known, signal) : opened;
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {

@@ -10,7 +10,7 @@ import {
   engineOf,
   loadModules,
 } from '../../system/engine-loader.ts';
-import { executeTest, explainTest } from '../../system/execute.ts';
+import { executeTest, explainTest, runToEnd } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
@@ -63,7 +63,7 @@ export async function replayCommand(
       : targetPath(typed.save, { option: '--save', folder: host.folder, ownOnly: true });
   const saveCalls = callSaver(typed, host);
   beginStderrFile(typed, host.folder);
-  const modules = await loadModules(typed, host.folder);
+  const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
   const named = ofSeed === undefined ? given : replayIdOf(ofSeed, typed, modules.raft, host.folder);
   const { spec, warnings } = openReplayId(named, typed, modules, host);
   refuseOtherShape(spec, typed);
@@ -72,6 +72,11 @@ export async function replayCommand(
     typed.anyway === true && modules.raft === undefined && named.includes(':on=')
       ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
       : named;
+  // A trace cannot be taken back, so the known findings that the run relies on are verified first.
+  await modules.known?.settled(
+    () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
+    host.interrupted,
+  );
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);

@@ -56,6 +56,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const { summary, elapsedMs } = await search(tools, before, bar);
   const searched = host.now();
   const { totals, different } = summary;
+  await findings.showListed();
   const bugs = await findings.show(totals, before.earlier);
   const { savedFailing, savedUnreadable, failures, smalls } = findings;
   const missing = missingIn(session, totals, examiner.reach);

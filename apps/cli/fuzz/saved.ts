@@ -14,9 +14,9 @@ import type { Workers } from './workers.ts';
 /** A saved test that has run. */
 export type SavedOutcome = TestOutcome & { readonly test: TestCase };
 
-/** What became of a file: its tests ran, or it cannot be run. */
+/** What became of a file: its tests ran, or it cannot be run. `isListed`: it is the scenario of a known finding. */
 export type SavedRun =
-  | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[] }
+  | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[]; readonly isListed?: true }
   | { readonly kind: 'unreadable'; readonly problem: string };
 
 /** The seed of tests without a `seed` line. */

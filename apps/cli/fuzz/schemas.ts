@@ -122,6 +122,7 @@ export const FindingSchema = closed({
   property: Text,
   rule: Text,
   facts: Texts,
+  details: Type.Optional(Texts),
   after: Texts,
 } satisfies FieldsOf<Finding>);
 

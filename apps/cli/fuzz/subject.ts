@@ -37,16 +37,21 @@ export async function loadSubject(
   const { bug = null } = given;
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(
-    { ...given, updateKnown: options.updateKnown },
+    { ...given, updateKnown: options.updateKnown, verifiesLater: true },
     host.folder,
   );
-  const { patterns, raft } = modules;
+  const { known, patterns, raft } = modules;
+  // Stored sessions with a list of version 1 are named after the cases that count. Others must not depend on which
+  // cases have been verified.
+  if (known?.version === 1) await known.verify(host.interrupted);
+  const listed = patterns && checksumOf(patterns.map(({ path: _path, ...rest }) => rest));
+  if (options.verifiesLater !== true) await known?.verify(host.interrupted);
   // It was only asked what it is: the threads have their own.
   raft?.end();
   const names = {
     bug,
     ...(raft && { implementation: nameOf(raft.about) }),
-    ...(patterns && { known: checksumOf(patterns.map(({ path: _path, ...rest }) => rest)) }),
+    ...(listed !== undefined && { known: listed }),
   };
   return { modules, tested: { ...given, patterns }, names };
 }

@@ -1,10 +1,10 @@
 // What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { nameOf, type TraceEvent } from '../../../sim/index.ts';
+import { type Finding, nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
-import { type KnownPattern, matchOf } from '../../system/known/match.ts';
+import { findingsOf, type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
@@ -19,6 +19,8 @@ export type BatchOrder = Search & Range;
 export interface Batch {
   readonly totals: Totals;
   readonly hashes: readonly string[];
+  /** What its runs have found, known or not. */
+  readonly findings?: readonly Finding[];
   /** Whether it gave up on an implementation that does not answer. */
   readonly isSilent?: boolean;
 }
@@ -50,6 +52,7 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
   const name = modules.raft && nameOf(modules.raft.about);
   if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
   const hashes: string[] = [];
+  const findings: Finding[] = [];
   let totals = NOTHING;
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
@@ -61,10 +64,11 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
     totals = sumOf(totals, totalsOf(session, index, run, modules.patterns));
     const result = run.result();
     hashes.push(result.hash);
+    findings.push(...findingsOf(result));
     silent = isSilent(result) ? silent + 1 : 0;
-    if (silent === SILENT_RUNS_MAX) return { totals, hashes, isSilent: true };
+    if (silent === SILENT_RUNS_MAX) return { totals, hashes, findings, isSilent: true };
   }
-  return { totals, hashes };
+  return { totals, hashes, findings };
 }
 
 /** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */

@@ -92,7 +92,8 @@ class TextReport {
     const failing = failingIn(run);
     if (failing.length > 0) {
       this.failing.set(file, failing);
-      return this.print(`${bad('✗')} ${name} still fails`);
+      const listed = `the scenario of a known finding fails in a new way: ${printable(file)}`;
+      return this.print(`${bad('✗')} ${run.isListed ? listed : `${name} still fails`}`);
     }
     const [state, words] = stateOf(run.outcomes);
     const line = `${state === 'passing' ? good('✓') : remark('-')} ${name} ${printable(words)}`;

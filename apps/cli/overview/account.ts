@@ -36,6 +36,7 @@ export function warningSection({ account: { ruleWarnings = [] }, warnings }: Ove
 
 export function knownSection({ knownFindings: known }: Account): Section {
   const seen = known?.seen.toSorted((one, other) => other.runs - one.runs) ?? [];
+  const stale = known?.stale.filter(({ passes }) => passes !== true) ?? [];
   const others = accountLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
   const rows = [
     ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), prose(reason))),
@@ -43,7 +44,7 @@ export function knownSection({ knownFindings: known }: Account): Section {
   ];
   return {
     title: 'Known findings',
-    count: seen.length + (known?.stale.length ?? 0),
+    count: seen.length + stale.length + (known?.fixed?.length ?? 0),
     body: [markup`<p>From <code>${known?.file}</code>.</p>`, card(rows, 'narrow')],
   };
 }

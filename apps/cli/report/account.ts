@@ -3,9 +3,10 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { EvidenceKind, Gap, NextStep, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
-import type { KnownSummary } from '../../system/known/list.ts';
-import { counted, quoted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
+import type { KnownSummary } from '../../system/known/summary.ts';
+import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
+import { knownLines } from './known-lines.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
 
 export const GAP_LABELS = {
@@ -134,24 +135,4 @@ export function briefAccountLines(account: Account): string[] {
 export function nextStepLine({ report, rules, tests }: NextStep): string {
   const more = tests === undefined ? '' : ` and ${counted(tests, 'test')}`;
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
-}
-
-function knownLines({ file, seen, stale, added }: KnownSummary): string[] {
-  const lines = [
-    ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
-    ...stale.map(
-      ({ removed, scenario, finding, problem, reason }) =>
-        `${removed ? 'removed' : 'stale'}: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
-    ),
-  ];
-  if (stale.some(({ removed }) => !removed)) {
-    const cure =
-      added === undefined ? 'add --update-known' : 'restore its scenario, or delete the case';
-    lines.push(`a stale case accepts nothing; to bring ${quoted(file)} up to date, ${cure}`);
-  }
-  if (added !== undefined) {
-    const next = added === 0 ? '' : '; give each its reason there';
-    lines.push(`wrote ${quoted(file)} with ${counted(added, 'new case')}${next}`);
-  }
-  return lines;
 }

@@ -78,12 +78,15 @@ function cutNote(results: number, items: number): string[] {
 /** What was not tested and what is known, so that it takes one line of the page. */
 function folded(account: Account, items: readonly string[]): string[] {
   const { gaps, waivers = [], knownFindings: known } = account;
+  const stale = known?.stale.filter(({ passes }) => passes !== true) ?? [];
+  const fixed = known?.fixed?.filter(({ remaining }) => remaining === 0) ?? [];
   const parts = [
     ...(waivers.length === 0 ? [] : [`${counted(waivers.length, 'waiver')} used`]),
     `${counted(gaps.length, 'thing')} not tested in some runs`,
     ...(known
-      ? [counted(known.seen.length, 'known finding'), counted(known.stale.length, 'stale case')]
+      ? [counted(known.seen.length, 'known finding'), counted(stale.length, 'stale case')]
       : []),
+    ...(fixed.length === 0 ? [] : [`${fixed.length} fixed`]),
   ];
   return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...items, '', '</details>'];
 }

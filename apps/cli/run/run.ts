@@ -14,6 +14,7 @@ import {
   explainTest,
   isSilent,
   type RunListener,
+  runToEnd,
   SILENCE,
   SILENT_RUNS_MAX,
 } from '../../system/execute.ts';
@@ -47,6 +48,7 @@ import {
 import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
 import { checkDeterminism } from './determinism.ts';
 import { applyGolden } from './golden.ts';
+import { listedFailures } from './listed-failures.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
 import type { SecondRun } from './second-run.ts';
@@ -124,6 +126,8 @@ class Run {
   private readonly passedOver: TestCase[] = [];
   /** With `--seeds`: all runs so far, and the tests that ran once. */
   private readonly swept = { runs: 0, pinned: 0 };
+  /** The results of the tests that have failed. */
+  private readonly failures: TestResult[] = [];
   private done = 0;
   /** The last tests in a row in which the implementation did not answer. */
   private silent = 0;
@@ -171,7 +175,7 @@ class Run {
       }
       mistake = this.nothingRan();
       commonCause = await this.commonCause();
-      if (this.options.updateKnown && !this.interrupted && mistake === undefined) known?.save();
+      if (mistake === undefined) await this.endList();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       mistake = error;
@@ -203,6 +207,18 @@ class Run {
       });
     }
     return { status, mistake, used: [...this.used], failed: this.failed, notable: this.notable };
+  }
+
+  /** Saves the list of known findings if that is wanted, and reports its scenarios that have come to fail. */
+  private async endList(): Promise<void> {
+    const { known, engine, host } = this.tools;
+    const { updateKnown, isSuite, topics, grep } = this.options;
+    if (known === undefined) return;
+    if (updateKnown && !this.interrupted) known.save(topics?.length === 0 && grep === undefined);
+    if (this.stopped) return;
+    if (isSuite) await known.verify(host.interrupted);
+    const tools = { known, engine, host, tested: this.options };
+    for (const outcome of await listedFailures(tools, this.failures)) this.report(outcome);
   }
 
   private async commonCause(): Promise<CommonCause | undefined> {
@@ -266,12 +282,12 @@ class Run {
   ): Promise<void> {
     const { grep, isSuite } = this.options;
     const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
-    const picked = pickTests(loaded, grep).filter(isOffered);
-    const tests = isSuite ? picked.map((test) => this.inSuite(test)) : picked;
+    const tests = pickTests(loaded, grep).filter(isOffered);
     if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
-    for (const test of tests) {
+    for (const picked of tests) {
       if (this.stopped) this.tally.notRun += 1;
       else {
+        const test = await this.prepared(picked);
         const outcome = await this.runSeeds(test, loaded);
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;
@@ -294,8 +310,11 @@ class Run {
     }
   }
 
-  private inSuite(test: TestCase): TestCase {
-    return this.tools.known?.inSuite(test) ?? { ...test, suite: { knownLines: [] } };
+  private async prepared(test: TestCase): Promise<TestCase> {
+    const { known, host } = this.tools;
+    await known?.verifyTest(test, host.interrupted);
+    if (!this.options.isSuite) return test;
+    return known?.inSuite(test) ?? { ...test, suite: { knownLines: [] } };
   }
 
   /** Runs a test with every seed that was asked for. */
@@ -334,10 +353,7 @@ class Run {
     let result: TestResult;
     let difference;
     try {
-      const listener = this.listenerOf(test, tracing);
-      // Once a rule is known, the run goes further, and may find more.
-      do result = await executeTest(engine, test, this.settings, signal, listener);
-      while (this.options.updateKnown && known?.add(test, result));
+      result = await this.execute(test, this.listenerOf(test, tracing));
       if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
@@ -364,6 +380,28 @@ class Run {
       difference,
       known: known?.match(result),
     };
+  }
+
+  /** Runs a test, and again if that changes which known findings count. */
+  private async execute(test: TestCase, listener: RunListener): Promise<TestResult> {
+    const { engine, host, known } = this.tools;
+    const { settings } = this;
+    const signal = host.interrupted;
+    const run = (): Promise<TestResult> => executeTest(engine, test, settings, signal, listener);
+    if (known === undefined) return run();
+    if (this.options.updateKnown) {
+      let result;
+      // Once a rule is known, the run goes further, and may find more.
+      do result = await run();
+      while (known.add(test, result));
+      if (this.options.isSuite) known.prune(test, result);
+      return result;
+    }
+    if (!settings.trace) return known.settled(run, signal);
+    // A trace cannot be taken back.
+    const start = () => engine.start(test, { ...settings, trace: false });
+    await known.settled(() => runToEnd(start(), signal, {}), signal);
+    return run();
   }
 
   /** With `--strict`, examines a pass. */
@@ -420,6 +458,7 @@ class Run {
     this.tools.progress.hide();
     if (this.options.seeds === undefined) this.tally.countRun(outcome);
     this.tally.count(outcome);
+    if (this.tools.known !== undefined && isFailure(outcome)) this.failures.push(outcome.result);
     this.tools.reporter.tested(outcome);
   }
 

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { isNewer, REPORTS, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { KnownSummary, StaleCase } from '../../system/known/list.ts';
+import type { FixedEntry, KnownSummary, StaleCase } from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { Reach } from '../fuzz/coverage.ts';
 import { checksumOf, sorted } from '../fuzz/progress-file.ts';
@@ -52,17 +52,30 @@ const ShardFileSchema = closed({
   known: optional(
     closed({
       file: Text,
+      version: Type.Optional(Count),
       seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
       stale: Type.Array(
         closed({
+          entry: Type.Optional(Count),
           reason: Text,
           finding: Text,
           scenario: Text,
           problem: Text,
+          passes: Type.Optional(Type.Boolean()),
           removed: Type.Boolean(),
         } satisfies FieldsOf<StaleCase>),
       ),
-    } satisfies FieldsOf<Omit<KnownSummary, 'added'>>),
+      fixed: Type.Optional(
+        Type.Array(
+          closed({
+            entry: Count,
+            reason: Text,
+            cases: Count,
+            remaining: Count,
+          } satisfies FieldsOf<FixedEntry>),
+        ),
+      ),
+    } satisfies FieldsOf<Omit<KnownSummary, 'added' | 'named' | 'needsSuite'>>),
   ),
 });
 

@@ -148,6 +148,7 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
       return Promise.resolve({ outcome: null, signature: small?.signature ?? signature });
     },
     withPage: (outcome) => Promise.resolve(outcome),
+    listed: () => Promise.resolve([]),
     list: () => false,
     knownSummary: (totals) =>
       known && {

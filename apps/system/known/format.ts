@@ -6,7 +6,7 @@ import { EDITION_NAMES, PROPERTIES } from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
 import { readText } from '../files/read.ts';
 
-export const FORMAT = { format: 'whitewater known findings', version: 1 } as const;
+export const FORMAT = { format: 'whitewater known findings', version: 2 } as const;
 
 const CLOSED = { additionalProperties: false, description: 'an object' };
 const Text = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
@@ -29,6 +29,7 @@ const Case = Type.Object(
     ),
     rule: Type.Optional(Text),
     facts: Codes,
+    details: Codes,
     ignoring: Codes,
     after: Codes,
     scenario: Type.String({
@@ -38,6 +39,15 @@ const Case = Type.Object(
     test: Type.Optional(Text),
     seed: Type.Optional(Text),
     edition: Type.Optional(oneOf(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`)),
+    alsoIn: Type.Optional(
+      Type.Array(
+        Type.String({
+          pattern: '^[\\w-]+/[\\w-]+\\.raft: .',
+          description: 'a test of the suite, such as "commit/figure-8.raft: NAME"',
+        }),
+        { description: 'a list of tests' },
+      ),
+    ),
   },
   CLOSED,
 );
@@ -56,7 +66,7 @@ const Entry = Type.Object(
 const File = Type.Object(
   {
     format: Type.Literal(FORMAT.format),
-    version: Type.Literal(FORMAT.version, { description: String(FORMAT.version) }),
+    version: Type.Union([Type.Literal(1), Type.Literal(FORMAT.version)], { description: '1 or 2' }),
     implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED),
     findings: Type.Array(Entry, { description: 'a list' }),
   },
@@ -90,8 +100,15 @@ export function readKnownFile(path: string, shown: string): KnownFile {
     );
   }
   const error = Errors(File, data).First();
-  if (error === undefined) return data as KnownFile;
-  throw new UsageError(`${shown} is damaged: ${problemOf(error)}`, REPAIR);
+  const problem = error === undefined ? newerFieldIn(data as KnownFile) : problemOf(error);
+  if (problem === undefined) return data as KnownFile;
+  throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR);
+}
+
+function newerFieldIn({ version, findings }: KnownFile): string | undefined {
+  const cases = version === 1 ? findings.flatMap((entry) => entry.cases) : [];
+  const field = (['details', 'alsoIn'] as const).find((name) => cases.some((one) => name in one));
+  return field && `${field} is a field of version 2, but the list has version 1`;
 }
 
 function parsed(text: string, shown: string): unknown {

@@ -2,25 +2,24 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
+  acceptorsOf,
   type Finding,
   type FindingPattern,
   findProperty,
   levelOf,
-  matchesFinding,
 } from '../../../sim/index.ts';
+import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
-/** A case of the list, ready to be matched. Plain data. */
-export interface KnownPattern extends FindingPattern {
-  /** The place of its entry in the list. */
+/** A case of the list, ready to be matched, with the test that shows it. Plain data. */
+export interface KnownPattern extends FindingPattern, TestPlace {
   readonly entry: number;
-  /** The test that shows it, and the absolute path of its file. */
-  readonly test: string;
-  readonly path: string;
+  /** Further tests of the suite in which it counts. */
+  readonly alsoIn?: readonly string[];
 }
 
 /** What is known about a result. */
 export interface Match {
-  /** The places of the entries that it shows, each once. */
+  /** The places of the entries that it shows, each once. If it is accepted, the last is that of its failure. */
   readonly entries: readonly number[];
   /** Whether it failed, and in a way that is known. */
   readonly isAccepted: boolean;
@@ -38,20 +37,40 @@ export function findingsOf({ tolerated = [], failure }: TestResult): readonly Fi
   return failure?.finding === undefined ? tolerated : [...tolerated, failure.finding];
 }
 
+/** The patterns that count in a test. A random run has no place. */
+export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
+  const name = place && suiteNameOf(place);
+  const isNamed = ({ version, alsoIn }: KnownPattern): boolean =>
+    version === undefined || name === undefined || alsoIn?.includes(name) === true;
+  return patterns.filter((one) => isAt(one, place) || (isSpecific(one) && isNamed(one)));
+}
+
 /** `path` is that of the test's file; a random run has none. */
 export function matchOf(
   patterns: readonly KnownPattern[],
   result: TestResult,
   path?: string,
 ): Match {
-  const entriesOf = (finding: Finding): number[] =>
-    patterns
-      .filter((one) => matchesFinding(one, finding))
-      .filter((one) => isSpecific(one) || (one.path === path && one.test === result.test))
-      .map(({ entry }) => entry);
-  const last = result.failure?.finding;
+  const place = path === undefined ? undefined : { path, test: result.test };
+  const acceptors = acceptorsOf(patternsIn(patterns, place), findingsOf(result));
+  // Of several entries, the one that names this test is meant, or else the one that explains most of the run.
+  const weightOf = (one: KnownPattern): number =>
+    (isAt(one, place) ? acceptors.length : 0) +
+    acceptors.filter((some) => some.some(({ entry }) => entry === one.entry)).length;
+  const entries = acceptors.flatMap((some) => {
+    const best = some.toSorted((one, other) => weightOf(other) - weightOf(one)).slice(0, 1);
+    return [...some.filter(({ version }) => version === undefined), ...best].map(
+      (one) => one.entry,
+    );
+  });
+  const isAccepted = result.failure?.finding !== undefined && acceptors.at(-1)?.length !== 0;
+  const last = isAccepted ? entries.slice(-1) : [];
   return {
-    entries: [...new Set(findingsOf(result).flatMap(entriesOf))],
-    isAccepted: last !== undefined && entriesOf(last).length > 0,
+    entries: [...new Set(entries.filter((entry) => !last.includes(entry))), ...last],
+    isAccepted,
   };
+}
+
+function isAt({ path, test }: TestPlace, place?: TestPlace): boolean {
+  return path === place?.path && test === place.test;
 }

@@ -1,5 +1,5 @@
 // A release can report a rule later than the one before, or not at all, and can blame another rule for the same act. A case
-// follows such a change as far as its own scenario shows it.
+// of a list of version 1 follows such a change as far as its own scenario shows it.
 
 import { type Finding, type FindingPattern, matchesFinding } from '../../../sim/index.ts';
 

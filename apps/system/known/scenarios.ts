@@ -1,19 +1,19 @@
 // The scenarios of a list of known findings: where they are, and what they show today.
 
 import { createHash } from 'node:crypto';
-import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
+import { dirname, join, parse, relative, resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
+import { runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { portFor, shownPath, withSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import { breathe } from '../host.ts';
-import { inSlices } from '../time-slices.ts';
-import { packageRoot } from '../version.ts';
 import type { KnownCase } from './format.ts';
+import { shippedFolder, shippedNameOf } from './suite-tests.ts';
 
 /** Stands for the scenarios that ship, wherever the package is installed. */
 const SHIPPED = 'whitewater:scenarios/';
@@ -23,29 +23,41 @@ export function shippedName({ scenario }: KnownCase): string | undefined {
   return scenario.startsWith(SHIPPED) ? scenario.slice(SHIPPED.length) : undefined;
 }
 
+/** How a case refers to its test. */
+export type Reference = Pick<KnownCase, 'scenario' | 'test' | 'seed' | 'edition'>;
+
+/** The file of a case. `list` is the absolute path of its list. */
+export function scenarioPath(list: string, { scenario }: Reference): string {
+  if (scenario.startsWith(SHIPPED)) return join(shippedFolder(), scenario.slice(SHIPPED.length));
+  return resolve(dirname(list), scenario);
+}
+
 export class Scenarios {
   private readonly list: string;
   private readonly folder: string;
-  private readonly shipped = join(packageRoot(), 'scenarios');
+  private readonly modules: Modules;
+  /** By scenario: its tests, or why it cannot be run. */
+  private readonly files = new Map<string, readonly TestCase[] | string>();
 
   /** Takes the absolute paths of the list and of the current folder. */
-  constructor(list: string, folder: string) {
+  constructor(list: string, folder: string, modules: Modules) {
     this.list = list;
     this.folder = folder;
+    this.modules = modules;
   }
 
-  pathOf({ scenario }: KnownCase): string {
-    if (scenario.startsWith(SHIPPED)) return join(this.shipped, scenario.slice(SHIPPED.length));
-    return resolve(dirname(this.list), scenario);
+  pathOf(reference: Reference): string {
+    return scenarioPath(this.list, reference);
   }
 
   /** How the list names a test that stays where it is. */
-  referTo({ file, name, edition, seed: own }: TestCase, seed: string): Omit<KnownCase, 'property'> {
+  referTo({ file, name, edition, seed: own }: TestCase, seed: string): Reference {
     const path = resolve(this.folder, file);
-    const inside = shownPath(path, this.shipped);
-    const scenario = isAbsolute(inside)
-      ? withSlashes(relative(dirname(this.list), path))
-      : `${SHIPPED}${inside}`;
+    const inside = shippedNameOf(path);
+    const scenario =
+      inside === undefined
+        ? withSlashes(relative(dirname(this.list), path))
+        : `${SHIPPED}${inside}`;
     return {
       scenario,
       test: name,
@@ -55,7 +67,7 @@ export class Scenarios {
   }
 
   /** Saves a scenario in a folder that is named after the list. Errors: a `UsageError`. */
-  copy(text: string, property: string): Omit<KnownCase, 'property'> {
+  copy(text: string, property: string): Reference {
     const { dir, name, ext } = parse(this.list);
     const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
     const scenario = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hash}.raft`;
@@ -70,38 +82,51 @@ export class Scenarios {
     return { scenario };
   }
 
-  /** Runs the test of a case, as the suite would if it ships. Returns a sentence if it cannot be run. */
+  /** Runs the test of a case, as the suite would if it ships. */
   async run(
     one: KnownCase,
-    modules: Modules,
-    known: readonly FindingPattern[],
-    knownLines: readonly FindingPattern[],
-  ): Promise<TestResult | string> {
-    const found = this.testOf(one, modules);
-    if (typeof found === 'string') return found;
-    const test = shippedName(one) === undefined ? found : { ...found, suite: { knownLines } };
+    found: TestCase,
+    known: Record<'rules' | 'lines', readonly FindingPattern[]>,
+    signal = new AbortController().signal,
+  ): Promise<TestResult> {
+    const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
     const { seed = '1', edition } = one;
-    const { raft, TestRun, createRandomPort } = modules;
-    const run = new TestRun(test, { seed, edition, known, raft, random: createRandomPort() });
-    const slice = inSlices((ticks) => run.advance(ticks));
-    while (!slice()) await breathe();
-    return run.result();
+    const { raft, TestRun, createRandomPort } = this.modules;
+    const options = { seed, edition, known: known.rules, raft, random: createRandomPort() };
+    const result = await runToEnd(new TestRun({ ...found, suite }, options), signal, {});
+    // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
+    await breathe();
+    await breathe();
+    return result;
   }
 
-  private testOf(one: KnownCase, { parseFile }: Modules): TestCase | string {
-    const path = this.pathOf(one);
-    const shown = shownPath(path, this.folder);
-    const read = readText(path, shown);
-    if (!read.ok) return read.problem;
-    const root = one.scenario.startsWith(SHIPPED) ? this.shipped : this.folder;
-    const { tests, diagnostics } = parseFile(withSlashes(path), read.text, portFor({ path }, root));
-    const mistake = diagnostics.find(({ severity }) => severity === 'error');
-    if (mistake !== undefined) return `line ${mistake.span.line}: ${mistake.message}`;
+  /** The test of a case, or a sentence if it cannot be run. */
+  testOf(one: KnownCase): TestCase | string {
+    const tests = this.files.get(one.scenario) ?? this.read(one);
+    this.files.set(one.scenario, tests);
+    if (typeof tests === 'string') return tests;
     // A test without a name is called after its line, which a new comment moves.
     if (tests.length === 1 && /^test at line \d+$/.test(one.test ?? '')) return tests[0];
     const test = tests.find(
       ({ name }) => one.test === undefined || name.normalize() === one.test.normalize(),
     );
     return test ?? `it has no test${one.test === undefined ? '' : ` "${one.test}"`}`;
+  }
+
+  /** A line as `fmt` writes it. */
+  tidy(line: string): string {
+    const formatted = this.modules.formatSource('line.raft', `${line}\n`);
+    return formatted.ok ? formatted.text.trim() : line;
+  }
+
+  private read(one: KnownCase): readonly TestCase[] | string {
+    const path = this.pathOf(one);
+    const read = readText(path, shownPath(path, this.folder));
+    if (!read.ok) return read.problem;
+    const root = shippedName(one) === undefined ? this.folder : shippedFolder();
+    const files = portFor({ path }, root);
+    const { tests, diagnostics } = this.modules.parseFile(withSlashes(path), read.text, files);
+    const mistake = diagnostics.find(({ severity }) => severity === 'error');
+    return mistake === undefined ? tests : `line ${mistake.span.line}: ${mistake.message}`;
   }
 }

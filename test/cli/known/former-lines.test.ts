@@ -24,7 +24,7 @@ const ALONE: KnownCase = {
 /** A list with one case, verified on a Raft that never campaigns. */
 async function verified(one: KnownCase) {
   const findings = [{ reason: 'no timers', cases: [one] }];
-  const list = { ...FORMAT, implementation: { name: 'whitewater' }, findings };
+  const list = { ...FORMAT, version: 1, implementation: { name: 'whitewater' }, findings };
   const folder = folderWith({ 'known.json': JSON.stringify(list) });
   const modules = await loadModules();
   class TestRun extends modules.TestRun {

@@ -36,7 +36,7 @@ test('--update-known starts a list, and a second time changes nothing', async ()
         known unmet expectation: Not explained yet: \`check one leader\` fails
 
     known in 1 run: Not explained yet: \`check one leader\` fails
-    wrote known.json with 1 new case; give each its reason there
+    wrote known.json with 1 new case; give each new entry its reason there
 
     0 passed, 1 known to fail  (1 file, default seed 1, <time>)
     "
@@ -97,8 +97,8 @@ test('a case that passes is reported, and removed with its reason', async () => 
   expect(out).toMatchInlineSnapshot(`
     "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
 
-    stale: a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow
-    a stale case accepts nothing; to bring known.json up to date, add --update-known
+    fixed: it is slow
+    to remove what is fixed from known.json, add --update-known
 
     1 passed  (1 file, default seed 1, <time>)
     "
@@ -106,8 +106,8 @@ test('a case that passes is reported, and removed with its reason', async () => 
   expect((await run('--update-known')).out).toMatchInlineSnapshot(`
     "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
 
-    removed: a.raft no longer shows statement/check one leader: it passes now. Its reason was: it is slow
-    wrote known.json with 0 new cases
+    fixed: it is slow
+    wrote known.json with 0 new cases, and without what is fixed
 
     1 passed  (1 file, default seed 1, <time>)
     "
@@ -139,7 +139,9 @@ test.each([
   ['is damaged: it is not JSON', JSON.stringify(LIST).slice(0, -9)],
   ['is not a list of known findings', null],
   ['is not a list of known findings', { name: 'a package' }],
-  ['has version 2 of the format', { ...LIST, version: 2 }],
+  ['has version 3 of the format', { ...LIST, version: 3 }],
+  ['is damaged: details is a field of version 2', { ...withCase({ details: ['x'] }), version: 1 }],
+  ['is damaged: findings[0].cases[0].alsoIn[0] must be', withCase({ alsoIn: ['figure 8'] })],
   ['is damaged: adapter is not a field', { ...LIST, adapter: './mine' }],
   ['is damaged: findings[0].reason is missing', { ...LIST, findings: [{ cases: [CASE] }] }],
   [
@@ -170,6 +172,7 @@ test('a list for another version is refused until it is updated', async () => {
   expect((await run()).err).toMatchInlineSnapshot(`
     "whitewater: known.json lists findings of whitewater 0, but this command tests whitewater
     hint: to move the list to this version, add --update-known
+    or, to use it for every version, such as a working copy, delete the implementation’s "version" in it
     "
   `);
   await run('--update-known');

@@ -1,0 +1,68 @@
+// From the cases of a list to findings, and back.
+
+import type { Finding, FindingPattern } from '../../../sim/index.ts';
+import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
+import { presentForms } from './former-lines.ts';
+import { type Reference, shippedName } from './scenarios.ts';
+
+/** A case, with the place of its entry. */
+export interface Listed {
+  readonly one: KnownCase;
+  readonly entry: number;
+}
+
+export function casesOf({ findings }: KnownFile): Listed[] {
+  return findings.flatMap(({ cases }, entry) => cases.map((one) => ({ one, entry })));
+}
+
+/** What reports call an entry. */
+export function titleOf({ title, reason }: KnownEntry): string {
+  return title ?? reason;
+}
+
+export function patternOf(one: KnownCase): FindingPattern {
+  const { property, rule = '', facts = [], details, after = [], ignoring = [] } = one;
+  return { property, rule, facts, after, ignoring, ...(details && { details }) };
+}
+
+/**
+ * The findings that a case may stand for, first the one that it names. In version 2, a line does not depend on what broke
+ * before it: it counts only in its own test anyway, and must stay known when an unrelated defect is fixed.
+ */
+export function formsOf(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
+  const [pattern, scenario] = [patternOf(one), shippedName(one)];
+  if (!isOfLine(pattern)) return [pattern];
+  if (scenario !== undefined) return presentForms(scenario, pattern);
+  return [version === 1 ? pattern : { ...pattern, after: [] }];
+}
+
+export function isOfLine({ property }: Pick<Finding, 'property'>): boolean {
+  return property === 'statement';
+}
+
+export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
+  const { property, rule, facts, details, after } = finding;
+  return {
+    property,
+    ...(rule !== '' && { rule }),
+    ...(facts.length > 0 && { facts: [...facts] }),
+    ...(details && { details: [...details] }),
+    ...(after.length > 0 && { after: [...after] }),
+  };
+}
+
+/** Makes a case name another finding, apart from its details. */
+export function restate(one: KnownCase, { property, rule, facts, after }: Finding): void {
+  delete one.facts;
+  delete one.after;
+  Object.assign(one, fieldsOf({ property, rule, facts, after }));
+}
+
+export function referenceOf({ scenario, test, seed, edition }: KnownCase): Reference {
+  return { scenario, ...(test && { test }), ...(seed && { seed }), ...(edition && { edition }) };
+}
+
+/** The same for all cases that one run verifies. */
+export function runKeyOf({ scenario, test, seed, edition }: Reference): string {
+  return JSON.stringify([scenario, test, seed, edition]);
+}

@@ -1,0 +1,198 @@
+// `--update-known`: converts a list to the present version, adds failures to it, and drops what is gone.
+
+import type { TestResult } from '../../../dsl/index.ts';
+import { acceptorsOf, type Finding, matchesFinding, ruleName } from '../../../sim/index.ts';
+import { casesOf, fieldsOf, isOfLine, patternOf, referenceOf, runKeyOf } from './cases.ts';
+import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
+import { findingsOf, isSpecific, type KnownPattern, patternsIn } from './match.ts';
+import type { Reference, Scenarios } from './scenarios.ts';
+import { suiteNameOf, type TestPlace } from './suite-tests.ts';
+import type { Verifier } from './verifier.ts';
+
+/** What a test has shown. */
+interface Sighting {
+  readonly reference: Reference;
+  readonly place: TestPlace;
+  readonly findings: readonly Finding[];
+}
+
+/** What a new case takes from elsewhere than its finding. */
+type Model = Pick<KnownPattern, 'after' | 'ignoring'>;
+
+const ORDER = [
+  ...['property', 'rule', 'facts', 'details', 'ignoring', 'after'],
+  ...['scenario', 'test', 'seed', 'edition', 'alsoIn'],
+];
+
+/** All cases must have been verified. */
+export class Updater {
+  /** How many cases it has written. */
+  added = 0;
+  /** By entry: the tests of the suite that its cases now name as well. */
+  readonly named = new Map<number, Set<string>>();
+  private readonly file: KnownFile;
+  private readonly scenarios: Scenarios;
+  private readonly verifier: Verifier;
+
+  constructor(file: KnownFile, scenarios: Scenarios, verifier: Verifier) {
+    this.file = file;
+    this.scenarios = scenarios;
+    this.verifier = verifier;
+  }
+
+  /** Narrows each case to what its scenario shows, and adds what that scenario needs to get there under the new rules. */
+  convert(): void {
+    const { file, verifier } = this;
+    if (file.version === FORMAT.version) return;
+    const before = [...verifier.patterns];
+    const trials = casesOf(file).flatMap((listed) => {
+      const trial = verifier.shown.has(listed.one) && verifier.trialOf(listed.one);
+      return trial ? { ...listed, result: trial.result } : [];
+    });
+    file.version = FORMAT.version;
+    for (const { one, result } of trials) {
+      const { details } = findingsOf(result).find((it) => matchesFinding(patternOf(one), it)) ?? {};
+      if (details !== undefined) one.details = [...details];
+      if (isOfLine(one)) delete one.after;
+    }
+    verifier.refresh();
+    for (const { one, entry, result } of trials) {
+      const sighting = this.sightingOf(referenceOf(one), result);
+      const acceptors = acceptorsOf(patternsIn(before, sighting.place), sighting.findings);
+      for (const [at, some] of acceptors.entries()) {
+        const own = some.filter((pattern) => pattern.entry === entry);
+        const isCovered = own.length === 0 && this.acceptors(sighting, at).length > 0;
+        const model = own.at(0) ?? some.at(0);
+        if (model !== undefined && !isCovered) this.cover(model.entry, sighting, at, model);
+      }
+    }
+  }
+
+  /** Makes the list accept the failure of a test. */
+  add(reference: Reference, result: TestResult): void {
+    const sighting = this.sightingOf(reference, result);
+    const last = sighting.findings.length - 1;
+    const finding = sighting.findings[last];
+    const unnamed = this.acceptors(sighting, last, true).at(0);
+    const old = unnamed === undefined ? this.takeStale(finding, reference) : undefined;
+    const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result);
+    const after = isOfLine(finding) ? [] : finding.after;
+    this.cover(entry, sighting, last, { after, ignoring: old?.one.ignoring ?? [] });
+  }
+
+  /** Takes a test of the suite out of the cases that it no longer shows. */
+  prune(place: TestPlace, result: TestResult): void {
+    const name = suiteNameOf(place);
+    for (const { one } of casesOf(this.file)) {
+      if (name === undefined || one.alsoIn?.includes(name) !== true) continue;
+      if (findingsOf(result).some((finding) => matchesFinding(patternOf(one), finding))) continue;
+      one.alsoIn = one.alsoIn.filter((other) => other !== name);
+      if (one.alsoIn.length === 0) delete one.alsoIn;
+    }
+    this.verifier.refresh();
+  }
+
+  /** The list as it is saved: without the cases that their scenarios no longer show. */
+  text(): string {
+    const findings = this.file.findings
+      .map((entry) => ({
+        ...entry,
+        cases: entry.cases.filter((one) => this.verifier.stale.get(one)?.hasRun !== true).map(tidy),
+      }))
+      .filter(({ cases }) => cases.length > 0);
+    return `${JSON.stringify({ ...this.file, findings }, null, 2)}\n`;
+  }
+
+  /** Makes an entry accept a finding of a test, and first the rules that the finding follows. */
+  private cover(entry: number, sighting: Sighting, at: number, given: Model): void {
+    const { findings, reference, place } = sighting;
+    const ofEntry = (index: number, isAnywhere = false): KnownPattern | undefined =>
+      this.acceptors(sighting, index, isAnywhere).find((one) => one.entry === entry);
+    const { after, ignoring = [] } = ofEntry(at, true) ?? given;
+    for (const [index, earlier] of findings.slice(0, at).entries()) {
+      const name = ruleName(earlier);
+      const isCovered = findings
+        .slice(0, at)
+        .some((one, other) => ruleName(one) === name && ofEntry(other) !== undefined);
+      if (!after.includes(name) || isCovered) continue;
+      this.cover(entry, sighting, index, {
+        after: earlier.after.filter((one) => after.includes(one)),
+      });
+    }
+    if (ofEntry(at) !== undefined) return;
+    const { cases } = this.file.findings[entry];
+    // With another seed, the test gets a case of its own, which has that seed.
+    const name = reference.seed === undefined ? suiteNameOf(place) : undefined;
+    const unnamed = name === undefined ? undefined : this.caseOf(ofEntry(at, true));
+    if (name !== undefined && unnamed !== undefined) {
+      unnamed.alsoIn = [...(unnamed.alsoIn ?? []), name].sort();
+      this.named.set(entry, (this.named.get(entry) ?? new Set<string>()).add(name));
+    } else {
+      const fields = fieldsOf({ ...findings[at], after });
+      const one = {
+        ...fields,
+        ...(ignoring.length > 0 && { ignoring: [...ignoring] }),
+        ...reference,
+      };
+      cases.push(one);
+      this.verifier.shown.set(one, place.test);
+      this.added += 1;
+    }
+    this.verifier.refresh();
+  }
+
+  /** `isAnywhere`: also the cases that would count if they named the test. */
+  private acceptors({ findings, place }: Sighting, at: number, isAnywhere = false): KnownPattern[] {
+    const { patterns } = this.verifier;
+    const counting = [...patternsIn(patterns, place), ...(isAnywhere ? patternsIn(patterns) : [])];
+    return acceptorsOf(counting, findings)[at];
+  }
+
+  /** Once all cases are verified, each that counts has one pattern, in the order of the list. */
+  private caseOf(pattern: KnownPattern | undefined): KnownCase | undefined {
+    const { patterns, shown } = this.verifier;
+    const counting = casesOf(this.file).filter(({ one }) => shown.has(one));
+    return pattern && counting[patterns.indexOf(pattern)].one;
+  }
+
+  private sightingOf(reference: Reference, result: TestResult): Sighting {
+    const place = { path: this.scenarios.pathOf(reference), test: result.test };
+    return { reference, place, findings: findingsOf(result) };
+  }
+
+  /** Removes a stale case for the same finding, whose entry the new case can take, so that its reason stays. */
+  private takeStale(finding: Finding, { scenario }: Reference) {
+    const { stale } = this.verifier;
+    const old = casesOf(this.file).find(
+      ({ one }) =>
+        stale.has(one) &&
+        matchesFinding({ ...patternOf(one), after: [] }, finding) &&
+        (isSpecific(finding) || one.scenario === scenario),
+    );
+    if (old === undefined) return undefined;
+    const { cases } = this.file.findings[old.entry];
+    cases.splice(cases.indexOf(old.one), 1);
+    stale.delete(old.one);
+    return old;
+  }
+
+  /** A new entry, unless the same test has begun one that nobody has explained yet. */
+  private entryFor(reference: Reference, { failure, tolerated }: TestResult): number {
+    const { findings } = this.file;
+    const begun = findings.findLastIndex(
+      ({ title, reason, cases }) =>
+        title === undefined &&
+        reason.startsWith(UNEXPLAINED) &&
+        cases.every((one) => runKeyOf(one) === runKeyOf(reference) && this.verifier.shown.has(one)),
+    );
+    if (begun >= 0 && tolerated !== undefined) return begun;
+    const isLine = failure?.property === undefined;
+    const what = isLine ? `\`${failure?.finding?.rule}\` fails` : failure.message;
+    return findings.push({ reason: `${UNEXPLAINED}: ${what}`, cases: [] }) - 1;
+  }
+}
+
+function tidy(one: KnownCase): object {
+  const fields = Object.entries(one);
+  return Object.fromEntries(fields.sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b)));
+}
