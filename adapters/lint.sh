@@ -42,12 +42,14 @@ lint_java() {
     return 1
   fi
   java $quick -cp "$tools/*" com.puppycrawl.tools.checkstyle.Main -c $config/checkstyle.xml "${files[@]}"
-  # Two calls, because both adapters have a package `adapter`.
+  # Separate calls, because both adapters have a package `adapter`.
   local javac=(javac "-J$quick" -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes")
+  local tests
+  tests=$(printf '%s:' "$tools"/{junit,apiguardian,microraft-store}*.jar)
   mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*')
-  "${javac[@]}" -cp "microraft/target/adapter.jar:$(printf '%s:' "$tools"/{junit,apiguardian}*.jar)" "${files[@]}"
-  mapfile -t files < <(find kraft/src -name '*.java')
-  "${javac[@]}" -cp kraft/target/adapter.jar "${files[@]}"
+  "${javac[@]}" -cp "${tests}microraft/target/adapter.jar" "${files[@]}"
+  mapfile -t files < <(find kraft -name '*.java' -not -path '*/target/*')
+  "${javac[@]}" -cp "${tests}kraft/target/adapter.jar" "${files[@]}"
 }
 
 lint_python() {
@@ -57,7 +59,7 @@ lint_python() {
   "$tools/bin/ruff" format --check --no-cache python pysyncobj
   "$tools/bin/ruff" check --no-cache python pysyncobj
   "$tools/bin/mypy" --strict --cache-dir "$tools/cache" python
-  "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py
+  "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py pysyncobj/reports/*/*.py
 }
 
 lint_javascript() {

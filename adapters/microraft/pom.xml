@@ -8,13 +8,14 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
+    <microraft.version>0.9</microraft.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
-      <version>0.9</version>
+      <version>${microraft.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -59,6 +60,19 @@
                 <root>${project.basedir}/../java/kit</root>
                 <root>${project.basedir}/src/main/java</root>
               </compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/reports</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>findings/*.java</include>
+                <include>Group.java</include>
+              </testIncludes>
             </configuration>
           </execution>
         </executions>

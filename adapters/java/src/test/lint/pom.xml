@@ -22,5 +22,16 @@
       <artifactId>junit-jupiter-api</artifactId>
       <version>5.14.5</version>
     </dependency>
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft-store-sqlite</artifactId>
+      <version>0.9</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

@@ -14,7 +14,7 @@ import io.microraft.exception.CannotReplicateException;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.TriggerLeaderElectionRequest;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
@@ -25,61 +25,8 @@ class FindingsTest {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
 
-  /** n0 leads, and all nodes have applied the value "old". */
   private static Group settled(RaftConfig config, int voters, int learners) {
-    Group group = new Group(node -> config, voters, learners);
-    group.elect(0);
-    group.write(0, "old");
-    group.run(100);
-    return group;
-  }
-
-  @Test
-  void removedLeaderLosesAnAcknowledgedWrite() {
-    Group group = settled(DEFAULT_RAFT_CONFIG, 4, 0);
-    group.await(
-        group.node(0).changeMembership(new Group.Id(0), MembershipChangeMode.REMOVE_MEMBER, 0));
-    group.elect(1);
-
-    // n1 and n2 are a majority of the three voters. n2 does not learn of the commit.
-    group.partition(1, 2);
-    group.run(100);
-    group.network =
-        (from, to, message) ->
-            Set.of(from, to).equals(Set.of(1, 2)) && !group.value(1).equals("new") ? 1 : LOST;
-    group.write(1, "new");
-
-    // n0 comes back, and wins with the vote of n3 alone.
-    group.partition(0, 3);
-    group.restart(0);
-    group.elect(0);
-    group.partition(0, 2, 3);
-    group.run(MINUTE);
-
-    assertTrue(group.leads(2) || group.leads(3));
-    assertEquals("new", group.value(1));
-    assertEquals("old", group.value(2));
-    assertEquals("old", group.value(3));
-  }
-
-  @Test
-  void halfOfTheVotersLoseAnAcknowledgedWrite() {
-    Group group = settled(DEFAULT_RAFT_CONFIG, 6, 0);
-    group.partition(0);
-    group.node(0).changeMembership(new Group.Id(2), MembershipChangeMode.REMOVE_MEMBER, 0);
-    group.elect(4);
-
-    // n1 and n3 get no entry of this term.
-    group.partition(2, 4, 5);
-    group.write(4, "new");
-
-    // n0 counts five voters, so n1 and n3 are enough.
-    group.partition(0, 1, 3);
-    group.await(() -> group.leads(0) && group.node(0).getTerm().getTerm() > 1);
-    group.run(100);
-
-    assertEquals("new", group.value(4));
-    assertEquals("old", group.read(0));
+    return Group.settled(config, node -> new MemoryStore(), voters, learners);
   }
 
   @Test
@@ -195,6 +142,7 @@ class FindingsTest {
   }
 
   private static boolean commitsOn(long writeMillis) {
+    List<MemoryStore> stores = IntStream.range(0, 7).mapToObj(node -> new MemoryStore()).toList();
     // Each node has an election timeout of its own, so that split votes play no part.
     Group group =
         new Group(
@@ -204,9 +152,11 @@ class FindingsTest {
                     .setLeaderHeartbeatTimeoutSecs(5)
                     .setLeaderElectionTimeoutMillis(5000 + node * 3090 % 5000)
                     .build(),
+            stores::get,
             7,
             0);
-    group.writeMillis = writeMillis;
+    IntStream.range(0, 7)
+        .forEach(node -> stores.get(node).onFlush = () -> group.block(node, writeMillis));
     group.network = (from, to, message) -> from < 3 || to < 3 ? LOST : 1;
     return group.happensWithin(
         10 * MINUTE, () -> IntStream.range(3, 7).anyMatch(group::hasCommitted));
@@ -219,7 +169,7 @@ class FindingsTest {
             .setCommitCountToTakeSnapshot(16)
             .setMaxPendingLogEntryCount(1)
             .build();
-    Group group = new Group(node -> small, 2, 0);
+    Group group = new Group(node -> small, node -> new MemoryStore(), 2, 0);
     group.elect(0);
     group.run(MINUTE);
     IntStream.range(0, 14).forEach(count -> group.write(0, "old"));

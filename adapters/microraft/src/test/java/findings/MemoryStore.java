@@ -11,15 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A disk that loses nothing. It keeps the whole log instead of snapshots. */
-final class MemoryStore implements RaftStore {
-  Runnable onFlush;
+final class MemoryStore implements RaftStore, Group.Disk {
+  Runnable onFlush = () -> {};
 
   private final List<LogEntry> log = new ArrayList<>();
   private RaftEndpointPersistentState endpoint;
   private RaftGroupMembersView members;
   private RaftTermPersistentState term;
 
-  RestoredRaftState restore() {
+  @Override
+  public RaftStore open() {
+    return this;
+  }
+
+  @Override
+  public RestoredRaftState restore() {
     return new RestoredRaftState(endpoint, members, term, null, List.copyOf(log));
   }
 

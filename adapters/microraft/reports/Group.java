@@ -7,8 +7,11 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.persistence.RaftStore;
+import io.microraft.persistence.RestoredRaftState;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
+import java.io.Serializable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -28,11 +31,11 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Nodes of MicroRaft on one thread and one exact clock, through the public API alone. Times are in
- * milliseconds. The state machine is a register.
+ * Runs MicroRaft nodes on one thread, with a simulated clock and network, through the public API.
+ * Times are in milliseconds. The state machine is a register.
  */
 final class Group {
-  record Id(int number) implements RaftEndpoint {
+  record Id(int number) implements RaftEndpoint, Serializable {
     @Override
     public Object getId() {
       return number;
@@ -44,10 +47,17 @@ final class Group {
     long delay(int from, int to, RaftMessage message);
   }
 
+  /** A node's storage, which survives a restart. */
+  interface Disk {
+    RaftStore open();
+
+    /** What the store that was opened last has recovered. */
+    RestoredRaftState restore();
+  }
+
   static final long LOST = -1;
 
   Network network = (from, to, message) -> 1;
-  long writeMillis;
 
   private final IntFunction<RaftConfig> config;
   private final List<RaftEndpoint> members;
@@ -59,14 +69,30 @@ final class Group {
   private long now = 1_000_000;
   private long eventCount;
 
+  private enum Operation {
+    READ,
+    NEW_TERM
+  }
+
   private record Event(long due, long number, Server server, Runnable task) {}
 
-  Group(IntFunction<RaftConfig> config, int voterCount, int learnerCount) {
+  Group(IntFunction<RaftConfig> config, IntFunction<Disk> disks, int voterCount, int learnerCount) {
     this.config = config;
     members =
         IntStream.range(0, voterCount + learnerCount).<RaftEndpoint>mapToObj(Id::new).toList();
     voters = members.subList(0, voterCount);
-    members.forEach(member -> servers.add(new Server((Id) member, null)));
+    for (int number = 0; number < members.size(); number++) {
+      servers.add(new Server(new Id(number), disks.apply(number), false));
+    }
+  }
+
+  /** Returns a group in which n0 leads, and all nodes have applied the value "old". */
+  static Group settled(RaftConfig config, IntFunction<Disk> disks, int voters, int learners) {
+    Group group = new Group(node -> config, disks, voters, learners);
+    group.elect(0);
+    group.write(0, "old");
+    group.run(100);
+    return group;
   }
 
   RaftNode node(int number) {
@@ -75,6 +101,15 @@ final class Group {
 
   boolean leads(int number) {
     return new Id(number).equals(node(number).getTerm().getLeaderEndpoint());
+  }
+
+  /** The only node that considers itself the leader. */
+  int leader() {
+    int[] leaders = IntStream.range(0, servers.size()).filter(this::leads).toArray();
+    if (leaders.length != 1) {
+      throw new AssertionError("expected one leader, but found " + leaders.length);
+    }
+    return leaders[0];
   }
 
   boolean hasCommitted(int number) {
@@ -93,11 +128,23 @@ final class Group {
   }
 
   void restart(int number) {
-    servers.set(number, new Server(new Id(number), servers.get(number).store));
+    servers.set(number, new Server(new Id(number), servers.get(number).disk, true));
   }
 
-  /** Lets the others hear only from this node, until it leads and all follow it. */
+  /** Blocks the node's thread, as a slow write does. */
+  void block(int number, long millis) {
+    Server server = servers.get(number);
+    server.busyUntil = server.time() + millis;
+  }
+
   void elect(int number) {
+    if (!tryToElect(number)) {
+      throw new AssertionError("n" + number + " was not elected within a minute");
+    }
+  }
+
+  /** Drops the requests of all other nodes until this node leads, for at most a minute. */
+  boolean tryToElect(int number) {
     Network before = network;
     network =
         (from, to, message) ->
@@ -105,8 +152,9 @@ final class Group {
                     || to == number && message.getClass().getSimpleName().contains("Response")
                 ? before.delay(from, to, message)
                 : LOST;
-    await(() -> leads(number));
+    boolean isElected = happensWithin(60_000, () -> leads(number));
     network = before;
+    return isElected;
   }
 
   /** Returns once the write is acknowledged. */
@@ -124,7 +172,7 @@ final class Group {
 
   private String query(int number, QueryPolicy policy) {
     return await(
-        node(number).<String>query(Server.READ, policy, Optional.empty(), Optional.empty()));
+        node(number).<String>query(Operation.READ, policy, Optional.empty(), Optional.empty()));
   }
 
   <T> T await(CompletableFuture<Ordered<T>> future) {
@@ -159,11 +207,8 @@ final class Group {
   }
 
   private final class Server implements RaftNodeExecutor, Transport, StateMachine {
-    static final Object READ = new Object();
-    static final Object NEW_TERM = new Object();
-
     private final Id id;
-    private final MemoryStore store;
+    private final Disk disk;
     private final RaftNode node;
     private String value = "nothing";
     private long applied;
@@ -171,15 +216,15 @@ final class Group {
     /** Ahead of the group's time while its thread waits for the disk. */
     private long busyUntil;
 
-    Server(Id id, MemoryStore earlier) {
+    Server(Id id, Disk disk, boolean isRestart) {
       this.id = id;
-      store = earlier == null ? new MemoryStore() : earlier;
-      store.onFlush = () -> busyUntil = time() + writeMillis;
+      this.disk = disk;
+      RaftStore store = disk.open();
       RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder();
-      if (earlier == null) {
-        builder.setLocalEndpoint(id).setInitialGroupMembers(members, voters);
+      if (isRestart) {
+        builder.setRestoredState(disk.restore());
       } else {
-        builder.setRestoredState(store.restore());
+        builder.setLocalEndpoint(id).setInitialGroupMembers(members, voters);
       }
       InstantSource clock = () -> Instant.ofEpochMilli(time());
       node =
@@ -260,7 +305,7 @@ final class Group {
 
     @Override
     public Object getNewTermOperation() {
-      return NEW_TERM;
+      return Operation.NEW_TERM;
     }
   }
 }
