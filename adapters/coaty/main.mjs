@@ -166,13 +166,14 @@ class Node {
 
   read({ request }) {
     this.raw.readIndex(request);
-    if (!this.raw.raft.hasLeader()) return 'it knows no leader, so the library dropped it';
+    if (!this.raw.raft.hasLeader())
+      return 'the node knows no leader, so the library dropped the read';
   }
 
   transfer({ to }) {
     if (!this.leads()) return 'it is not the leader';
     this.raw.transferLeader(nameOf(to));
-    if (this.raw.raft.leadTransferee !== nameOf(to)) return 'the library ignored it';
+    if (this.raw.raft.leadTransferee !== nameOf(to)) return 'the library ignored the transfer';
   }
 
   change({ members, request, joint }) {
@@ -185,7 +186,7 @@ class Node {
       ...changesOf(pb.ConfChangeType.ConfChangeAddLearnerNode, without(learners, now.learners)),
       ...changesOf(pb.ConfChangeType.ConfChangeRemoveNode, removed),
     ];
-    if (changes.length === 0 && joint !== 'leave') return 'these are the members';
+    if (changes.length === 0 && joint !== 'leave') return 'the configuration would not change';
     const { ConfChangeTransitionAuto, ConfChangeTransitionJointExplicit } = pb.ConfChangeTransition;
     const transition =
       joint === 'stay' ? ConfChangeTransitionJointExplicit : ConfChangeTransitionAuto;
@@ -193,7 +194,7 @@ class Node {
     const pending = raft.pendingConfIndex;
     const refusal = this.raw.proposeConfChange(change)?.message;
     if (refusal === undefined && raft.pendingConfIndex === pending) {
-      const why = 'the library replaced it by an empty entry';
+      const why = 'the library replaced the membership change with an empty entry';
       this.out.failed = [{ call: 'change', request, why }];
     }
     return refusal;

@@ -41,9 +41,9 @@ ABOUT: About = {
     "waivers": [
         {
             "rule": "non-member-campaigns",
-            "reason": "A node always counts itself as a member, also before it is added. Members "
-            "accept no connection from it until their log has its addition, and then its own log "
-            "is too short for their votes. The rules for quorums still apply.",
+            "reason": "A node always counts itself as a voter, even before it is added. Peers "
+            "accept its connections only once their logs contain its addition, and then its own "
+            "log is too short to win their votes. The quorum rules still apply.",
         },
     ],
 }

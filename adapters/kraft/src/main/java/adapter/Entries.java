@@ -109,7 +109,8 @@ final class Entries {
       case KRAFT_VERSION ->
           builder.appendKRaftVersionMessage(0, new KRaftVersionRecord(bytes, VERSION));
       case KRAFT_VOTERS -> builder.appendVotersMessage(0, new VotersRecord(bytes, VERSION));
-      default -> throw new IllegalArgumentException("no log has a " + typeAndBytes[0]);
+      default ->
+          throw new IllegalArgumentException("unknown type of control record: " + typeAndBytes[0]);
     }
   }
 }

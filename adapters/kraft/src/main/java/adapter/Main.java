@@ -15,16 +15,17 @@ public final class Main {
       List.of(
           new Waiver(
               "vote-cleared",
-              "A leader stores that it leads in place of its vote. A node that has stored a leader"
-                  + " grants no vote in that epoch, also after a restart."),
+              "A new leader replaces its persisted vote with its id as the leader. A node that has"
+                  + " persisted a leader grants no vote in that epoch, even after a restart."),
           new Waiver(
               "claims-better-log",
-              "A leader that resigns before its first append names its epoch as that of its log."
-                  + " It won that epoch, so it has every entry that was committed up to its end."),
+              "A leader that resigns before its first append reports its epoch as the last epoch of"
+                  + " its log. It won that epoch, so it has every entry committed up to that"
+                  + " epoch."),
           new Waiver(
               "leads-without-quorum",
-              "A leader collects fetches for 1.5 fetch timeouts, so it may lead for 3 after its"
-                  + " quorum's last one. It has no lease, and commits nothing meanwhile."));
+              "CheckQuorum runs every 1.5 fetch timeouts, so a leader may step down only 3 timeouts"
+                  + " after it lost its quorum. It has no lease, and commits nothing meanwhile."));
 
   private Main() {}
 

@@ -55,7 +55,7 @@ final class Operator {
     LeaderState<?> leader =
         quorum.maybeLeaderState().orElseThrow(() -> new Refusal("not the leader"));
     if (isWaiting) {
-      throw new Refusal("another change waits for its new node");
+      throw new Refusal("another membership change is waiting for its node to catch up");
     }
     List<ReplicaKey> voters =
         Internals.votersOf(leader).stream().map(ReplicaState::replicaKey).toList();
@@ -66,7 +66,7 @@ final class Operator {
     List<ReplicaKey> removed =
         voters.stream().filter(voter -> !members.voters.contains(voter.id())).toList();
     if (added.size() + removed.size() != 1) {
-      throw new Refusal("a change adds or removes exactly one voter");
+      throw new Refusal("a membership change must add or remove exactly one voter");
     }
     ApiMessage request =
         added.isEmpty()

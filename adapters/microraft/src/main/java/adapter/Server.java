@@ -183,7 +183,7 @@ final class Server implements Node, RaftNodeExecutor, Transport {
                             != want.getVotingMembers().contains(one))
             .toList();
     if (changed.size() != 1) {
-      throw new Refusal("the library has calls only for a change of one member");
+      throw new Refusal("the library adds, promotes or removes only one node at a time");
     }
     RaftEndpoint member = changed.get(0);
     MembershipChangeMode mode = MembershipChangeMode.REMOVE_MEMBER;
@@ -235,7 +235,7 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     try {
       task.run();
     } catch (RuntimeException e) {
-      LoggerFactory.getLogger(Server.class).error("a task of the library throws", e);
+      LoggerFactory.getLogger(Server.class).error("a task of the library threw an exception", e);
     }
   }
 
