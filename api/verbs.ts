@@ -114,7 +114,7 @@ export abstract class Verbs extends ClusterView {
     this.statement(`campaign ${node}${options.force === true ? ' by force' : ''}`);
   }
 
-  /** Advances time until a node is the leader, on any implementation. Errors: a `RaftFailure` says why it cannot win. */
+  /** Advances time until a node is the leader, on any implementation that reports its status. Errors: a `RaftFailure` says why it cannot win. */
   elect(node: NodeSelector, { within }: { readonly within?: number } = {}): void {
     this.statement(`elect ${node}${within === undefined ? '' : ` within ${within}`}`);
   }

@@ -10,7 +10,7 @@ import { FOR, MESSAGES } from './shared-options.ts';
 export const delayKind = statement({
   family: 'network',
   syntax: ['delay', { filter }, 'by', { ticks: range('the delay') }, 'ticks?', { duration }],
-  help: 'Sets the latency of matching messages. Other messages overtake them.',
+  help: 'Delays the messages that match filters before `by`, as in `delay vote-request to 2 by 40`. Others overtake them.',
   options: { ...MESSAGES, ...FOR },
   example: 'delay snapshot-request to 2 by 40',
   also: {

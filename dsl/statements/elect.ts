@@ -21,7 +21,7 @@ const ROUNDS = 15;
 export const elect = statement({
   family: 'nodes',
   syntax: ['elect', { node: one }, { bound: within }],
-  help: 'Advances time until a node is leader, and keeps others from winning. Needs no support from the library.',
+  help: 'Advances time until a node is leader, and keeps others from winning. It works with any adapter that reports a status.',
   options: { 'within N': 'fails after N ticks instead of 45 maximum election timeouts' },
   example: 'elect 1',
   needs: () => ['status'],

@@ -31,8 +31,11 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   waivers: () =>
     reasons(
       'waiver',
-      Object.entries(WAIVERS).filter(([name]) =>
-        RULES.some(({ waivers = [] }) => waivers.some((one) => one === name)),
+      // Those that are also reasons for not checking have their row there.
+      Object.entries(WAIVERS).filter(
+        ([name]) =>
+          !(name in EXCUSES || name in OMISSIONS) &&
+          RULES.some(({ waivers = [] }) => waivers.some((one) => one === name)),
       ),
     ),
   excuses: () => reasons('reason', Object.entries(EXCUSES)),
