@@ -40,7 +40,9 @@ class RuleInWorld implements Check<object, WaiverName> {
     if (shownBy === 'unfinished-call') return this.waive('during-write');
     const weaker = shownBy === 'status' &&
       evidence === 'act' && { evidence: 'convention' as const };
-    const failure = { property, rule: code, node, ...breach, ...weaker };
+    const ofRun = this.ledger.causes.ofRun(property, this.world.nodes);
+    const details = [...ofRun, ...(breach.details ?? [])];
+    const failure = { property, rule: code, node, ...breach, ...weaker, details };
     const { collected } = this.ledger.rules;
     if (collected === null) this.world.reportViolation(failure);
     else collected.push(failure);

@@ -41,7 +41,7 @@ export function findingOf(
     property,
     rule = '',
     facts = [],
-    details,
+    details = [],
   }: Pick<Finding, 'property'> & Pick<Violation, 'rule' | 'facts' | 'details'>,
   earlier: readonly Finding[],
 ): Finding {
@@ -51,7 +51,7 @@ export function findingOf(
     property,
     rule,
     facts: sorted(facts),
-    ...(details && { details: sorted(details) }),
+    ...(details.length > 0 && { details: sorted(details) }),
     after,
   };
 }

@@ -276,11 +276,13 @@ export class Convergence {
   cause(): {
     readonly rule: string;
     readonly facts: readonly string[];
+    readonly details?: readonly string[];
     readonly evidence?: 'outcome';
   } {
     const facts = stallFacts(this.world, this.catchUp?.owed ?? this.target, this.limit.traffic);
     // Users see a stall, even if its rule is only a convention before the recovery.
-    return { rule: this.lack().rule, facts, evidence: 'outcome' };
+    const { rule, details = [] } = this.lack();
+    return { rule, facts, details, evidence: 'outcome' };
   }
 
   /** The world whose nodes and events show the stall. Reads are tried in a copy. */
@@ -289,7 +291,11 @@ export class Convergence {
     return (isOfReads ? this.unread?.world : undefined) ?? this.world;
   }
 
-  private lack(): { readonly rule: string; readonly message: string } {
+  private lack(): {
+    readonly rule: string;
+    readonly message: string;
+    readonly details?: readonly string[];
+  } {
     const leader = this.world.currentLeader();
     return this.world.checks.rules.firstFailure('stalled', {
       leader,

@@ -52,7 +52,8 @@ export class Updater {
     file.version = FORMAT.version;
     for (const { one, result } of trials) {
       const { details } = findingsOf(result).find((it) => matchesFinding(patternOf(one), it)) ?? {};
-      if (details !== undefined) one.details = [...details];
+      // What follows another case is tied to its cause by that.
+      if (details !== undefined && one.after === undefined) one.details = [...details];
       if (isOfLine(one)) delete one.after;
     }
     verifier.refresh();

@@ -111,6 +111,7 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   requested(_server: Server, node: NodeView, request: Request): void {
+    this.causes.requested(request);
     if (request.kind === 'client-request' && request.ask.kind === 'change')
       noteRequest(this, node, request.ask.change);
   }
@@ -194,6 +195,7 @@ export class SafetyChecker extends Ledger implements Listener {
    * @internal
    */
   delivered(packet: Packet): void {
+    this.causes.delivered(packet, this.world.nodes);
     if (!this.isOfLibrary) return;
     const { kind, to } = packet;
     if (kind === 'append-request' || kind === 'snapshot-request')

@@ -19,6 +19,7 @@ import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { EvidenceKind } from '../../common/strictness.ts';
+import { Causes } from './causes.ts';
 import { Claim } from './claim.ts';
 import { Orders } from './orders.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
@@ -158,6 +159,8 @@ export class Ledger {
   gotWhileWriting: (ReadonlyMap<Term, LogIndex> | undefined)[] = [];
   /** @internal */
   orders = new Orders();
+  /** @internal */
+  causes = new Causes();
   /** By node and term: the candidate that it sent its vote, or itself if that vote has counted. */
   votes: Map<Term, NodeId>[] = [];
   /** By node: the newest term and vote that its disk had. */
@@ -337,6 +340,7 @@ export class Ledger {
     this.shortClaims = new Map(other.shortClaims);
     this.gotWhileWriting = other.gotWhileWriting.slice();
     this.orders = other.orders.copy();
+    this.causes = other.causes.copy();
     this.votes = other.votes.map((votes) => new Map(votes));
     this.durable = other.durable.slice();
     this.promisedTerm = other.promisedTerm.slice();

@@ -17,6 +17,8 @@ type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>
 interface Asked {
   readonly request: Request;
   readonly objection: 'old-term' | 'shorter-log' | 'none';
+  /** Whether the voter's disk already had a vote for that candidate in that term. */
+  readonly wasStored: boolean;
   /** The voter's own clock when it arrived. */
   readonly at: number;
 }
@@ -102,7 +104,9 @@ export class Receivers {
     if (same?.objection === 'none') return;
     const first = voter.disk.pending.length > 0 ? 0 : 1 - REQUESTS_KEPT;
     const others = earlier.filter((other) => other !== same).slice(first);
-    this.asked[to] = [...others, { request: packet, objection, at: voter.ownTicks }];
+    const isStored = voter.disk.term === packet.term && voter.disk.votedFor === packet.from;
+    const wasStored = same?.wasStored ?? isStored;
+    this.asked[to] = [...others, { request: packet, objection, wasStored, at: voter.ownTicks }];
   }
 
   sent(packet: Packet): void {

@@ -12,7 +12,10 @@ export const crash = rule({
   reports: [],
   on: {
     crashed(check, { said, ...words }) {
-      check.fail(WORLD, { facts: crashFacts(said), ...panicOf(said), ...words });
+      // A library may panic at an impossible change, and with the same words if it takes a legal one for impossible.
+      const isImpossible = check.ledger.askedVoters.some((voters) => voters.length === 0);
+      const details = isImpossible ? ['no-voters-requested'] : [];
+      check.fail(WORLD, { facts: crashFacts(said), details, ...panicOf(said), ...words });
     },
   },
 });

@@ -34,11 +34,13 @@ export const entryReplaced = rule({
   },
 });
 
-function reportRemoval(check: Check, { id, name }: Server, { index, entry, how }: Removal): void {
+function reportRemoval(check: Check, server: Server, { index, entry, how }: Removal): void {
+  const { id, name } = server;
   const removed = check.ledger.committedText(index);
   check.fail(id, {
     ...lostWrite(check.ledger, index),
     facts: [how],
+    details: check.ledger.causes.ofLog(server),
     about: { index, term: check.ledger.committed.at(index)?.term },
     message: `${name} removes entry ${removed} from its log, although it is committed`,
     expected: `the committed entry ${removed}`,

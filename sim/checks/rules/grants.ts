@@ -74,7 +74,9 @@ function checkLog(check: Check, server: Server, grant: Grant): void {
   if (isSound || asked?.objection !== 'shorter-log' || core === null) return;
   if (!requests.every(({ request }) => isBehind(request, server))) return;
   const { lastLogIndex, lastLogTerm } = asked.request;
+  const byLog = lastLogTerm === core.log.lastTerm ? 'same-last-term' : 'earlier-last-term';
   check.fail(server.id, {
+    details: [asked.wasStored ? 'vote-was-stored' : byLog],
     about: { nodes: [candidate], term },
     message: `${giving(server, grant)}, although its own log is more up to date`,
     expected: `a log that ends at ${positionName(core.log.lastIndex, core.log.lastTerm)} or later`,

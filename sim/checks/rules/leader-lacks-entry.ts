@@ -43,7 +43,12 @@ function checkHolds(
   const index = firstDifference(ledger, server, upTo);
   const { by, inTerm } = ledger.committed.get(index);
   const missing = ledger.committedText(index);
+  const isHeld = check.world.nodes.some(
+    ({ id, chain }) =>
+      ledger.votes[id].get(term) === server.id && chain[index] === ledger.committed.chain[index],
+  );
   check.fail(server.id, {
+    details: [isHeld ? 'voter-has-entry' : 'no-voter-has-entry'],
     ...(isByStatus && { evidence: 'convention' }),
     ...lostWrite(ledger, index),
     facts: by === server.id ? ['own-commit'] : [],

@@ -3,6 +3,7 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
+import { otherQuorum } from '../facts/causes.ts';
 import { type DoubtfulCommit, quorumFacts } from '../facts/commits.ts';
 import { type Check, rule } from '../rule.ts';
 
@@ -47,14 +48,16 @@ function lacksOnlyOwn(
 
 function reportCommit(
   check: Check,
-  { id, name }: Server,
+  server: Server,
   { currentTerm: term }: NodeView,
   { entry, configurations: [configuration], isStored }: DoubtfulCommit,
 ): void {
+  const { id, name } = server;
   const holders = [...check.world.nodes.keys()].filter(isStored);
   const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
   check.fail(id, {
     facts: isSoleVoter(configuration, id) ? ['sole-voter'] : quorumFacts(configuration, holders),
+    details: otherQuorum(check.ledger, server, isStored),
     about: { index: entry.index, term },
     message: `${name} commits ${positionName(entry.index, entry.term)} in term ${term}, but no quorum has it on disk`,
     expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,

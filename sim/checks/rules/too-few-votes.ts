@@ -1,5 +1,6 @@
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointNames } from '../../common/endpoint.ts';
+import { otherQuorum } from '../facts/causes.ts';
 import { quorumFacts } from '../facts/commits.ts';
 import { rule } from '../rule.ts';
 
@@ -12,11 +13,16 @@ export const tooFewVotes = rule({
   source: 'paper 5.2, 6',
   reports: ['status', 'messages'],
   on: {
-    votesCounted(check, { id, name }, _node, { term, configuration, voted, hasQuorum }) {
+    votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
       if (hasQuorum) return;
+      const { id, name } = server;
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);
       check.fail(id, {
         facts: quorumFacts(configuration, [...check.world.nodes.keys()].filter(voted)),
+        details: [
+          ...otherQuorum(check.ledger, server, (voter) => voter === id || voted(voter)),
+          ...check.ledger.causes.ofCount(id, term),
+        ],
         about: { term },
         message: `${name} leads term ${term} without the votes of a quorum of ${configurationText(configuration)}`,
         expected: `votes of a quorum of ${configurationText(configuration)}`,

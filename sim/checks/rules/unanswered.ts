@@ -53,6 +53,7 @@ function unanswered<const Kind extends Ask['kind']>(
         check.fail(id, {
           evidence: isFinal ? 'outcome' : 'convention',
           facts: [`after-${after}`],
+          details: configuration.voters.length === 1 ? ['one-voter-left'] : [],
           message: `${name} neither answers nor rejects the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
           expected: `an answer or a rejection ${when}, because ${because}`,
           observed: `none after ${ownTicks - since} ticks`,

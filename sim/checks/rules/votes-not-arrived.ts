@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
+import { otherQuorum } from '../facts/causes.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
@@ -13,7 +14,8 @@ export const votesNotArrived = rule({
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   on: {
-    votesCounted(check, { id, name }, _node, { term, configurations, configuration, hasQuorum }) {
+    votesCounted(check, server, _node, { term, configurations, configuration, hasQuorum }) {
+      const { id, name } = server;
       const { evidence, nodes } = check.ledger.world;
       const campaign = evidence?.campaignOf(id);
       // After a restart, it is unknown which had.
@@ -23,6 +25,10 @@ export const votesNotArrived = rule({
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasArrived(peer));
       check.fail(id, {
         facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],
+        details: [
+          ...otherQuorum(check.ledger, server, hasArrived),
+          ...check.ledger.causes.ofCount(id, term),
+        ],
         about: { term },
         message: `${name} leads term ${term} before the votes of a quorum have reached it`,
         expected: `votes of a quorum of ${configurationText(configuration)}`,
