@@ -34,6 +34,7 @@ export interface Summary extends Account {
   readonly suite?: SuiteSummary;
   readonly command?: string;
   readonly interrupted?: boolean;
+  readonly status: number;
   readonly runs: number;
   readonly failed: number;
   readonly accepted: number;
@@ -82,7 +83,7 @@ export function summaryIn(file: string): Summary | undefined {
 /** Where the program's list disagrees with the output in `file`. */
 export function problemsOf(
   program: Program,
-  { suite, failed, knownFindings }: Summary,
+  { suite, failed, status, knownFindings }: Summary,
   file: string,
 ): string[] {
   const list = listOf(program);
@@ -91,6 +92,7 @@ export function problemsOf(
   const unknown =
     suite?.failures.map(({ scenario, test }) => `${scenario}, "${test}"`) ??
     (failed > 0 ? [`${failed} of the random runs`] : []);
+  if (unknown.length === 0 && status !== 0) unknown.push('how one of its own scenarios ends');
   return [
     ...unknown.map((what) => `${list} does not explain ${what}; the report is in ${file}`),
     ...knownFindings.stale.map(

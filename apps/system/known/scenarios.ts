@@ -1,7 +1,7 @@
 // The scenarios of a list of known findings: where they are, and what they show today.
 
 import { createHash } from 'node:crypto';
-import { dirname, join, parse, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
@@ -123,9 +123,10 @@ export class Scenarios {
     const path = this.pathOf(one);
     const read = readText(path, shownPath(path, this.folder));
     if (!read.ok) return read.problem;
-    const root = shippedName(one) === undefined ? this.folder : shippedFolder();
+    // `use` reaches as far as it does for `run`, in the current folder or else in that of the list.
+    const root = isAbsolute(shownPath(path, this.folder)) ? dirname(this.list) : this.folder;
     const files = portFor({ path }, root);
-    const { tests, diagnostics } = this.modules.parseFile(withSlashes(path), read.text, files);
+    const { tests, diagnostics } = this.modules.parseFile(shownPath(path, root), read.text, files);
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     return mistake === undefined ? tests : `line ${mistake.span.line}: ${mistake.message}`;
   }

@@ -4,6 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
+import { useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { readXml } from '../xml.ts';
 
@@ -179,6 +180,19 @@ test('a list for another version is refused until it is updated', async () => {
   expect(list()).toEqual(LIST);
 });
 
+test('a working copy uses the list of its version, and an update keeps that version', async () => {
+  useOddLibrary('hides-vote', { name: 'mine', version: '2.0+local' });
+  const listed = { ...LIST, implementation: { name: 'mine', version: '2.0' }, findings: [] };
+  const { run, list } = project({
+    'known.json': JSON.stringify(listed),
+    'b.raft': 'cluster of 1\n',
+  });
+  const words = ['b.raft', '--adapter', 'odd', '--fail-on', 'outcome'];
+  expect((await run(...words)).status).toBe(0);
+  await run(...words, '--update-known');
+  expect(list()).toEqual(listed);
+});
+
 test('--update-known needs --known', async () => {
   const { err } = await whitewater(project().folder, ['run', '--update-known']);
   expect(err).toMatchInlineSnapshot(`
@@ -202,4 +216,23 @@ test('a test without a name stays known below a new comment', async () => {
     0 passed, 1 known to fail  (1 file, default seed 1, <time>)
     "
   `);
+});
+
+test('a line stays known after fmt has reworded it', async () => {
+  const { folder, run } = project({
+    'a.raft': 'test "n"\ncluster of 3\nassert there is a leader\n',
+  });
+  await run('--update-known');
+  await whitewater(folder, ['fmt', 'a.raft']);
+  expect(readFileSync(join(folder, 'a.raft'), 'utf8')).toContain('check one leader');
+  expect((await run()).status).toBe(0);
+});
+
+test('a scenario can use a file of its parent folder', async () => {
+  const { run } = project({
+    'tests/common.raft': 'define boot\n  tick 2\nend\n',
+    'tests/elections/early.raft': `use "../common.raft"\n${FAILING.replace('check', 'boot\ncheck')}`,
+  });
+  await run('tests/elections', '--update-known');
+  expect((await run('tests/elections')).status).toBe(0);
 });

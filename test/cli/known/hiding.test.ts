@@ -1,0 +1,194 @@
+// A list of version 2 hides nothing new, reports what is fixed, and runs only the scenarios that it needs.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { loadModules } from '../../../apps/system/engine-loader.ts';
+import {
+  FORMAT,
+  type KnownCase,
+  type KnownEntry,
+  type KnownFile,
+} from '../../../apps/system/known/format.ts';
+import { findRule } from '../../../sim/checks/catalogue.ts';
+import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { inject, type Injected } from './injected.ts';
+
+/** Defects tell the scenarios apart by their sizes. */
+const SIZES = { 'two.raft': 2, 'four.raft': 4, 'six.raft': 6 };
+const ALONE = 'requirements/alone.raft';
+const ALONE_NAME = `${ALONE}: a cluster of one elects itself`;
+const [VOTE, LACKS, TIMING] = ['vote-for-shorter-log', 'leader-lacks-entry', 'quorum-is-ready'];
+const HARM = 'other-entry-applied';
+const AFTER_VOTE = { after: [`leader-completeness/${VOTE}`] };
+
+function caseOf(rule: string, scenario = 'two.raft', more: Partial<KnownCase> = {}): KnownCase {
+  const facts = rule === HARM && { facts: ['other-term'] };
+  return { property: findRule(rule)?.property ?? '', rule, ...facts, scenario, ...more };
+}
+
+function entry(title: string, ...cases: KnownCase[]): KnownEntry {
+  return { title, reason: 'a reason', cases };
+}
+
+function bySize(defects: Partial<Record<number, readonly Injected[]>>): void {
+  inject(({ nodes }) => defects[nodes.length] ?? []);
+}
+
+function project(version: 1 | 2, ...findings: KnownEntry[]) {
+  const list = { ...FORMAT, version, implementation: { name: 'whitewater' }, findings };
+  const scenarios = Object.entries(SIZES).map(
+    ([name, size]) => [name, `test "a"\ncluster of ${size}\nelect 0\ntick 3\n`] as const,
+  );
+  const folder = folderWith({ ...Object.fromEntries(scenarios), 'k.json': JSON.stringify(list) });
+  return {
+    folder,
+    list: () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownFile,
+    type: (...words: string[]) => whitewater(folder, [...words, '--known', 'k.json', '--no-cause']),
+  };
+}
+
+describe('in the suite', () => {
+  test.each([HARM, VOTE])('%s is known only in the tests that name it', async (rule) => {
+    bySize({ 1: [rule], 2: [rule] });
+    const listed = entry('A', caseOf(rule));
+    expect((await project(1, listed).type('suite', ALONE)).status).toBe(0);
+    const { type, list } = project(2, listed);
+    expect((await type('suite', ALONE)).status).toBe(1);
+    expect((await type('run', join(process.cwd(), 'scenarios', ALONE))).status).toBe(1);
+    expect((await type('suite', ALONE, '--update-known')).out).toContain('1 more test for: A');
+    expect(list().findings).toEqual([entry('A', { ...caseOf(rule), alsoIn: [ALONE_NAME] })]);
+    expect((await type('suite', ALONE)).status).toBe(0);
+    bySize({ 2: [rule] });
+    await type('suite', ALONE, '--update-known');
+    expect(list().findings).toEqual([listed]);
+  });
+
+  test('a listed scenario fails by an unlisted outcome, and is stale after any other change', async () => {
+    const { type } = project(2, entry('A', caseOf(VOTE)));
+    bySize({ 2: [VOTE, HARM] });
+    const red = await type('suite', ALONE, '--reporter', 'tap');
+    expect(red.status).toBe(1);
+    expect(red.out).toContain('not ok 2 - two.raft: a');
+    bySize({ 2: [LACKS] });
+    const stale = await type('suite', ALONE);
+    expect(stale.status).toBe(0);
+    expect(stale.out).toMatch(/^stale: two.raft no longer shows/m);
+    expect(stale.out).not.toContain('fixed');
+  });
+
+  test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
+    bySize({ 6: [LACKS] });
+    const { type } = project(
+      2,
+      entry('Torn vote', caseOf(VOTE), caseOf(HARM, 'four.raft')),
+      entry('Lost write', caseOf(LACKS, 'six.raft'), caseOf(HARM, 'four.raft')),
+    );
+    const { out, status } = await type('suite', ALONE, '--reporter', name);
+    expect(status).toBe(0);
+    expect(out.match(/(partly )?fixed: \w+ \w+|stale:/g)).toEqual([
+      'fixed: Torn vote',
+      'partly fixed: Lost write',
+    ]);
+  });
+});
+
+describe('a chain', () => {
+  const split = [
+    entry('A', caseOf(VOTE)),
+    entry('B', caseOf(VOTE, 'four.raft'), caseOf(HARM, 'four.raft', AFTER_VOTE)),
+  ];
+
+  test('stays within its entry, and a case needs its details', async () => {
+    bySize({ 2: [[VOTE, 'a']], 4: [[VOTE, 'b'], HARM], 6: [[VOTE, 'a', 'c'], HARM] });
+    const { type, list } = project(1, ...split);
+    expect((await type('run', 'six.raft')).status).toBe(0);
+    await type('run', 'two.raft', '--update-known');
+    expect(list().findings.map(({ cases }) => cases[0].details)).toEqual([['a'], ['b']]);
+    expect((await type('run', 'four.raft')).status).toBe(0);
+    const { out, status } = await type('run', 'six.raft', '--json');
+    expect(status).toBe(1);
+    expect(JSON.parse(out.split('\n')[0])).toMatchObject({
+      known: ['A'],
+      property: 'state-machine-safety',
+    });
+    bySize({ 2: [[VOTE, 'a']], 6: [[VOTE, 'c']] });
+    expect((await type('run', 'six.raft')).status).toBe(1);
+  });
+
+  test.each([1, 2] as const)('has the title of its own entry in version %i', async (version) => {
+    bySize({ 2: [HARM], 4: [VOTE, HARM], 6: [VOTE, HARM] });
+    const { type } = project(version, split[1], entry('A', caseOf(HARM)));
+    expect((await type('run', 'six.raft')).out).toContain('known user-visible failure: B\n');
+  });
+
+  test('that crosses entries is made whole by the conversion', async () => {
+    bySize({ 2: [VOTE], 4: [VOTE, HARM] });
+    const late = caseOf(HARM, 'four.raft', AFTER_VOTE);
+    const { type, list } = project(1, split[0], entry('B', late));
+    expect((await type('run', 'four.raft')).out).toContain('k.json has version 1');
+    expect((await type('run', 'two.raft', '--update-known')).out).toContain('must name its suite');
+    expect(list()).toMatchObject({
+      version: 2,
+      findings: [split[0], entry('B', late, caseOf(VOTE, 'four.raft'))],
+    });
+    expect((await type('run', 'four.raft')).status).toBe(0);
+  });
+
+  test('that is new gets an entry of its own, with its beginning', async () => {
+    bySize({ 2: [VOTE], 4: [VOTE, LACKS, HARM] });
+    const { type, list } = project(2, split[0]);
+    await type('run', 'four.raft', '--update-known');
+    const rules = list().findings.map(({ cases }) => cases.map(({ rule }) => rule));
+    expect(rules).toEqual([[VOTE], [VOTE, LACKS, HARM]]);
+    expect((await type('run', 'four.raft')).status).toBe(0);
+  });
+
+  test.each([
+    [0, 'too-few-votes', TIMING],
+    [1, 'too-few-votes', 'no-leader'],
+    [1, 'term-not-durable', TIMING],
+  ])('has status %i if a known %s is followed by %s', async (status, known, next) => {
+    bySize({ 2: [known], 4: [known, next] });
+    const { type } = project(2, entry('A', caseOf(known)));
+    expect((await type('run', 'four.raft')).status).toBe(status);
+  });
+});
+
+describe('a case is verified when a result relies on it', () => {
+  const findings = [entry('A', caseOf(VOTE)), entry('B', caseOf(LACKS, 'four.raft'))];
+
+  test.each([1, 2] as const)('by run, in version %i', async (version) => {
+    const { type } = project(version, ...findings);
+    const sizes = new Set<number>();
+    inject(({ nodes }) => (sizes.add(nodes.length), []));
+    expect((await type('run', 'six.raft')).status).toBe(0);
+    expect([...sizes]).toEqual([6]);
+    bySize({ 4: [LACKS], 6: [VOTE] });
+    for (const more of [[], ['--trace']]) {
+      const { out, status } = await type('run', 'six.raft', ...more);
+      expect(status).toBe(1);
+      expect(out).toContain('fixed: A');
+      expect(out).not.toContain('known violation');
+    }
+  });
+
+  test('by fuzz, with any number of threads', async () => {
+    const { folder } = project(2, ...findings);
+    const setup = { ...localSetup(undefined, true), loadModules };
+    const fuzz = async (jobs: number, out: string) => {
+      const options = { known: 'k.json', json: true, cause: false, shrink: false };
+      const small = { runs: 3, ticks: '5', nodes: '3', jobs, out };
+      const summary = objectsIn(await campaign(hostIn(folder), { ...options, ...small }, setup));
+      const { status, hash, knownFindings } = summary.at(-1)!;
+      return { status, hash, knownFindings };
+    };
+    inject(({ nodes }) => (nodes.length === 4 ? [] : [VOTE]));
+    expect(await fuzz(1, 'a')).toMatchObject({ status: 0, knownFindings: { fixed: [] } });
+    inject(({ nodes }) => (nodes.length === 4 ? [] : nodes.length === 2 ? [VOTE] : [LACKS]));
+    const one = await fuzz(1, 'b');
+    expect(one).toMatchObject({ status: 1, knownFindings: { seen: [], fixed: [{ entry: 1 }] } });
+    expect(await fuzz(3, 'c')).toEqual(one);
+  });
+});
