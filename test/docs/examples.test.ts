@@ -14,6 +14,7 @@ import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+import { assertShown, commandsOf } from './transcripts.ts';
 
 const WITHIN = 'cluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
 
@@ -74,59 +75,6 @@ async function whitewater(page: string, line: string): Promise<{ status: number;
   return { status, text: host.out.text() + host.err.text() };
 }
 
-/** What a campaign says on its way when it takes long. */
-const PROGRESS = /^[0-9,]+ of [0-9,]+ runs, [0-9,]+ runs\/min$/;
-
-/** Without what differs from run to run and from place to place. */
-function steady(text: string): readonly string[] {
-  const lines = text.replace(/[0-9]+(\.[0-9]+)? s\)/g, 'S s)').split('\n');
-  return lines.map((line) => line.trimEnd()).filter((line) => line !== '' && !PROGRESS.test(line));
-}
-
-/** That the shown lines are the actual ones, in order and without a gap that no `…` admits. */
-function expectShown(shown: string, actual: string): void {
-  const lines = steady(actual);
-  let at = 0;
-  let maySkip = false;
-  for (const line of steady(shown)) {
-    if (line.trim() === '…') {
-      maySkip = true;
-      continue;
-    }
-    const fits = patternOf(line);
-    const skipped = maySkip ? lines.slice(at).findIndex((each) => fits.test(each)) : 0;
-    const found = at + Math.max(0, skipped);
-    expect(lines[found] ?? '', `among\n${lines.slice(at).join('\n')}`).toMatch(fits);
-    at = found + 1;
-    maySkip = false;
-  }
-  if (!maySkip) expect(lines.slice(at)).toEqual([]);
-}
-
-/** A line as a pattern: `…` inside it stands for anything. */
-function patternOf(line: string): RegExp {
-  const parts = line.split('…').map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
-  return new RegExp(`^${parts.join('.*')}$`);
-}
-
-interface Typed {
-  readonly command: string;
-  readonly shown: string;
-  readonly status: number;
-}
-
-/** The commands of a `console` block; `echo $?` behind one states its exit status. */
-function commandsOf(text: string): readonly Typed[] {
-  const typed: Typed[] = [];
-  for (const part of text.split(/^\$ /m).slice(1)) {
-    const [command = '', ...rest] = part.split('\n');
-    const last = typed.at(-1);
-    if (command !== 'echo $?') typed.push({ command, shown: rest.join('\n'), status: 0 });
-    else if (last !== undefined) typed[typed.length - 1] = { ...last, status: Number(rest[0]) };
-  }
-  return typed;
-}
-
 const scripts = Object.keys(
   (JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object }).scripts,
 );
@@ -154,14 +102,14 @@ for (const page of withExamples) {
   const blocks = blocksOf(page);
   // The commands of a page build on each other, so they run together or not at all.
   const hasSweep = blocks.some(({ text }) =>
-    /^\$ whitewater (fuzz|explore|check-adapter) /m.test(text),
+    /^\$ whitewater (fuzz|shrink|explore|check-adapter) /m.test(text),
   );
   for (const [at, block] of blocks.entries()) {
     const place = `${page}:${block.line}`;
     if (block.language === 'raft' && block.word === 'error') {
       test(`${place} is refused in these words`, () => {
         expect(blocks[at + 1]?.language).toBe('text');
-        expectShown(blocks[at + 1]?.text ?? '', diagnosticsOf(page, block));
+        assertShown(blocks[at + 1]?.text ?? '', diagnosticsOf(page, block));
       });
     } else if (block.language === 'raft' && block.word === 'fails') {
       test(`${place} fails in these words`, async () => {
@@ -169,7 +117,7 @@ for (const page of withExamples) {
         writeFileSync(file, sourceOf(block));
         const { status, text } = await whitewater(page, `run ${nameOf(block)}`);
         expect(status).toBe(1);
-        expectShown(blocks[at + 1]?.text ?? '', text);
+        assertShown(blocks[at + 1]?.text ?? '', text);
       });
     } else if (block.language === 'raft' && !isFailing(block, blocks)) {
       test(`${place} holds`, () => {
@@ -191,7 +139,7 @@ for (const page of withExamples) {
         expect(typed.command).toMatch(/^whitewater /);
         const line = typed.command.replace(/^whitewater /, '');
         const { status, text } = await whitewater(page, line);
-        if (typed.shown.trim() !== '') expectShown(typed.shown, text);
+        if (typed.shown.trim() !== '') assertShown(typed.shown, text);
         expect(status, text).toBe(typed.status);
       });
     }

@@ -9,6 +9,9 @@ export const PAGES: readonly string[] = [
     (folder) => `${folder}/README.md`,
   ),
   ...markdownIn('docs'),
+  ...['dsl', 'sim/explore', 'apps/web', 'apps/cli/fleet', 'integrations/editors'].map(
+    (folder) => `${folder}/README.md`,
+  ),
   ...markdownIn('docs/reference'),
   ...markdownIn('docs/internals'),
 ];

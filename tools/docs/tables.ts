@@ -4,7 +4,6 @@
 import { readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { PROMPT_WORDS } from '../../apps/cli/repl/words-of-prompt.ts';
 import {
   NODE_PROPERTIES,
   type Property,
@@ -126,11 +125,6 @@ const TABLES: Readonly<Record<string, () => string>> = {
         `${EXIT[name as keyof typeof EXIT]}`,
         meaning,
       ]),
-    ),
-  'prompt words': () =>
-    table(
-      ['word', 'effect'],
-      PROMPT_WORDS.map(({ forms, help }) => [list(forms), help]),
     ),
   ...PROTOCOL_TABLES,
   ...RULE_TABLES,

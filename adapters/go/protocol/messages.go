@@ -61,7 +61,7 @@ type Waiver struct {
 }
 
 // Model limits the faults of random runs to those that the library is made to bear. Excludes can have
-// those of docs/hosts.md, such as "reordering" and "duplication".
+// those of docs/reference/protocol.md#fault-model, such as "reordering" and "duplication".
 type Model struct {
 	Excludes     []string `json:"excludes,omitempty"`
 	ClusterSizes []int    `json:"clusterSizes,omitempty"`

@@ -5,8 +5,8 @@ import type { Setting } from '../commander.ts';
 
 const HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the
-built-in Raft, and starts no program. docs/editors.md has the extension for VS
-Code, and the lines for Neovim.
+built-in Raft, and starts no program. integrations/editors/README.md has the
+setup for VS Code and Neovim.
 
 Examples:
   whitewater lsp --stdio
