@@ -12,6 +12,7 @@ import { checkLab } from './lab.ts';
 import { checkClone, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
+import { checkTutorial } from './tutorial.ts';
 import { checkVitest } from './vitest.ts';
 
 const home = new Shell(HOME);
@@ -56,6 +57,7 @@ const PACKAGE: Parts = {
   },
   vitest4: async () => checkVitest(packed.file, '4.1.12', await onNode(20, 'vitest4')),
   vitest5: async () => checkVitest(packed.file, '5.1.2', await onNode(24, 'vitest5')),
+  tutorial: () => checkTutorial(home.in('tutorial'), packed.file),
   tap: async () => checkTap(await withCommand('tap')),
   actionlint: async () => lintWorkflows(await withCommand('actionlint')),
 };

@@ -1,0 +1,45 @@
+// Follows the tutorial as a reader would: saves its test, types its commands, and makes its changes.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { blocksOf } from '../../tools/docs/pages.ts';
+import { assertShown, commandsOf } from '../docs/transcripts.ts';
+import { runIn } from '../web/carried.ts';
+import type { Shell } from './shell.ts';
+import { patched } from './steps.ts';
+
+const PAGE = 'docs/tutorial.md';
+
+/** `empty` is a folder without a project, and `packed` is the file that `npm pack` made. */
+export async function checkTutorial(empty: Shell, packed: string): Promise<void> {
+  let shell = empty;
+  for (const { language, word, text } of blocksOf(PAGE)) {
+    if (language === 'raft') {
+      shell.write(word, text);
+    } else if (language === 'diff') {
+      shell.write(word, patched(readFileSync(shell.path(word), 'utf8'), text, PAGE));
+    } else {
+      assert.equal(word, 'installed', `nothing runs this block:\n${text}`);
+      shell = await typeIn(shell, text.replace('PATH/TO', `'${dirname(packed)}'`));
+    }
+  }
+  const pages = shell.path('whitewater-out/pages');
+  const [viewed] = readdirSync(pages);
+  assert.equal((await runIn(pages, viewed)).recorded?.result.verdict, 'violated');
+}
+
+/** Returns the shell in the folder where the commands end. */
+async function typeIn(start: Shell, block: string): Promise<Shell> {
+  let shell = start;
+  for (const { command, shown, status } of commandsOf(block)) {
+    if (command.startsWith('cd ')) {
+      shell = shell.in(command.slice('cd '.length));
+    } else if (command.startsWith('export PATH=')) {
+      shell = shell.with({ PATH: await shell.run(`${command}; printf %s "$PATH"`) });
+    } else {
+      assertShown(shown.trim() === '' ? '…' : shown, await shell.run(command, status));
+    }
+  }
+  return shell;
+}
