@@ -33,6 +33,8 @@ export class Updater {
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly verifier: Verifier;
+  /** The cases that the conversion has given details. */
+  private readonly narrowed = new Set<KnownCase>();
 
   constructor(file: KnownFile, scenarios: Scenarios, verifier: Verifier) {
     this.file = file;
@@ -53,7 +55,10 @@ export class Updater {
     for (const { one, result } of trials) {
       const { details } = findingsOf(result).find((it) => matchesFinding(patternOf(one), it)) ?? {};
       // What follows another case is tied to its cause by that.
-      if (details !== undefined && one.after === undefined) one.details = [...details];
+      if (details !== undefined && one.after === undefined) {
+        one.details = [...details];
+        this.narrowed.add(one);
+      }
       if (isOfLine(one)) delete one.after;
     }
     verifier.refresh();
@@ -64,7 +69,9 @@ export class Updater {
         const own = some.filter((pattern) => pattern.entry === entry);
         const isCovered = own.length === 0 && this.acceptors(sighting, at).length > 0;
         const model = own.at(0) ?? some.at(0);
-        if (model !== undefined && !isCovered) this.cover(model.entry, sighting, at, model);
+        if (model === undefined || isCovered) continue;
+        this.widen(sighting.findings[at], model.entry);
+        this.cover(model.entry, sighting, at, model);
       }
     }
   }
@@ -74,6 +81,7 @@ export class Updater {
     const sighting = this.sightingOf(reference, result);
     const last = sighting.findings.length - 1;
     const finding = sighting.findings[last];
+    if (this.acceptors(sighting, last, true).length === 0) this.widen(finding);
     const unnamed = this.acceptors(sighting, last, true).at(0);
     const old = unnamed === undefined ? this.takeStale(finding, reference) : undefined;
     const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result);
@@ -102,6 +110,19 @@ export class Updater {
       }))
       .filter(({ cases }) => cases.length > 0);
     return `${JSON.stringify({ ...this.file, findings }, null, 2)}\n`;
+  }
+
+  /** If a case has accepted a finding before its conversion, it does not need the details that this finding lacks. */
+  private widen(finding: Finding, ofEntry?: number): void {
+    const alike = casesOf(this.file)
+      .filter(({ one, entry }) => this.narrowed.has(one) && entry === (ofEntry ?? entry))
+      .map(({ one }) => one)
+      .filter((one) => matchesFinding({ ...patternOf(one), details: [] }, finding));
+    const one = alike.at(0);
+    if (one === undefined || alike.some((it) => matchesFinding(patternOf(it), finding))) return;
+    one.details = one.details?.filter((detail) => finding.details?.includes(detail)) ?? [];
+    if (one.details.length === 0) delete one.details;
+    this.verifier.refresh();
   }
 
   /** Makes an entry accept a finding of a test, and first the rules that the finding follows. */

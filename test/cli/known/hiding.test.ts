@@ -65,6 +65,14 @@ describe('in the suite', () => {
     expect(list().findings).toEqual([listed]);
   });
 
+  test('the conversion keeps the details that all tests of a case share', async () => {
+    bySize({ 1: [[VOTE, 'a', 'b']], 2: [[VOTE, 'a', 'c']] });
+    const { type, list } = project(1, entry('A', caseOf(VOTE)));
+    await type('suite', ALONE, '--update-known');
+    const converted = caseOf(VOTE, 'two.raft', { details: ['a'], alsoIn: [ALONE_NAME] });
+    expect(list().findings).toEqual([entry('A', converted)]);
+  });
+
   test('a listed scenario fails by an unlisted outcome, and is stale after any other change', async () => {
     const { type } = project(2, entry('A', caseOf(VOTE)));
     bySize({ 2: [VOTE, HARM] });
