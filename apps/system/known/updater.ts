@@ -70,8 +70,9 @@ export class Updater {
         const isCovered = own.length === 0 && this.acceptors(sighting, at).length > 0;
         const model = own.at(0) ?? some.at(0);
         if (model === undefined || isCovered) continue;
-        this.widen(sighting.findings[at], model.entry);
-        this.cover(model.entry, sighting, at, model);
+        // If another entry no longer accepts the finding, it has another cause: that of this scenario.
+        this.widen(sighting.findings[at], entry);
+        this.cover(entry, sighting, at, model);
       }
     }
   }
