@@ -38,8 +38,11 @@ export function workAhead(
     trip.add(remote, turn, callFor(node as MirroredNode, packet), habit);
     if (isLast) trip.close(remote);
     if (habit === null) continue;
-    trip.addWrites(remote, Math.min(habit.most, GUESSED_WRITES_MAX));
-    if (habit.seen < SEEN_MIN || habit.most > GUESSED_WRITES_MAX) trip.close(remote);
+    // A needless `written` is not part of a node's past. It could take log lines along, which a repeat of that past would
+    // get in a tick instead, and an adapter makes no further ticks after one with an answer.
+    const most = remote.isVerbose ? 0 : GUESSED_WRITES_MAX;
+    trip.addWrites(remote, Math.min(habit.most, most));
+    if (habit.seen < SEEN_MIN || habit.most > most) trip.close(remote);
   }
   const clocks: Node[] = [];
   for (const node of ticking) {

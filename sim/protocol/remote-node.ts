@@ -49,6 +49,8 @@ export class RemoteNode {
   /** Reads that it has not confirmed yet, by name. Those that are only expected have not begun. */
   reads = new Map<string, { readonly request: RequestId; readonly hasBegun: boolean }>();
   readonly agenda = new Agenda();
+  /** Whether it was asked to report its log. */
+  isVerbose = false;
   private readonly adapter: Adapter;
   /** Names this node since its last start. No other one of the cluster ever has the same name. */
   private readonly name: string;
@@ -81,6 +83,7 @@ export class RemoteNode {
     this.endGuesses();
     if (this.instance.owner === this) this.instance.owner = null;
     return Object.assign(new RemoteNode(this.adapter, this.name, this.past), {
+      isVerbose: this.isVerbose,
       deliveries: this.deliveries.slice(),
       reads: new Map(this.reads),
       readCount: this.readCount,

@@ -30,6 +30,7 @@ export function startNode(
 ): MirroredNode {
   const { members, commitIndex, seed, incarnation, state, isVerbose, appliedMembers } = boot;
   const remote = new RemoteNode(adapter, `${id}.${incarnation}`, root);
+  remote.isVerbose = isVerbose === true;
   const { snapshot, term, votedFor: vote, base, entries, applied = 0 } = durable;
   const { snapshots, joiners } = designOf(adapter.about);
   const isFirstVersion = adapter.hello.protocol === 1;

@@ -241,6 +241,32 @@ test.runIf(IS_LONG)('looking ahead changes nothing', () => {
   expect(seeds.map((seed) => hashOf(seed, adapter))).toEqual(expected);
 });
 
+test('a node that reports its log gets no needless `written`, whose lines would be lost', () => {
+  const needlessIn = (trace: boolean): number => {
+    let needless = 0;
+    const create = () => {
+      const answer = createAdapter();
+      const writing = new Set<number>();
+      return (call: Call) => {
+        if (call.call === 'written' && !writing.delete(call.node)) needless += 1;
+        const output = answer(call) as {
+          write?: object;
+          outputs?: { node: number; write?: object }[];
+        };
+        if ('node' in call && output.write !== undefined) writing.add(call.node);
+        for (const { node, write } of output.outputs ?? [])
+          if (write !== undefined) writing.add(node);
+        return output;
+      };
+    };
+    const [one] = parseFile('a.raft', 'cluster of 3\nelect 0\nclient a\ntick 30\n').tests;
+    runTest(one, { raft: new Adapter(() => connectionTo(create)), trace });
+    return needless;
+  };
+  expect(needlessIn(false)).toBeGreaterThan(0);
+  expect(needlessIn(true)).toBe(0);
+});
+
 test('only a read that is not confirmed yet is repeated by the same name', () => {
   const names: string[] = [];
   const status = { role: 'leader', term: 1, vote: 0, leader: 0, commit: 0 };
