@@ -58,7 +58,7 @@ func (n *node) Report(out *protocol.Output) {
 	term := n.raft.CurrentTerm()
 	_, leader := n.raft.LeaderWithID()
 	n.status = protocol.Status{
-		Role: n.role(term, out.Messages), Term: term, Vote: n.store.lastVote.in(term),
+		Role: n.role(term, out.Messages), Term: term, Vote: n.store.voteWrites.last(n.store.Vote).in(term),
 		Leader: numberOf(leader), Commit: n.raft.CommitIndex(),
 	}
 	out.Status = &n.status

@@ -22,8 +22,7 @@ type store struct {
 	failsNext   map[string]bool // by kind of access
 	staged      uint64          // the commit index for the next entries
 	onReceived  func()          // is called before a received snapshot is stored
-	// lastVote is the last one that the library has stored completely, or has found as it started.
-	lastVote vote
+	voteWrites  voteWrites
 	// snapshots are in the order of FileSnapshotStore, with the highest index first.
 	snapshots []*snapshot
 }
@@ -40,18 +39,6 @@ type contents struct {
 	BeforeGap entries
 }
 
-type vote struct {
-	Term      uint64
-	Candidate raft.ServerAddress
-}
-
-func (v vote) in(term uint64) int {
-	if v.Term != term {
-		return -1
-	}
-	return numberOf(v.Candidate)
-}
-
 func openStore(host *goroutines.Host, call *protocol.Call) *store {
 	s := &store{host: host, contents: contents{term: call.Term}, failsNext: map[string]bool{}}
 	s.isMonotonic = call.Setting("monotonicLogs") == 1
@@ -61,7 +48,7 @@ func openStore(host *goroutines.Host, call *protocol.Call) *store {
 		s.Vote.Term = call.Term
 		_, s.Vote.Candidate = namesOf(call.Vote)
 	}
-	s.lastVote, s.log, s.staged = s.Vote, s.BeforeGap, s.Commit
+	s.voteWrites.complete, s.log, s.staged = s.Vote, s.BeforeGap, s.Commit
 	for _, entry := range call.Entries {
 		s.log = s.log.replace(entry.Index, entry.Index, logOf(entry))
 	}
@@ -102,7 +89,13 @@ func (s *store) write(change func(next *contents, write *protocol.Write)) error 
 }
 
 func (s *store) SetUint64(key []byte, term uint64) error {
-	return s.write(func(next *contents, _ *protocol.Write) { *next.termNamed(key) = term })
+	write := func() error {
+		return s.write(func(next *contents, _ *protocol.Write) { *next.termNamed(key) = term })
+	}
+	if string(key) == "LastVoteTerm" {
+		return s.voteWrites.do(write)
+	}
+	return write()
 }
 
 func (s *store) GetUint64(key []byte) (uint64, error) { return *s.termNamed(key), nil }
@@ -114,23 +107,31 @@ func (c *contents) termNamed(key []byte) *uint64 {
 	case "LastVoteTerm":
 		return &c.Vote.Term
 	}
-	panic("the adapter does not know the key " + string(key))
+	panic(unknownKey(key))
 }
 
-// Set and Get have one key, LastVoteCand.
-func (s *store) Set(_, candidate []byte) error {
-	err := s.write(func(next *contents, _ *protocol.Write) { next.Vote.Candidate = raft.ServerAddress(candidate) })
-	if err == nil {
-		s.lastVote = s.Vote
+func (c *contents) addressNamed(key []byte) *raft.ServerAddress {
+	if string(key) != "LastVoteCand" {
+		panic(unknownKey(key))
 	}
-	return err
+	return &c.Vote.Candidate
 }
 
-func (s *store) Get([]byte) ([]byte, error) {
-	if s.Vote.Candidate == "" {
-		return nil, nil
+func unknownKey(key []byte) string {
+	return "the adapter does not know the StableStore key " + string(key) + "; add it to store.go"
+}
+
+func (s *store) Set(key, value []byte) error {
+	return s.voteWrites.do(func() error {
+		return s.write(func(next *contents, _ *protocol.Write) { *next.addressNamed(key) = raft.ServerAddress(value) })
+	})
+}
+
+func (s *store) Get(key []byte) ([]byte, error) {
+	if value := *s.addressNamed(key); value != "" {
+		return []byte(value), nil
 	}
-	return []byte(s.Vote.Candidate), nil
+	return nil, nil
 }
 
 func (s *store) FirstIndex() (uint64, error) {
