@@ -2,9 +2,8 @@
 package main
 
 import (
+	_ "embed"
 	"flag"
-	"runtime/debug"
-	"strings"
 
 	"whitewater/protocol"
 )
@@ -14,6 +13,9 @@ const sizeMax = 400
 
 var withLog = flag.Bool("log", false, "write the log of the library to standard error")
 
+//go:embed go.mod
+var goMod string
+
 func main() {
 	flag.Parse()
 	about := protocol.About{
@@ -21,7 +23,7 @@ func main() {
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "etcd raft",
-		Version:      version(),
+		Version:      protocol.VersionOf(goMod, "go.etcd.io/etcd/raft/v3", "go.etcd.io/raft/v3"),
 		Can: []string{
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
 			"snapshots", "progress", "forced-campaigns", "exact-leader", "explicit-joint",
@@ -49,15 +51,4 @@ func main() {
 	}
 	declare(&about)
 	protocol.Run(about, start)
-}
-
-// version is the version of the library in this program.
-func version() string {
-	build, _ := debug.ReadBuildInfo()
-	for _, module := range build.Deps {
-		if strings.HasSuffix(module.Path, "/raft/v3") && module.Replace == nil {
-			return strings.TrimPrefix(module.Version, "v")
-		}
-	}
-	return "unknown"
 }

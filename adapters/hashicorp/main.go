@@ -2,9 +2,8 @@
 package main
 
 import (
+	_ "embed"
 	"io"
-	"runtime/debug"
-	"strings"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -14,13 +13,16 @@ import (
 	"whitewater/protocol"
 )
 
+//go:embed go.mod
+var goMod string
+
 func main() {
 	goroutines.Run(protocol.About{
 		Protocol:     3,
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "hashicorp raft",
-		Version:      version(),
+		Version:      protocol.VersionOf(goMod, "github.com/hashicorp/raft"),
 		Can: []string{
 			"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "slow-apply",
 			"write-errors", "read-errors",
@@ -65,15 +67,4 @@ func configOf(host *goroutines.Host, call *protocol.Call) *raft.Config {
 		config.Logger = hclog.New(&hclog.LoggerOptions{Output: host.Log, Level: hclog.Debug, DisableTime: true})
 	}
 	return config
-}
-
-// version is the version of the library in this program.
-func version() string {
-	build, _ := debug.ReadBuildInfo()
-	for _, module := range build.Deps {
-		if module.Path == "github.com/hashicorp/raft" {
-			return strings.TrimPrefix(module.Version, "v")
-		}
-	}
-	return "unknown"
 }
