@@ -1,5 +1,5 @@
 // These tests show defects of hashicorp/raft 1.8.0 without Whitewater: with the usual Go, and the
-// library's own stores and transport in memory. They only delay and lose requests, delay writes,
+// library's own stores and transport in memory. They only delay and lose requests,
 // and restart nodes. Each passes while the library has the defect, and `go test -v` prints the harm.
 package findings
 
@@ -35,7 +35,7 @@ const anyone = -1
 type node struct {
 	*raft.Raft
 	*machine
-	disk      *disk
+	disk      *raft.InmemCommitTrackingStore
 	snapshots raft.SnapshotStore
 	wire      *raft.InmemTransport
 }
@@ -54,7 +54,7 @@ func run(t *testing.T, letters string, configure func(*raft.Config), story func(
 		var members raft.Configuration
 		for i, letter := range letters {
 			_, wire := raft.NewInmemTransport(address(i))
-			c.nodes = append(c.nodes, &node{disk: &disk{InmemCommitTrackingStore: raft.NewInmemCommitTrackingStore()}, snapshots: raft.NewInmemSnapshotStore(), wire: wire})
+			c.nodes = append(c.nodes, &node{disk: raft.NewInmemCommitTrackingStore(), snapshots: raft.NewInmemSnapshotStore(), wire: wire})
 			if suffrage := strings.IndexRune("VN", letter); suffrage >= 0 {
 				members.Servers = append(members.Servers, raft.Server{Suffrage: raft.ServerSuffrage(suffrage), ID: id(i), Address: address(i)})
 			}
@@ -143,31 +143,6 @@ func (c *cluster) harm(hasHappened bool, format string, values ...any) {
 		c.Fatalf("not reproduced: "+format, values...)
 	}
 	c.Logf(format, values...)
-}
-
-// disk calls a function before each write of a term or a vote, which can delay it or prevent it.
-type disk struct {
-	*raft.InmemCommitTrackingStore
-	before atomic.Pointer[func(key string) error]
-}
-
-func (d *disk) beforeWrite(f func(key string) error) { d.before.Store(&f) }
-
-func (d *disk) write(key []byte, do func() error) error {
-	if before := d.before.Load(); before != nil && *before != nil {
-		if err := (*before)(string(key)); err != nil {
-			return err
-		}
-	}
-	return do()
-}
-
-func (d *disk) Set(key, value []byte) error {
-	return d.write(key, func() error { return d.InmemStore.Set(key, value) })
-}
-
-func (d *disk) SetUint64(key []byte, value uint64) error {
-	return d.write(key, func() error { return d.InmemStore.SetUint64(key, value) })
 }
 
 // machine has the commands that it has applied, one after the other.

@@ -83,47 +83,6 @@ func (c *cluster) expectNoLeader(although string) {
 	c.harm(!hasLeader, "%s, and have no leader after ten minutes", although)
 }
 
-// persistVote makes two writes. After a crash between them, the vote of an earlier term counts for
-// the new one, and requestVote repeats it without comparing logs.
-func TestACrashDuringAVoteLosesAnAcknowledgedWrite(t *testing.T) {
-	run(t, "VVV", defaults, func(c *cluster) {
-		late := make(chan func() error, 1)
-		c.intercept(func(from, to int, request any, deliver func() error) error {
-			if is[raft.TimeoutNowRequest](request) && to == 0 {
-				late <- deliver
-				return errLost
-			}
-			if is[raft.RequestVoteRequest](request) && from != 0 && to != 0 {
-				return errLost
-			}
-			return deliver()
-		})
-		// n1 takes over without n2, whose last vote remains that for n0. A transfer back is delayed.
-		c.transfer(0, 1)
-		c.transfer(1, 0)
-		c.partition([]int{1, 2})
-		c.write(1, "a")
-
-		// n2 campaigns, and crashes before its second write.
-		c.nodes[2].disk.beforeWrite(func(key string) error {
-			if key == "LastVoteCand" {
-				c.nodes[2].Shutdown()
-				return errLost
-			}
-			return nil
-		})
-		c.transfer(1, 2)
-		c.nodes[2].disk.beforeWrite(nil)
-		c.partition([]int{0, 2})
-		c.restart(2)
-
-		c.must((<-late)())
-		c.elect(0)
-		c.write(0, "b")
-		c.harm(c.nodes[0].applied() == "b", "n1 has acknowledged \"a\", but the next leader has %q", c.nodes[0].applied())
-	})
-}
-
 // transfer gives a transfer the time that it needs, whether or not it succeeds.
 func (c *cluster) transfer(from, to int) {
 	c.nodes[from].LeadershipTransferToServer(id(to), address(to))

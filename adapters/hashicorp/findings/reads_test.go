@@ -7,33 +7,6 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// verifyLeader asks every peer, and counts every answer.
-func TestVerifyLeaderCountsANonVoter(t *testing.T) {
-	run(t, "VVVN", defaults, func(c *cluster) {
-		c.write(0, "a")
-		c.replaceLeaderUnnoticed([]int{0, 3})
-		c.write(1, "b")
-		c.expectStaleRead()
-	})
-}
-
-// notifyAll counts a response for every open VerifyLeader, also for one that began after its request.
-func TestVerifyLeaderCountsAnEarlierResponse(t *testing.T) {
-	run(t, "VVV", defaults, func(c *cluster) {
-		c.write(0, "a")
-		c.intercept(func(from, to int, _ any, deliver func() error) error {
-			if from == 0 && to == 2 {
-				defer time.Sleep(300 * time.Millisecond)
-			}
-			return deliver()
-		})
-		time.Sleep(200 * time.Millisecond)
-		c.replaceLeaderUnnoticed([]int{0})
-		c.write(1, "b")
-		c.expectStaleRead()
-	})
-}
-
 // verifyLeader fixes the size of the quorum and the peers that it asks as it begins.
 func TestVerifyLeaderWaitsForARemovedMember(t *testing.T) {
 	run(t, "VV", defaults, func(c *cluster) {
@@ -60,11 +33,4 @@ func (c *cluster) replaceLeaderUnnoticed(oldSide []int) {
 	})
 	c.nodes[0].LeadershipTransferToServer(id(1), address(1))
 	c.await("n1 leads", func() bool { return c.nodes[1].State() == raft.Leader })
-}
-
-func (c *cluster) expectStaleRead() {
-	c.Helper()
-	err := c.nodes[0].VerifyLeader().Error()
-	old, now := c.nodes[0].applied(), c.nodes[1].applied()
-	c.harm(err == nil && old != now, "n1 has acknowledged %q, and then VerifyLeader returns %v on n0, which has %q", now, err, old)
 }

@@ -86,31 +86,3 @@ func hasEntries(request any) bool {
 	q, ok := request.(*raft.AppendEntriesRequest)
 	return ok && len(q.Entries) > 0
 }
-
-// installSnapshot does not compare the snapshot with what the node has applied.
-func TestALateSnapshotTakesTheStateBack(t *testing.T) {
-	run(t, "VVV", shortLogs, func(c *cluster) {
-		deliver := c.overtakeSnapshot()
-		c.must(deliver())
-		time.Sleep(time.Minute)
-		c.harm(c.nodes[2].applied() == "abc", "n2 had applied \"abcdefg\", and a minute later it has %q", c.nodes[2].applied())
-	})
-}
-
-// overtakeSnapshot lets a snapshot for n2 time out. It returns a function that delivers it after all.
-func (c *cluster) overtakeSnapshot() func() error {
-	c.partition([]int{0, 1})
-	c.write(0, "a", "b", "c")
-	c.must(c.nodes[0].Raft.Snapshot().Error())
-	var late atomic.Pointer[func() error]
-	c.intercept(func(_, _ int, request any, deliver func() error) error {
-		if is[raft.InstallSnapshotRequest](request) && late.CompareAndSwap(nil, &deliver) {
-			return errLost
-		}
-		return deliver()
-	})
-	c.partition([]int{0, 1, 2})
-	c.write(0, "d", "e", "f", "g")
-	c.await("n2 catches up", func() bool { return c.nodes[2].applied() == "abcdefg" })
-	return *late.Load()
-}

@@ -1,10 +1,9 @@
-// With AsyncStorageWrites, a candidate sends MsgVote before its new term is durable, and becomes
-// leader with the votes of the others alone. If it then crashes, it can lead the same term again,
-// with other entries at the same indexes. Only the public interface is used.
-package repro
+// With AsyncStorageWrites, a candidate becomes leader before its new term is durable. See README.md.
+package report
 
 import (
-	"fmt"
+	"io"
+	"log"
 	"testing"
 
 	"go.etcd.io/raft/v3"
@@ -25,10 +24,18 @@ func (p *peer) start(t *testing.T) {
 	p.node, err = raft.NewRawNode(&raft.Config{
 		ID: p.id, ElectionTick: 10, HeartbeatTick: 1, Storage: p.storage, Applied: 1,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 10, AsyncStorageWrites: true,
+		Logger: &raft.DefaultLogger{Logger: log.New(logOf(t), "", 0)},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+func logOf(t *testing.T) io.Writer {
+	if testing.Verbose() {
+		return t.Output()
+	}
+	return io.Discard
 }
 
 // work does what doc.go asks for, and returns the messages to other nodes.
@@ -64,7 +71,7 @@ func (p *peer) work() (sent []*pb.Message) {
 	return sent
 }
 
-func TestLeaderOfTheSameTermTwice(t *testing.T) {
+func TestNodesApplyTheSameCommands(t *testing.T) {
 	peers := map[uint64]*peer{}
 	for id := uint64(1); id <= 3; id++ {
 		p := &peer{id: id, storage: raft.NewMemoryStorage(), applied: map[uint64]string{}}
@@ -91,17 +98,11 @@ func TestLeaderOfTheSameTermTwice(t *testing.T) {
 			}
 		}
 	}
-	lead := func() string {
-		s := peers[1].node.BasicStatus()
-		return fmt.Sprint(s.RaftState, " of term ", s.GetTerm())
-	}
-
+	// Node 1 campaigns while its disk is slow, and both other nodes vote for it.
 	one := peers[1]
 	one.slowDisk = true
 	one.node.Campaign()
-	// Both others vote. Nothing of node 1 is durable.
-	requests := one.work()
-	for _, m := range requests {
+	for _, m := range one.work() {
 		peers[m.GetTo()].node.Step(m)
 	}
 	for _, id := range []uint64{2, 3} {
@@ -109,22 +110,25 @@ func TestLeaderOfTheSameTermTwice(t *testing.T) {
 			one.node.Step(m)
 		}
 	}
-	t.Log("first: ", lead())
 	one.node.Propose([]byte("x"))
-	deliver(1, 2) // node 3 hears nothing
-	hs, _, _ := one.storage.InitialState()
-	t.Log("node 1 crashes. Its disk has term ", hs.GetTerm())
+	deliver(1, 2)
 
+	// It crashes before its first write has finished, restarts, and campaigns again.
 	one.slowDisk = false
 	one.start(t)
 	one.node.Campaign()
 	deliver(1, 2, 3)
-	t.Log("again: ", lead())
-	one.node.Propose([]byte("y"))
+	if err := one.node.Propose([]byte("y")); err != nil {
+		t.Fatal(err)
+	}
 	deliver(1, 2, 3)
 
-	// Like the other reproductions, this passes for as long as the defect is there.
-	if first, second := one.applied[3], peers[2].applied[3]; first != "y" || second != "x" {
-		t.Errorf("nodes 1 and 2 applied %q and %q at index 3, so the defect did not show", first, second)
+	for index, command := range one.applied {
+		if other := peers[2].applied[index]; other != command {
+			t.Errorf("at index %d, node 1 applied %q and node 2 applied %q", index, command, other)
+		}
+	}
+	if len(one.applied) < 2 {
+		t.Fatal("node 1 did not apply its proposal")
 	}
 }

@@ -1,13 +1,13 @@
-//! raft-rs 0.7.0: a sole voter sends entries to its learners before its term and vote are durable.
-//! After a crash it leads the same term again, with other entries, and the learner applies what the
-//! voter never committed. The host follows the documentation: messages of `Ready::messages` leave at
-//! once, and `advance_append_async` comes before the write is durable.
+//! A sole voter replicates to its learner before its term is durable. See README.md.
+//!
+//! The host follows the documentation of asynchronous writes: it sends `Ready::messages` at once,
+//! and `Ready::persisted_messages` when the write is durable.
+
 use raft::eraftpb::{Entry, Message, Snapshot};
 use raft::{Config, RawNode, storage::MemStorage};
 
 struct Host {
     node: RawNode<MemStorage>,
-    unsaved: Vec<u64>,
     applied: Vec<String>,
 }
 
@@ -18,8 +18,9 @@ impl Host {
         let store = MemStorage::new_with_conf_state((vec![1], vec![2]));
         let node =
             RawNode::new(&config, store, &slog::Logger::root(slog::Discard, slog::o!())).unwrap();
-        Host { node, unsaved: vec![], applied: vec![] }
+        Host { node, applied: vec![] }
     }
+
     /// Handles all readies. `saves`: whether the disk finishes its writes.
     fn run(&mut self, saves: bool) -> Vec<Message> {
         let mut out = vec![];
@@ -33,23 +34,16 @@ impl Host {
             }
             let after = ready.take_persisted_messages();
             let committed: Vec<Entry> = ready.take_committed_entries();
-            self.unsaved.push(ready.number());
+            let number = ready.number();
             self.node.advance_append_async(ready);
-            for e in &committed {
-                self.applied.push(format!(
-                    "{}@{} {}",
-                    e.index,
-                    e.term,
-                    String::from_utf8_lossy(&e.data)
-                ));
-            }
+            let commands = committed.iter().filter(|e| !e.data.is_empty());
+            self.applied.extend(commands.map(|e| String::from_utf8_lossy(&e.data).into_owned()));
             if let Some(e) = committed.last() {
                 self.node.advance_apply_to(e.index);
             }
             if saves {
                 out.extend(after);
-                self.node.on_persist_ready(self.unsaved.pop().unwrap());
-                self.unsaved.clear();
+                self.node.on_persist_ready(number);
             }
         }
         out
@@ -70,21 +64,27 @@ fn talk(voter: &mut Host, learner: &mut Host, voter_saves: bool) {
     }
 }
 
-fn main() {
+#[test]
+fn a_learner_applies_the_same_commands_as_its_leader() {
+    // The voter elects itself and takes a proposal, while its disk finishes no write.
     let (mut voter, mut learner) = (Host::new(1), Host::new(2));
     voter.node.campaign().unwrap();
     voter.node.propose(vec![], b"lost".to_vec()).unwrap();
     talk(&mut voter, &mut learner, false);
-    println!("the voter leads term {}, with nothing on its disk", voter.node.raft.term);
 
-    let mut voter = Host::new(1); // It crashed, and nothing was durable.
+    // It crashes, so it restarts with its initial storage, and campaigns again.
+    let mut voter = Host::new(1);
     voter.node.campaign().unwrap();
     voter.node.propose(vec![], b"committed".to_vec()).unwrap();
-    talk(&mut voter, &mut learner, true);
-    for _ in 0..4 {
-        voter.node.tick();
+    for _ in 0..5 {
         talk(&mut voter, &mut learner, true);
+        voter.node.tick();
     }
-    println!("voter applied   {:?}\nlearner applied {:?}", voter.applied, learner.applied);
-    assert_eq!(voter.applied, learner.applied);
+    assert_eq!(voter.applied, ["committed"]);
+    assert!(
+        learner.applied == voter.applied,
+        "the voter applied {:?}, and the learner applied {:?}",
+        voter.applied,
+        learner.applied,
+    );
 }
