@@ -7,11 +7,11 @@ use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
 use openraft::raft::{self, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse};
+use openraft::rt::deterministic_rng::DeterministicRng;
 use openraft::{
     Config, EmptyNode, EntryPayload, RaftNetworkFactory, RaftNetworkV2, ReadPolicy, StepDownPolicy,
     type_config::alias,
 };
-use openraft_rt::deterministic_rng::DeterministicRng;
 use serde::{Deserialize, Serialize};
 use whitewater::{Call, Can, Hello, Message, MessageKind, Options, Outcome, Setting, unsupported};
 

@@ -1,5 +1,7 @@
 //! What the adapters for all versions of openraft share. `crate::version` has the rest.
 
+#[path = "../../locked.rs"]
+mod locked;
 pub mod members;
 pub mod network;
 pub mod node;
@@ -41,6 +43,6 @@ pub fn hello() -> Hello {
         },
         protocol: 3,
         fail_on: Some(Evidence::Convention),
-        ..Hello::new("openraft", env!("CARGO_PKG_VERSION"))
+        ..Hello::new("openraft", &locked::version_of("openraft"))
     }
 }

@@ -118,7 +118,7 @@ impl Node {
 
     async fn change(&self, steps: Vec<Step>) -> Outcome {
         if steps.is_empty() {
-            return Err("these are the members already".into());
+            return Err("the configuration would not change".into());
         }
         self.changes.fetch_add(1, Relaxed);
         let making = async {

@@ -1,6 +1,8 @@
 //! Connects raft-rs to Whitewater.
 
 mod convert;
+#[path = "../../locked.rs"]
+mod locked;
 mod log;
 mod storage;
 
@@ -243,7 +245,7 @@ impl RaftRs {
         if joint != Some(Joint::Leave) {
             change.set_changes(difference(&self.members(), &members).into());
             if change.changes.is_empty() {
-                return Err("these are the members already".into());
+                return Err("the configuration would not change".into());
             }
             if joint == Some(Joint::Stay) {
                 change.set_transition(ConfChangeTransition::Explicit);
@@ -254,7 +256,7 @@ impl RaftRs {
         let pending = self.node.raft.pending_conf_index;
         self.node.propose_conf_change(vec![], change)?;
         if self.node.raft.pending_conf_index == pending {
-            let why = "the library replaced it by an empty entry".into();
+            let why = "the library replaced the membership change with an empty entry".into();
             self.failed.push(Failed { call: FailedCall::Change, request, why });
         } else {
             let raft = &self.node.raft;
@@ -268,10 +270,10 @@ impl RaftRs {
         self.node.transfer_leader(to + 1);
         let raft = &self.node.raft;
         if raft.leader_id == raft::INVALID_ID {
-            return Err("it knows no leader".into());
+            return Err("this node does not know the leader".into());
         }
         if raft.state == StateRole::Leader && raft.lead_transferee != Some(to + 1) {
-            return Err("this node cannot become leader".into());
+            return Err("the target cannot become leader".into());
         }
         Ok(())
     }
@@ -280,7 +282,7 @@ impl RaftRs {
         self.node.read_index(request.into_bytes());
         let raft = &self.node.raft;
         if raft.msgs.is_empty() && raft.read_states.is_empty() {
-            return Err("the library dropped it".into());
+            return Err("the library dropped the read".into());
         }
         Ok(())
     }
@@ -372,7 +374,7 @@ impl RaftRs {
     fn must_lead(&self) -> Outcome {
         match self.node.raft.state {
             StateRole::Leader => Ok(()),
-            _ => Err("it is not the leader".into()),
+            _ => Err("this node is not the leader".into()),
         }
     }
 }
@@ -432,6 +434,6 @@ fn main() -> std::io::Result<()> {
         },
         protocol: 3,
         fail_on: Some(Evidence::Convention),
-        ..Hello::new("raft-rs", env!("CARGO_PKG_VERSION"))
+        ..Hello::new("raft-rs", &locked::version_of("raft"))
     })
 }
