@@ -13,7 +13,7 @@ import (
 
 var (
 	isAlwaysAsync = flag.Bool("async", false, "use asynchronous storage writes on all nodes")
-	stepsDown     = flag.Bool("step-down-on-removal", true, "the library's StepDownOnRemoval")
+	stepsDown     = flag.Bool("step-down-on-removal", true, "set Config.StepDownOnRemoval")
 )
 
 // declare adds what version 3.5.4 does not have.

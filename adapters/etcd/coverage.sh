@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints which share of the statements of etcd's raft 3.7.0 the suite and the default campaign reach.
+# Prints which share of the statements of etcd's raft 3.7.0 the suite and a default fuzz session reach.
 # Arguments go to `whitewater fuzz`.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."

@@ -11,7 +11,7 @@ import (
 // sizeMax is the highest limit in bytes that is worth testing. A command has about 20.
 const sizeMax = 400
 
-var withLog = flag.Bool("log", false, "write the log of the library to standard error")
+var withLog = flag.Bool("log", false, "write the library's log to standard error")
 
 //go:embed go.mod
 var goMod string

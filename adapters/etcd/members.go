@@ -34,7 +34,7 @@ func (n *node) change(call *protocol.Call) error {
 	pending := *n.pendingChange
 	err := n.ProposeConfChange(proposal)
 	if err == nil && *n.pendingChange == pending {
-		why := "the library replaced it by an empty entry"
+		why := "the library replaced the membership change with an empty entry"
 		n.failed = append(n.failed, protocol.Failed{Call: "change", Request: call.Request, Why: why})
 	}
 	return err

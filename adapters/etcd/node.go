@@ -16,9 +16,9 @@ import (
 
 var (
 	errNotLeader = errors.New("this node is not the leader")
-	errNoLeader  = errors.New("this node knows no leader")
-	errSame      = errors.New("these are the members already")
-	errIgnored   = errors.New("the library ignored it")
+	errNoLeader  = errors.New("this node does not know the leader")
+	errSame      = errors.New("the configuration would not change")
+	errIgnored   = errors.New("the library ignored the request")
 )
 
 // forgetter is a RawNode from version 3.6 on.

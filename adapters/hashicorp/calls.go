@@ -93,7 +93,7 @@ func (n *node) change(want protocol.Members) error {
 			slices.Contains(have.Learners, id) == slices.Contains(want.Learners, id)
 	})
 	if len(slices.Compact(changed)) != 1 {
-		return errors.New("the library has calls only for a change of one member")
+		return errors.New("the library supports only single-server membership changes")
 	}
 	id, address := namesOf(changed[0])
 	switch {

@@ -111,7 +111,7 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	// The library may already have passed a barrier, and would name its index.
 	isBarrier := func(log *raft.Log) bool { return log.Type == raft.LogBarrier }
 	if m.offered == nil || slices.ContainsFunc(m.nextNoOps(math.MaxUint64), isBarrier) {
-		return nil, errors.New("the simulator has not offered the state at this index")
+		return nil, errors.New("the simulator has provided no snapshot data for this index")
 	}
 	return state(m.offered.Data), nil
 }
