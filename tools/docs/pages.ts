@@ -1,6 +1,6 @@
 // Reads the pages that people read: their code blocks, tables and links.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** Every page, by its path from the repository's root. */
 export const PAGES: readonly string[] = [
@@ -12,6 +12,9 @@ export const PAGES: readonly string[] = [
   ...['dsl', 'sim/explore', 'apps/web', 'apps/cli/fleet', 'integrations/editors'].map(
     (folder) => `${folder}/README.md`,
   ),
+  ...readdirSync('adapters')
+    .map((name) => `adapters/${name}/BUGS.md`)
+    .filter((page) => existsSync(page)),
   ...markdownIn('docs/reference'),
   ...markdownIn('docs/internals'),
 ];

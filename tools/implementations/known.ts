@@ -1,20 +1,34 @@
-// What was traced about other implementations: the lists in `adapters/known/`. The rest of the page is measured.
+// The lists in `adapters/known/`, and the command that shows each of their entries.
 
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { findProperty, type Level, levelOf } from '../../sim/index.ts';
 import { shownPath } from '../../apps/system/files/port.ts';
-import { type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
+import { type KnownCase, type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
 import { scenarioPath } from '../../apps/system/known/scenarios.ts';
-import { quoted } from '../../sim/view/index.ts';
+import { type Impact, IMPACTS, type Label, LABELS } from './labels.ts';
 import type { Program } from './programs.ts';
 
-/** An entry of a program's list. One with a title is a defect, which gets a section of the page. */
-export interface Listed extends KnownEntry {
+/** An entry of a program's list. */
+export interface Listed extends KnownEntry, Label {
   readonly program: Program;
 }
 
-/** The worst first. */
-export const LEVELS: readonly Level[] = ['harm', 'rule', 'expectation'];
+/** `whitewater run TARGET OPTIONS…`, which fails while the library has the defect. */
+export interface Demonstration {
+  readonly file: string;
+  /** The file, with a line if it has several tests. */
+  readonly target: string;
+  readonly options: readonly string[];
+  /** What the run ends at. Undefined if no scenario reaches a user-visible failure. */
+  readonly impact: Impact | undefined;
+}
+
+const RULES: Readonly<Record<Impact, readonly string[]>> = {
+  'lost write or divergence': ['states-differ', 'other-entry-applied'],
+  'stale read': ['stale-read'],
+  crash: ['crash'],
+  stall: ['no-leader', 'no-write', 'member-behind', 'no-voters-left'],
+};
 
 export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
@@ -22,7 +36,8 @@ export function listOf({ id }: Program): string {
 
 export function entriesOf(program: Program): Listed[] {
   const file = listOf(program);
-  return readKnownFile(file, file).findings.map((entry) => ({ ...entry, program }));
+  const { findings } = readKnownFile(file, file);
+  return findings.map((entry) => ({ ...entry, ...LABELS[entry.title ?? ''], program }));
 }
 
 /** The options that test a program with its list. */
@@ -30,36 +45,39 @@ export function optionsOf(program: Program): string[] {
   return ['--adapter', program.adapter, '--known', listOf(program)];
 }
 
-/** What each case of an entry breaks. */
-export function brokenBy({ cases }: Listed): { name: string; level: Level }[] {
-  return cases.map(({ property, rule }) => {
-    const found = findProperty(property);
-    return found === undefined
-      ? { name: 'a line of a test', level: 'expectation' }
-      : { name: found.name, level: levelOf(found.id, rule) };
-  });
+/** What a user sees when this rule is violated; undefined for an invariant or an expectation. */
+export function impactOf(rule = ''): Impact | undefined {
+  return IMPACTS.find((impact) => RULES[impact].includes(rule));
 }
 
-export function worstLevel(entries: readonly Listed[]): Level {
-  return LEVELS[Math.min(...entries.flatMap(brokenBy).map(({ level }) => LEVELS.indexOf(level)))];
+export function scenarioOf({ program }: Listed, one: KnownCase): string {
+  return shownPath(scenarioPath(resolve(listOf(program)), one), process.cwd());
 }
 
-/** The file of an entry's first case. */
-export function scenarioOf({ program, cases: [first] }: Listed): string {
-  const folder = process.cwd();
-  return shownPath(scenarioPath(resolve(listOf(program)), first), folder);
+/** The run that ends at an entry's worst user-visible failure, or else at its first violation. */
+export function demonstrationOf(entry: Listed): Demonstration {
+  const { program, cases, shownBy } = entry;
+  const adapter = ['--adapter', program.adapter];
+  const toOutcome = [...adapter, '--fail-on', 'outcome'];
+  if (shownBy !== undefined) {
+    const [name, impact] = shownBy;
+    const file = `${program.folder}/findings/${name}`;
+    return { file, target: file, options: impact ? toOutcome : adapter, impact };
+  }
+  const worst = IMPACTS.flatMap((impact) => cases.filter(({ rule }) => impactOf(rule) === impact));
+  const one = worst.at(0) ?? cases.find(({ after }) => after === undefined) ?? cases[0];
+  const impact = impactOf(one.rule);
+  const file = scenarioOf(entry, one);
+  const options = [
+    ...(impact === undefined ? adapter : toOutcome),
+    ...(one.seed === undefined ? [] : ['--seed', one.seed]),
+  ];
+  return { file, target: targetOf(file, one.test), options, impact };
 }
 
-/** The arguments that show an entry's first case. It needs the list only if it follows another finding. */
-export function commandOf(entry: Listed): string {
-  const { program, cases } = entry;
-  const [{ seed, edition, after }] = cases;
-  return [
-    ...['run', scenarioOf(entry)],
-    ...(seed === undefined ? [] : ['--seed', seed]),
-    ...(edition === undefined ? [] : ['--edition', edition]),
-    ...(after === undefined ? ['--adapter', program.adapter] : [...optionsOf(program), '--trace']),
-  ]
-    .map(quoted)
-    .join(' ');
+function targetOf(file: string, test?: string): string {
+  const lines = readFileSync(file, 'utf8').split('\n');
+  const starts = lines.flatMap((line, at) => (line.startsWith('test "') ? at : []));
+  if (starts.length <= 1) return file;
+  return `${file}:${(starts.find((at) => lines[at] === `test "${test}"`) ?? starts[0]) + 1}`;
 }

@@ -1,15 +1,17 @@
-// `npm run implementations` writes `docs/bugs-found.md` from `adapters/known/` and `measured/`.
+// `npm run implementations` writes `docs/bugs-found.md` and each adapter's `BUGS.md` from `adapters/known/`,
+// `labels.ts` and `measured/`.
 //
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
-//   -- --check [ID …]    fails if the page or a list is out of date. It runs the scenarios of every
-//                        list and one topic of the suite, or with IDs their whole suites.
+//   -- --check [ID …]    fails if a page or a list is out of date. It runs the documented commands, the
+//                        scenarios of every list and one topic of the suite, or with IDs their whole suites.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { format, resolveConfig } from 'prettier';
 import { UNEXPLAINED } from '../../apps/system/known/format.ts';
+import { demonstrationProblems } from './demonstrations.ts';
+import { byAdapter } from './findings.ts';
 import { entriesOf, listOf } from './known.ts';
 import {
   figuresOf,
@@ -20,11 +22,9 @@ import {
   summaryIn,
   whitewater,
 } from './measure.ts';
-import { pageText } from './page.ts';
+import { formatted, pages } from './pages.ts';
 import { type Program, PROGRAMS } from './programs.ts';
-import { sizesText } from './sizes.ts';
 
-const PAGE = 'docs/bugs-found.md';
 const SAMPLE = 'commit';
 
 const { values, positionals: ids } = parseArgs({
@@ -59,7 +59,7 @@ async function write(): Promise<void> {
     if (values.from !== undefined) await record(program, values.from);
     else for (const words of commands) await record(program, await whitewater(program, words));
   }
-  writeFileSync(PAGE, await formatted(PAGE, `${pageText(PROGRAMS)}\n\n${sizesText(PROGRAMS)}`));
+  for (const [path, text] of await pages()) writeFileSync(path, text);
 }
 
 /** Figures are kept only if the list explains every failure. */
@@ -74,17 +74,20 @@ async function record(program: Program, output: string): Promise<void> {
 }
 
 async function check(): Promise<void> {
-  // The sizes come last, and change with every edit of an adapter.
-  if (!readFileSync(PAGE, 'utf8').startsWith(await formatted(PAGE, pageText(PROGRAMS))))
-    problems.push(`${PAGE} is out of date; type npm run implementations`);
+  for (const [path, text] of await pages()) {
+    if (readFileSync(path, 'utf8') !== text)
+      problems.push(`${path} is out of date; type npm run implementations`);
+  }
   for (const { program, title, reason } of PROGRAMS.flatMap(entriesOf)) {
     if (title === undefined || reason.startsWith(UNEXPLAINED))
       problems.push(`${listOf(program)}: trace this to a defect, and give it a title: ${reason}`);
   }
+  const adapters = byAdapter(ids.length > 0 ? chosen : PROGRAMS).values();
   const queue = (ids.length > 0 ? chosen : PROGRAMS).values();
   const words = ids.length > 0 ? ['suite'] : ['suite', SAMPLE];
   const work = async (): Promise<void> => {
     for (const program of queue) cleanSummary(program, await whitewater(program, words));
+    for (const programs of adapters) problems.push(...(await demonstrationProblems(programs)));
   };
   await Promise.all(Array.from({ length: Number(values.jobs) }, work));
 }
@@ -99,8 +102,4 @@ function cleanSummary(program: Program, output: string): Summary | undefined {
   problems.push(...found);
   console.log(`${output}: ${found.length === 0 ? 'agrees with its list' : 'FAILED'}`);
   return found.length === 0 ? summary : undefined;
-}
-
-async function formatted(filepath: string, text: string): Promise<string> {
-  return format(text, { ...(await resolveConfig(filepath)), filepath });
 }

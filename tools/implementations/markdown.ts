@@ -1,4 +1,6 @@
-// Pieces of the page.
+// Pieces of the pages.
+
+import { quoted } from '../../sim/view/index.ts';
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
@@ -8,13 +10,15 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [head, rule, ...rows].map(line).join('\n');
 }
 
-export function commands(lines: readonly string[]): string {
-  return ['```console', ...lines.map((line) => `$ whitewater ${line}`), '```'].join('\n');
+/** Each line is the arguments of `whitewater`. */
+export function commands(...lines: readonly (readonly string[])[]): string {
+  const typed = lines.map((words) => `whitewater ${words.map(quoted).join(' ')}`);
+  return ['```sh', ...typed, '```'].join('\n');
 }
 
-/** A link to the section with this title. */
-export function linked(title: string): string {
-  return `[${title}](#${title
+/** A link to the section with this title, by default on the same page. */
+export function linked(title: string, page = ''): string {
+  return `[${title}](${page}#${title
     .toLowerCase()
     .replace(/[^\w -]/g, '')
     .replaceAll(' ', '-')})`;

@@ -1,4 +1,4 @@
-// The libraries on the page. Their commands stand here, because a list of known findings never names a program.
+// The libraries on the pages. Their commands stand here, because a list of known findings never names a program.
 
 /** A program that runs a library. */
 export interface Program {
@@ -10,8 +10,8 @@ export interface Program {
   readonly adapter: string;
   /** The adapter's source. */
   readonly folder: string;
-  /** Set if its list was not made from the wide campaign. Its README then says which runs were traced. */
-  readonly lacksWideCampaign?: true;
+  /** Set if its list was not made from the long fuzz session. Its README then says which runs were traced. */
+  readonly lacksWideSession?: true;
 }
 
 /** `adapters/bin/NAME-VERSION`, built from `adapters/NAME`. */
@@ -34,7 +34,7 @@ export const PROGRAMS: readonly Program[] = [
   built('openraft', 'openraft', '0.9.26'),
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
-  { ...built('Kafka KRaft', 'kraft', '4.4.0'), lacksWideCampaign: true },
+  { ...built('Kafka KRaft', 'kraft', '4.4.0'), lacksWideSession: true },
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
-  { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideCampaign: true },
+  { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideSession: true },
 ];

@@ -1,0 +1,64 @@
+// The scenarios of the defects in other libraries, and what `tools/implementations` says about them.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { createRandomPort } from '../../fuzz/index.ts';
+import { levelOf, PROPERTIES } from '../../sim/index.ts';
+import { findingsOf } from '../../tools/implementations/findings.ts';
+import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known.ts';
+import { LABELS } from '../../tools/implementations/labels.ts';
+import { PROGRAMS } from '../../tools/implementations/programs.ts';
+import { sampleOf } from '../setup/sweep.ts';
+
+const entries = PROGRAMS.flatMap(entriesOf);
+const all = new Set([
+  ...entries.flatMap((entry) => entry.cases.map((one) => scenarioOf(entry, one))),
+  ...globSync('adapters/*/findings/*.raft'),
+]);
+// The suite has its own tests, and a recorded run is long and allows every rejection, so `npm test` samples both.
+const isSampled = (file: string): boolean =>
+  file.startsWith('scenarios/') || /^plan$/m.test(readFileSync(file, 'utf8'));
+const files = [...all].sort();
+const toRun = [
+  ...files.filter((file) => !isSampled(file)),
+  ...sampleOf(files.filter(isSampled), 4),
+];
+const random = createRandomPort();
+
+// A scenario that demands the faulty behaviour would keep failing after a correct fix.
+test.each(toRun)('%s passes on the built-in Raft', (file) => {
+  const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
+  expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+  for (const each of tests) {
+    const { verdict, failure } = runTest(each, { random });
+    expect(verdict, failure?.message).toBe('passed');
+  }
+});
+
+test('every list belongs to a program', () => {
+  expect(globSync('adapters/known/*.json').sort()).toEqual(PROGRAMS.map(listOf).sort());
+});
+
+test('every label belongs to an entry', () => {
+  const titles = entries.map(({ title }) => title);
+  expect(Object.keys(LABELS).filter((title) => !titles.includes(title))).toEqual([]);
+});
+
+test('an entry with a user-visible case has a command that ends at such a failure', () => {
+  const lacking = findingsOf(PROGRAMS).filter(
+    ({ shown, entries: [{ cases, shownBy }] }) =>
+      shown.impact === undefined &&
+      shownBy === undefined &&
+      cases.some(({ property, rule }) =>
+        PROPERTIES.some(({ id }) => id === property && levelOf(id, rule) === 'harm'),
+      ),
+  );
+  expect(lacking.map(({ title }) => title)).toEqual([]);
+});
+
+test('the files that entries cite as evidence exist', () => {
+  const cited = entries.flatMap(({ certainty = '' }) => certainty.match(/adapters\/[^`]+/g) ?? []);
+  expect(cited.filter((path) => !existsSync(path))).toEqual([]);
+});

@@ -1,0 +1,86 @@
+// `adapters/NAME/BUGS.md` as text: the findings and the figures of one library.
+
+import { basename, posix } from 'node:path';
+import { grouped } from '../../sim/view/index.ts';
+import { type Finding, findingsOf, KINDS } from './findings.ts';
+import { optionsOf } from './known.ts';
+import { commands, distinct, table } from './markdown.ts';
+import { measuredOf } from './measure.ts';
+import type { Program } from './programs.ts';
+
+export function detailsText(programs: readonly Program[]): string {
+  const [{ library }] = programs;
+  const findings = findingsOf(programs);
+  return [
+    `# Bugs found in ${library}`,
+    '<!-- Written by `npm run implementations`. -->',
+    `An AI model traced the causes and classified the findings, and we have reported nothing upstream.
+[Bugs found](../../docs/bugs-found.md) explains the classes, and how to set up the commands below. The figures beside each version
+say how often the finding came up in [a fuzz session](#what-was-tested).`,
+    ...KINDS.flatMap((kind) => {
+      const some = findings.filter((finding) => finding.kind === kind);
+      return some.length === 0 ? [] : [`## ${capitalized(kind)}`, ...some.flatMap(section)];
+    }),
+    ...figures(programs),
+  ].join('\n\n');
+}
+
+function section({ title, entries, shown }: Finding): string[] {
+  const [{ program, exempt, report }] = entries;
+  const said = (field: 'reason' | 'upstream' | 'certainty'): string =>
+    distinct(entries.map((entry) => entry[field])).join(' ');
+  const seen = entries.map(({ program: one }) => {
+    const { fuzz } = measuredOf(one);
+    if (fuzz === undefined) return one.version;
+    return `${one.version} (${grouped(fuzz.found[title] ?? 0)} of ${grouped(fuzz.runs)} runs)`;
+  });
+  const scenario = `[${basename(shown.file)}](${posix.relative(program.folder, shown.file)})`;
+  const facts = [
+    ['Versions', seen.join(', ')],
+    exempt && ['Not counted', exempt[1]],
+    report && ['Report', `[${report}](reports/${report}/README.md), with a test and a fix`],
+    ['Upstream', said('upstream') || 'We know of no report.'],
+    ['Evidence', said('certainty')],
+    ['Scenario', scenario],
+  ];
+  return [
+    `### ${title}`,
+    said('reason'),
+    facts.flatMap((fact) => (fact ? `- **${fact[0]}:** ${fact[1]}` : [])).join('\n'),
+    commands(['run', shown.target, ...shown.options]),
+  ];
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function figures(programs: readonly Program[]): string[] {
+  const [first] = programs;
+  const rows = programs.map((program) => {
+    const { suite, fuzz } = measuredOf(program);
+    const counts = [suite?.ran, suite?.known, suite?.skipped, fuzz?.runs, fuzz?.ended];
+    return [
+      program.version,
+      ...counts.map((count) => (count === undefined ? '–' : grouped(count))),
+      fuzz?.seed ?? '–',
+    ];
+  });
+  const seed = measuredOf(first).fuzz?.seed ?? '1';
+  return [
+    '## What was tested',
+    table(
+      ['version', 'suite tests', 'known to fail', 'skipped', 'runs', 'known to fail', 'seed'],
+      rows,
+    ),
+    commands(
+      ['suite', ...optionsOf(first)],
+      ['fuzz', '--runs', '1000', '--seed', seed, ...optionsOf(first)],
+    ),
+    `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
+A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.`,
+    first.lacksWideSession
+      ? "[The adapter's README](README.md) says which runs were traced."
+      : 'The list was also built from what `fuzz --runs 10000 --seed wide` found in the newest version. We traced the smallest run of each group of failures.',
+  ];
+}
