@@ -24,7 +24,7 @@ export async function demonstrationProblems(programs: readonly Program[]): Promi
       const failure = lines.find(({ file }) => file === shown.file)?.failure;
       if (impactOf(failure?.finding?.rule) === shown.impact) continue;
       problems.push(
-        `"${title}": whitewater run ${shown.target} ${options} must end at the ${shown.impact}, but ends with: ${failure?.message ?? 'no failure'}`,
+        `"${title}": whitewater run ${shown.target} ${options} must end at the ${String(shown.impact)}, but ends with: ${failure?.message ?? 'no failure'}`,
       );
     }
   }

@@ -75,7 +75,7 @@ export function demonstrationOf(entry: Listed): Demonstration {
   return { file, target: targetOf(file, one.test), options, impact };
 }
 
-function targetOf(file: string, test?: string): string {
+function targetOf(file: string, test = ''): string {
   const lines = readFileSync(file, 'utf8').split('\n');
   const starts = lines.flatMap((line, at) => (line.startsWith('test "') ? at : []));
   if (starts.length <= 1) return file;

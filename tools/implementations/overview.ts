@@ -68,12 +68,12 @@ function reportOf({ entries: [{ program, report }] }: Finding): string | undefin
 }
 
 function reportRow(finding: Finding): string[] {
-  const [{ program, report }] = finding.entries;
+  const [{ program, report = '' }] = finding.entries;
   return [
     program.library,
     detailsLink(finding),
     finding.kind,
-    `[${report}](../${reportOf(finding)})`,
+    `[${report}](../${reportOf(finding) ?? ''})`,
   ];
 }
 
