@@ -89,13 +89,8 @@ function isNpmLine(command: string): boolean {
   });
 }
 
-/** Its commands need other Raft libraries: `npm run implementations -- --check` repeats them. */
-const NEEDS_ADAPTERS = 'docs/bugs-found.md';
-
-const withExamples = PAGES.filter(
-  (page) =>
-    page !== NEEDS_ADAPTERS &&
-    blocksOf(page).some(({ language }) => language === 'raft' || language === 'console'),
+const withExamples = PAGES.filter((page) =>
+  blocksOf(page).some(({ language }) => language === 'raft' || language === 'console'),
 );
 
 for (const page of withExamples) {
