@@ -80,12 +80,12 @@ async function refuseUnknownTopic(
 }
 
 const EXIT_HELP = `
-Exit status: 0 everything passed, 1 a test failed, 2 a mistake in the command or
-in a file, 3 an error in Whitewater or a run that is not deterministic, 130
-interrupted, or the output was closed.`;
+Exit status: 0 everything passed, 1 a test failed, 2 an invalid command or file,
+3 an error in Whitewater or a nondeterministic run, 130 interrupted or the
+output was closed.`;
 
 const COMPLETE_HELP = `
-Add the line of your shell to its start-up file:
+Add the line for your shell to its start-up file:
   bash        source <(whitewater complete bash)
   zsh         source <(whitewater complete zsh)
   fish        whitewater complete fish | source

@@ -10,34 +10,37 @@ export const RUNS_MAX = 1_000_000_000;
 
 /** Adds the options that shape a random run, but for `--profile`. If it were generic, its declaration would be huge. */
 export function withShapeOptions(command: Command) {
-  const pace = new Option('--pace <name>', 'how faults follow each other');
+  const pace = new Option(
+    '--pace <name>',
+    'inject faults continuously, or in steps with waits between them',
+  );
   return command
-    .option('--nodes <count>', 'voters at the start')
-    .option('--learners <count>', 'learners at the start')
-    .option('--clients <count>', 'concurrent clients')
-    .option('--keys <count>', 'keys that clients use')
-    .option('--ticks <count>', 'ticks with faults, before the cluster must recover')
-    .option('--gap <ticks>', 'mean time between two faults or operations')
+    .option('--nodes <count>', 'initial number of voters')
+    .option('--learners <count>', 'initial number of learners')
+    .option('--clients <count>', 'number of concurrent clients')
+    .option('--keys <count>', 'number of keys that clients use')
+    .option('--ticks <count>', 'how long to inject faults before the cluster must recover')
+    .option('--gap <ticks>', 'mean time between faults or operations')
     .addOption(pace.choices(['steady', 'stepwise'] as const))
-    .option('--unrestricted', 'also lose more data than a cluster can recover from');
+    .option('--unrestricted', 'allow more data loss than the cluster can recover from');
 }
 
 export function knownOption() {
-  const help = 'do not fail on the known findings that this file lists';
+  const help = 'do not fail on the known bugs that this file lists';
   return new Option('--known <file>', help).argParser(nonEmpty);
 }
 
 export function updateKnownOption() {
-  const help = 'add the failures to the file of --known';
+  const help = 'add new failures to the --known file';
   return new Option('--update-known', help).conflicts('waive');
 }
 
 export function failOnOption(usual = 'what the adapter asks for, or convention') {
-  const help = `outcome (only user-visible failures), act (also unsafe messages and writes) or convention (every rule); default: ${usual}`;
+  const help = `what fails a run: outcome (only user-visible failures), act (also unsafe messages and writes) or convention (every rule); default: ${usual}`;
   return new Option('--fail-on <evidence>', help).argParser((typed): EvidenceKind => {
     if (typed === 'outcome' || typed === 'act' || typed === 'convention') return typed;
     throw new InvalidArgumentError(
-      'Use outcome (only what users see fails), act (also unsafe messages and writes) or convention (every rule).',
+      'Use outcome (only user-visible failures), act (also unsafe messages and writes) or convention (every rule).',
     );
   });
 }
@@ -65,16 +68,15 @@ export async function checkWaivers(typed: unknown): Promise<void> {
 }
 
 export function stderrOption() {
-  return new Option(
-    '--stderr-out <file>',
-    'write all standard error of the adapter to this file',
-  ).argParser(traceFile);
+  return new Option('--stderr-out <file>', 'write the adapter’s stderr to this file').argParser(
+    traceFile,
+  );
 }
 
 export function callsOption() {
   return new Option(
     '--calls-out <file>',
-    'save the adapter’s calls of the first failure, or else of the last run',
+    'save the protocol calls of the first failing run, or else of the last run',
   ).argParser(traceFile);
 }
 
@@ -97,7 +99,7 @@ export function causeOption() {
 }
 
 export function htmlOption(
-  help = 'write an overview (index.html) and a viewer for each failure into this folder',
+  help = 'write an HTML report with a viewer for each failure to this folder',
 ) {
   return new Option('--html <folder>', help).argParser((typed) => {
     if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);

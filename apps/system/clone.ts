@@ -20,7 +20,7 @@ const TOOL = pathToFileURL(
 export function bugOption(): Option<'--bug <folder>'> {
   const option = new Option(
     '--bug <folder>',
-    'plant a bug and run its code, such as fixtures/bugs/vote-not-persisted',
+    'plant a bug in the built-in Raft and run its code, such as fixtures/bugs/vote-not-persisted',
   );
   return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
 }

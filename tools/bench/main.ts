@@ -20,13 +20,13 @@ const BENCHMARKS = new Map([
 ]);
 
 const given = process.argv.slice(2);
+const names = [...BENCHMARKS.keys()].join(', ');
+if (given.at(0) === '--help') console.log(`npm run bench -- NAME\n  NAME is one of ${names}\n`);
 const [name, ...options] =
   given.at(0)?.startsWith('-') === false ? given : ['replication', ...given];
 const programs = BENCHMARKS.get(name) ?? [];
 if (programs.length === 0) {
-  progress(
-    `bench: there is no benchmark ${name}; type one of ${[...BENCHMARKS.keys()].join(', ')}`,
-  );
+  progress(`bench: there is no benchmark ${name}; type one of ${names}`);
   process.exitCode = 2;
 }
 try {

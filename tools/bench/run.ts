@@ -28,12 +28,12 @@ interface ContenderProcess {
   readonly variants: readonly string[];
 }
 
-const HELP = `npm run bench -- [options]
+const HELP = `npm run bench -- [replication] [options]
   --rounds N      measurements per contender (default 5)
   --ticks N       timed ticks per measurement (default 30000)
-  --warm-up N     ticks before them (default 30000)
+  --warm-up N     untimed ticks before each measurement (default 30000)
   --against REV   also measure the code of this commit
-  --json          one JSON object a line instead of the table`;
+  --json          print one JSON object per line instead of the table`;
 
 function main(): void {
   const { values } = parseArgs({

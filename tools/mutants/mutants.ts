@@ -1,4 +1,4 @@
-// `npm run mutants`: plants bugs in real libraries, and says who finds them.
+// `npm run mutants`: plants bugs in real libraries, and reports which tests find them.
 
 import { copyFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -23,27 +23,32 @@ const SETS = 'fixtures/mutants';
 
 const HELP = `
 Needs Go. Results are kept in .whitewater/mutants/results, so an interrupted
-command goes on where it was. tools/mutants/README.md explains how to add a bug.
+command resumes. tools/mutants/README.md explains how to add a bug.
 
 Examples:
   npm run mutants -- --library etcd --judge suite runs
   npm run mutants -- --only etcd-commit-old-term --runs 100
   npm run mutants -- --bugs my-bugs --check
 
-Exit status: 0 Whitewater found every bug, 1 it missed some, 2 a mistake in the
+Exit status: 0 Whitewater found every bug, 1 it missed some, 2 an invalid
 command or a bug that does not apply or compile, 130 interrupted.`;
 
 function programFor(host: Host) {
-  const judges = 'who hunts: the suite, random runs, the library’s own tests (default: all)';
+  const judges =
+    'what to run on each bug: the suite, random runs, the library’s own tests (default: all)';
   return newProgram('npm run mutants --', host)
-    .description('Plants bugs in copies of real libraries, and says who finds them.')
+    .description('Plants bugs in copies of real libraries, and reports which tests find them.')
     .addOption(new Option('--library <name>', 'only this library').choices(LIBRARY_NAMES))
     .option('--set <name...>', `only these folders of ${SETS}`)
-    .option('--bugs <folder>', 'a folder of your own bugs, instead or besides --set', nonEmpty)
-    .option('--only <id...>', 'hunt only these bugs')
+    .option(
+      '--bugs <folder>',
+      'a folder of your own bugs, instead of --set or in addition',
+      nonEmpty,
+    )
+    .option('--only <id...>', 'plant only these bugs')
     .addOption(new Option('--judge <name...>', judges).choices(JUDGE_NAMES))
-    .option('--any', 'make no random runs for a bug that the suite has found')
-    .option('-n, --runs <count>', 'how many random runs', wholeNumber(1, 1_000_000), 1_000)
+    .option('--any', 'skip the random runs for a bug that the suite has found')
+    .option('-n, --runs <count>', 'number of random runs', wholeNumber(1, 1_000_000), 1_000)
     .option('-s, --seed <seed>', 'the seed of the random runs', '1')
     .option('--check', 'only check that the bugs apply and compile')
     .option('--keep <folder>', 'also save the adapter there, to study a bug', nonEmpty)

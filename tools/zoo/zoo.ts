@@ -29,10 +29,10 @@ import { pageOf } from './table.ts';
 import { openWorkers, type Workers } from './workers.ts';
 
 const HELP = `
-Each bug is planted in the Raft implementation and hunted with random runs,
-which know nothing of it. First, a bug that cannot be missed must be found, and
-the implementation without a bug must pass. tools/planting/README.md explains how to
-add your own bugs.
+Each bug is planted in the built-in Raft, and the fuzzer searches for it without
+any hints. A sanity check comes first: the fuzzer must find an obvious bug, and
+the unmodified Raft must pass. tools/planting/README.md explains how to add your
+own bugs.
 
 Examples:
   npm run zoo -- --only quorum-too-small vote-not-persisted
@@ -40,9 +40,9 @@ Examples:
   npm run zoo -- --bugs my-bugs --json
   npm run zoo -- --out zoo.md
 
-Exit status: 0 most hunts found their bug, 1 some bugs were missed, 2 a mistake
-in the command or a bug that cannot be planted, 3 the results prove nothing,
-because the first step failed, 130 interrupted.`;
+Exit status: 0 most searches found their bug, 1 some bugs were missed, 2 an
+invalid command or a bug that cannot be planted, 3 the sanity check failed, 130
+interrupted.`;
 
 /** The longest start of a seed: runs append the numbers of the hunt and of the run, and 64 characters are allowed. */
 const SEED_LENGTH_MAX = 40;
@@ -63,23 +63,19 @@ export async function runZoo(
   tools: ZooTools = { openWorkers, patienceMs: 120_000 },
 ): Promise<ExitStatus> {
   const program = newProgram('npm run zoo --', host)
-    .description('Measures how soon random runs find planted bugs.')
+    .description('Mutation benchmark: measures how quickly the fuzzer finds planted bugs.')
     .option('--bugs <folder>', 'a folder of bugs (default: fixtures/bugs)', nonEmpty)
-    .option('--only <id...>', 'hunt only these bugs')
-    .option('--seeds <count>', 'hunts for each bug', wholeNumber(1, 1_000), 5)
-    .option('-s, --seed <seed>', 'the start of the seeds of all runs', '1')
-    .option('--budget <seconds>', 'time for each hunt, and for shrinking its result', decimal, 300)
-    .option(
-      '-j, --jobs <count>',
-      'hunts at the same time (default: one per core)',
-      wholeNumber(1, 256),
-    )
+    .option('--only <id...>', 'search only for these bugs')
+    .option('--seeds <count>', 'searches for each bug', wholeNumber(1, 1_000), 5)
+    .option('-s, --seed <seed>', 'the prefix of all seeds', '1')
+    .option('--budget <seconds>', 'time limit for each search, and for shrinking', decimal, 300)
+    .option('-j, --jobs <count>', 'parallel searches (default: one per core)', wholeNumber(1, 256))
     .option('--json', 'print one JSON object per line')
     .option('--no-shrink', 'do not shrink what was found')
     .option('--out <file>', 'also write the table to this file, in Markdown', nonEmpty)
     .option(
       '--known <file...>',
-      'take results from earlier --json output, and hunt only the other bugs',
+      'reuse the results in earlier --json output, and search only for the other bugs',
     )
     .addHelpText('after', HELP);
   return runProgram(program, words, host, () => {

@@ -3,9 +3,9 @@
 import { adapterTimeoutOption, nonEmpty, type Setting } from '../commander.ts';
 
 const INIT_HELP = `
-The project works as it is, on a small example Raft. If a file is in the way,
-nothing is written. The exit status is 1 if a tool that the project needs is
-missing or too old.
+The project includes a small example Raft, so it runs without changes. If one of
+its files already exists, nothing is written. The exit status is 1 if a tool
+that the project needs is missing or too old.
 
 Examples:
   whitewater init
@@ -32,8 +32,8 @@ export function addInit({ program, host, onStatus }: Setting): void {
 }
 
 const CHECK_ADAPTER_HELP = `
-\`init\` starts an adapter, and docs/reference/protocol.md has the rules. In the calls, the
-last digit of a node's number is its id: node 342 is n2.
+\`init\` writes a working adapter. docs/reference/protocol.md specifies the calls.
+The last digit of a node's number in a call is its id, so node 342 is n2.
 
 Examples:
   whitewater check-adapter ./my-adapter
@@ -45,7 +45,7 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
     .command('check-adapter')
     .description(
       'Runs conformance checks on an adapter, the program that connects a Raft implementation ' +
-        'to Whitewater. Says what each check requires, and what the adapter answered instead',
+        'to Whitewater. Each failed check shows what it requires, and what the adapter answered instead',
     )
     .summary('check the adapter of your Raft implementation')
     .argument('<command>', 'the adapter with its arguments, in quotes')

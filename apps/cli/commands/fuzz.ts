@@ -47,11 +47,11 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .addOption(adapterOption())
     .option(
       '-n, --runs <count>',
-      'how many runs (default: 1000, or as many as the time allows)',
+      'number of runs (default: 1000, or as many as fit the time limit)',
       wholeNumber(1, RUNS_MAX),
     )
-    .option('--minutes <count>', 'time for the runs; shrinking comes on top', wholeNumber(1, 1e6))
-    .option('-s, --seed <seed>', 'a number, a word, or `random` to draw one', '1')
+    .option('--minutes <count>', 'time limit, not counting shrinking', wholeNumber(1, 1e6))
+    .option('-s, --seed <seed>', 'a number, a word, or `random` to generate one', '1')
     .option('--bail', 'stop at the first run that fails')
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
     .addOption(htmlOption())
@@ -63,14 +63,18 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
         .conflicts('minutes'),
     )
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
-    .option('--shard <part>', 'make only a part of the runs, such as 2/8, for `merge`')
-    .addOption(queueOption('let the workers of this Redis make the runs').conflicts('shard'))
-    .addOption(queueTimeoutOption('how long Redis, or all workers, may be away'))
+    .option('--shard <part>', 'run only this shard, such as 2/8; `merge` combines the shards')
+    .addOption(
+      queueOption('distribute the runs to workers through this Redis server').conflicts('shard'),
+    )
+    .addOption(
+      queueTimeoutOption('give up if Redis, or every worker, is unreachable for this long'),
+    )
     .option('--fresh', 'start again instead of continuing an interrupted fuzz session')
     .option('--no-shrink', 'save only the recorded run of each bug')
     .option(
       '--shrink-runs <count>',
-      'runs to spend on shrinking each bug (default: 30000)',
+      'maximum number of runs for shrinking each bug (default: 30000)',
       wholeNumber(1, RUNS_MAX),
     )
     .option(
@@ -80,7 +84,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .option('--check-determinism', 'run everything twice and compare')
     .addOption(
       editionOption(
-        'make the runs of an older edition, such as 0.6 (default: the newest, or that of the interrupted fuzz session)',
+        'generate runs as an older edition did, such as 0.6 (default: the newest, or that of the interrupted fuzz session)',
       ),
     )
     .addOption(adapterTimeoutOption())
@@ -102,7 +106,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
 
 const MERGE_HELP = `
 The totals, hash, bugs and exit status are those of the same fuzz session on one
-machine. If the shards had --adapter, --bug or --known, give the same here to
+machine. If the shards had --adapter, --bug or --known, pass the same flags to
 see what happened in each bug.
 
 Examples:
@@ -123,7 +127,7 @@ export function addMerge({ program, host, onStatus }: Setting): void {
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
     .addOption(causeOption())
-    .addOption(failOnOption('that of the shards'))
+    .addOption(failOnOption('what the shards used'))
     .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(updateKnownOption())
@@ -146,9 +150,9 @@ Examples:
 export function addWorker({ program, host, onStatus }: Setting): void {
   program
     .command('worker')
-    .description('make the runs of fuzz sessions from a queue')
+    .description('take fuzz runs from a Redis queue and execute them')
     .addOption(queueOption('the Redis server'))
-    .addOption(queueTimeoutOption('the same as for `fuzz`; a lock lasts a sixth of it'))
+    .addOption(queueTimeoutOption('as for `fuzz`; a job’s lock lasts a sixth of this time'))
     .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())

@@ -18,12 +18,16 @@ Examples:
 export function addHistory({ program, host, onStatus }: Setting): void {
   program
     .command('history')
-    .description('check that histories of clients are linearizable')
+    .description('check client histories for linearizability')
     .argument('<path...>', 'files, folders, globs, or - for standard input')
-    .option('--budget <steps>', 'steps to spend on each history', wholeNumber(1, 1e12))
+    .option(
+      '--budget <steps>',
+      'maximum number of search steps for each history',
+      wholeNumber(1, 1e12),
+    )
     .option('--keyed', 'each value is a pair of a key and a value')
     .option('--initial <value>', 'the value of every key at the start (default: nil)')
-    .option('--ignore-nil-reads', 'a read of nil says nothing, as in Knossos')
+    .option('--ignore-nil-reads', 'ignore reads that return nil, as Knossos does')
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HISTORY_HELP)
     .action(async (paths, options) => {

@@ -6,7 +6,7 @@ import { GO_RANGE, type Part, PARTS, RUNS } from '../lab/options.ts';
 import { RUNS_MAX } from '../shared-options.ts';
 
 const LAB_HELP = `
-It needs Go ${GO_RANGE} (https://go.dev/dl), whatever version your go.mod names.
+It needs Go ${GO_RANGE} (https://go.dev/dl), whatever your go.mod says.
 It changes none of your files. Check your course's rules on outside tools first.
 The guide is docs/lab.md.
 
@@ -24,13 +24,21 @@ export function addLab({ program, host, onStatus }: Setting): void {
     )
     .summary('test your Raft from MIT 6.5840 or 6.824')
     .argument('[folder]', 'the course repository, or its Raft folder', nonEmpty, '.')
-    .option('--part <letter>', 'test parts A up to this one (default: all that are written)', part)
-    .option('--hint <name=field>', 'name a field that was not found; can be repeated', hint)
+    .option(
+      '--part <letter>',
+      'test parts A up to this one (default: all that you have implemented)',
+      part,
+    )
+    .option(
+      '--hint <name=field>',
+      'name a field of your Raft that was not detected; can be repeated',
+      hint,
+    )
     .option('--runs <count>', 'the number of random runs', wholeNumber(0, RUNS_MAX), RUNS)
-    .option('--seed <seed>', 'another seed gives other runs', seed, '1')
+    .option('--seed <seed>', 'the seed of the random runs', seed, '1')
     .option(
       '--out <folder>',
-      'for results (default: whitewater-out/lab in the repository)',
+      'where to save results (default: whitewater-out/lab in the repository)',
       nonEmpty,
     )
     .option('--verbose', 'also show what was inferred about your code, and more of each failure')

@@ -15,8 +15,8 @@ Examples:
 export function addLsp({ program, host, onStatus }: Setting): void {
   program
     .command('lsp')
-    .description('check and run tests in your editor as you type')
-    .option('--stdio', 'be a language server on standard input and output')
+    .description('start the language server for your editor')
+    .option('--stdio', 'run the language server on standard input and output')
     .addOption(new Option('--grammar', 'print the TextMate grammar as JSON').conflicts('stdio'))
     // Some editors add this, and the library reads it.
     .addOption(new Option('--clientProcessId <id>').hideHelp())

@@ -24,8 +24,8 @@ import {
 } from '../shared-options.ts';
 
 const RUN_HELP = `
-A seed gives the same run every time. Searches skip what a folder's
-.whitewaterignore lists.
+A seed gives the same run every time. When it searches a folder, \`run\` skips the
+paths in that folder's .whitewaterignore.
 
 Examples:
   whitewater run scenarios
@@ -65,9 +65,9 @@ export function addSuite({ program, host, onStatus }: Setting): void {
   const suite = program
     .command('suite')
     .description(
-      'Runs the bundled scenarios that every Raft must pass, and sums them up by topic. A test whose setup cannot be reached is inconclusive.',
+      'Runs the bundled scenarios that every Raft must pass, and summarizes the results by topic. A test is inconclusive if the library cannot complete its setup.',
     )
-    .summary('run the bundled scenarios on a library')
+    .summary('run the bundled test suite on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
   withRunOptions(suite)
     .addHelpText('after', SUITE_HELP)
@@ -83,7 +83,7 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(adapterOption())
     .option(
       '-s, --seed <seed>',
-      'a number, a word, or `random` to draw one; a `seed` line in a file overrides it',
+      'a number, a word, or `random` to generate one; a `seed` line in a file overrides it',
       '1',
     )
     .addOption(
@@ -115,7 +115,7 @@ function withRunOptions(command: Command<[string[]]>) {
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
     .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
     .addOption(htmlOption().conflicts('update'))
-    .option('--strict', 'fail on lines without effect and checks that cannot fail')
+    .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
     .option('--coverage', 'list each rule as checked, waived or off, and why')
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(

@@ -27,7 +27,7 @@ import {
 } from '../shared-options.ts';
 
 const REPLAY_HELP = `
-A seed needs the options that \`fuzz\` had, so \`fuzz\` prints the whole command.
+A seed needs the options of its fuzz session, so \`fuzz\` prints the full command.
 \`replay\` prints the replay id of the run. Put the replay id into bug reports: it
 records the edition and the options, and gives the same run in later versions.
 
@@ -50,13 +50,15 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
     .option('--request <name>', 'show what happened to a request, such as c1.3')
     .addOption(new Option('--repl-on-failure', 'open the REPL at the failure').conflicts('json'))
-    .addOption(editionOption('the edition of a seed, such as 0.6 (default: the newest)'))
-    .option('--anyway', 'run the replay id of a library on the built-in Raft, to compare')
+    .addOption(
+      editionOption('the edition that generated the seed’s run, such as 0.6 (default: the newest)'),
+    )
+    .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(causeOption())
-    .addOption(failOnOption('as for `fuzz`, or that of the replay id'))
+    .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())
     .addOption(knownOption())
     .addOption(stderrOption())
@@ -69,8 +71,8 @@ export function addReplay({ program, host, onStatus }: Setting): void {
 }
 
 const SHRINK_HELP = `
-The result fails for the same reason, with nothing left that could be removed.
-Ctrl-C keeps the best so far.
+The shrunk scenario fails for the same reason as the original. Ctrl-C stops
+early, and saves the smallest scenario so far.
 
 Examples:
   whitewater shrink found.raft
@@ -83,7 +85,11 @@ export function addShrink({ program, host, onStatus }: Setting): void {
     .description('shrink a failing test to a minimal scenario')
     .argument('<file>', 'a .raft file; to choose a test, add any of its line numbers: FILE:LINE')
     .option('--out <file>', 'the file to write (default: FILE.shrunk.raft)')
-    .option('-n, --runs <count>', 'runs to spend (default: 30000)', wholeNumber(1, RUNS_MAX))
+    .option(
+      '-n, --runs <count>',
+      'maximum number of runs (default: 30000)',
+      wholeNumber(1, RUNS_MAX),
+    )
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
@@ -103,7 +109,7 @@ export function addShrink({ program, host, onStatus }: Setting): void {
 const EXPLORE_HELP = `
 The search starts at the file's \`explore\` line, or else after its last line. A
 scope can limit terms, campaigns, commands, crashes, changes, snapshots,
-partitions, interruptions, races and lines. The default is a small one.
+partitions, interruptions, races and lines. The default scope is small.
 
 Examples:
   whitewater explore
@@ -114,11 +120,11 @@ Examples:
 export function addExplore({ program, host, onStatus }: Setting): void {
   program
     .command('explore')
-    .description('try every short scenario, and save the shortest that fails')
+    .description('search all short scenarios exhaustively for a failure')
     .argument('[file]', 'a .raft file to start from (default: a new cluster)')
-    .option('--scope <limits>', 'what may happen, as after `explore` in a test', nonEmpty)
+    .option('--scope <limits>', 'the bounds of the search, as in the `explore` statement', nonEmpty)
     .option('--nodes <count>', 'nodes of the new cluster (default: 3)', wholeNumber(1, 7))
-    .option('--minutes <minutes>', 'stop after this time, and say what was covered', decimal)
+    .option('--minutes <minutes>', 'stop after this time, and report what was covered', decimal)
     .option('--memory <megabytes>', 'the memory limit (default: 4000)', wholeNumber(1, 16_000))
     .option('--worlds', 'run every line in the full simulator, which is much slower')
     .option('--out <file>', 'where to save a failure (default: in whitewater-out)')

@@ -44,7 +44,7 @@ export function addView({ program, host, onStatus }: Setting): void {
     .option('--no-open', 'do not open a browser')
     .option('-g, --grep <text>', 'show a test whose name contains this text', nonEmpty)
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
-    .option('--strict', 'fail on lines without effect and checks that cannot fail')
+    .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
     .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(adapterTimeoutOption())
@@ -92,11 +92,11 @@ export function addPlay({ program, host, onStatus }: Setting): void {
 
 const DIAGRAM_HELP = `
 FILE is a .raft file, - for standard input, or a replay id. To choose a test,
-add any of its line numbers: my-test.raft:12. Heartbeats without consequences
+add any of its line numbers: my-test.raft:12. Heartbeats that change nothing
 are counted, not drawn. The exit status is 0 even if the test fails.
 
   text      for a terminal; works for runs of any length
-  svg       a picture for light and dark pages
+  svg       an image that works on light and dark backgrounds
   mermaid   for pages that render Mermaid, such as GitHub's
   plantuml  for PlantUML
   shiviz    a log with vector clocks, for ShiViz
@@ -110,12 +110,12 @@ Examples:
 export function addDiagram({ program, host, onStatus }: Setting): void {
   program
     .command('diagram')
-    .description('draw the messages, leaders and losses of a test')
+    .description('draw a sequence diagram of a test')
     .argument('<file>', 'a file, -, or a replay id')
     .addOption(
       new Option(
         '-f, --format <name>',
-        'kind of diagram (default: from the ending of --out, or text)',
+        'output format; by default the extension of --out, or text',
       ).choices(DIAGRAM_FORMATS),
     )
     .option('-o, --out <file>', 'write the diagram to this file')
@@ -126,12 +126,12 @@ export function addDiagram({ program, host, onStatus }: Setting): void {
         .argParser((typed) => (typed === 'failure' ? typed : ticks(typed)))
         .conflicts(['from', 'to']),
     )
-    .option('--margin <ticks>', 'ticks to draw before and after it (default: 30)', ticks)
+    .option('--margin <ticks>', 'ticks to draw before and after --around (default: 30)', ticks)
     .option('--heartbeats', 'draw every heartbeat and repeated loss')
     .option('--title <text>', 'the title (default: the name of the test)')
     .option(
       '--width <columns>',
-      'columns of a text diagram (default: those of the terminal)',
+      'width of a text diagram (default: the terminal’s width)',
       wholeNumber(10, 10_000),
     )
     .option('-g, --grep <text>', 'draw the test whose name contains this text', nonEmpty)

@@ -39,7 +39,7 @@ export function addRepl({ program, host, onStatus }: Setting): void {
 export function addCheck({ program, host, onStatus }: Setting): void {
   program
     .command('check')
-    .description('report all mistakes in .raft files without running them')
+    .description('check .raft files for errors without running them')
     .argument('[path...]', 'files, folders, globs, or -', ['.'])
     .option('--json', 'print one JSON object per line')
     .action(async (paths, options) => {

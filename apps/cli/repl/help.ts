@@ -18,7 +18,7 @@ function overview(columns: number, style: Style): readonly string[] {
   const lines = [...families].flatMap(([family, names]) => listed(family, names, room, style));
   const own = PROMPT_WORDS.map(({ name }) => name);
   const hint = 'Type `help COMMAND` to learn about one, for example `help tick until`.';
-  return [...lines, ...listed('prompt', own, room, style), ...wrapped(hint, room)];
+  return [...lines, ...listed('REPL', own, room, style), ...wrapped(hint, room)];
 }
 
 function listed(head: string, names: readonly string[], room: number, style: Style): string[] {

@@ -19,22 +19,22 @@ export const PROMPT_WORDS: readonly PromptHelp[] = [
   {
     name: 'undo',
     forms: ['undo', 'undo N'],
-    help: 'Takes back the last statement, or the last N, with all comments and `show`s after it.',
+    help: 'Undoes the last statement, or the last N, and any later comments and `show`s.',
   },
   {
     name: 'watch',
     forms: ['watch', 'watch CONDITION'],
-    help: 'Reports every change of a condition. Without one, lists what is watched.',
+    help: 'Reports every change of a condition. Without a condition, lists the watched ones.',
   },
   {
     name: 'unwatch',
     forms: ['unwatch'],
-    help: 'Stops watching.',
+    help: 'Stops watching all conditions.',
   },
   {
     name: 'verdict',
     forms: ['verdict'],
-    help: 'Runs the test to its end on a copy, with the final recovery, and prints the result.',
+    help: 'Runs the final checks on a copy of the cluster, and prints the result.',
   },
   {
     name: 'text',
@@ -44,12 +44,12 @@ export const PROMPT_WORDS: readonly PromptHelp[] = [
   {
     name: 'view',
     forms: ['view'],
-    help: 'Opens everything you typed and did not undo in the browser.',
+    help: 'Opens the session so far in the viewer.',
   },
   {
     name: 'save',
     forms: ['save FILE'],
-    help: 'Writes a scenario that repeats everything you typed and did not undo.',
+    help: 'Saves the session so far as a scenario.',
   },
   {
     name: 'load',

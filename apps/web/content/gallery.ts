@@ -21,19 +21,20 @@ export interface GalleryBug {
 const BUGS = [
   {
     bug: 'leader-local-read-no-quorum',
-    title: 'A replaced leader answers reads',
+    title: 'A deposed leader serves reads',
     project: 'etcd',
     url: 'https://github.com/etcd-io/etcd/issues/741',
-    mistake: 'A node that believes it is the leader answers reads without asking the others.',
+    mistake:
+      'A node that believes it is the leader serves reads without confirming that with a quorum.',
     cost: 'In 2014, a client could write "foo", write "bar", and then read "foo". A Jepsen test on five nodes showed it in about 20 seconds.',
   },
   {
     bug: 'ack-on-append-not-commit',
-    title: 'A confirmed write is lost',
+    title: 'An acknowledged write is lost',
     project: 'etcd',
     url: 'https://github.com/etcd-io/etcd/issues/14370',
-    mistake: 'A leader reports a write as done before the write is safe.',
-    cost: 'In 2022, etcd could report success and still lose the data. That affected clusters of one node; the bug here makes the same early promise with three.',
+    mistake: 'A leader acknowledges a write before the write is safe.',
+    cost: 'In 2022, etcd could report success and still lose the data. That affected clusters of one node; the bug here acknowledges too early with three nodes.',
   },
   {
     bug: 'self-vote-not-recorded',
@@ -62,26 +63,26 @@ const BUGS = [
   },
   {
     bug: 'commit-index-regress',
-    title: 'A commit is taken back',
+    title: 'The commit index goes back',
     project: 'PySyncObj',
     url: 'https://github.com/bakwc/PySyncObj/issues/166',
     mistake: "A follower adopts the leader's commit index even if it is lower than its own.",
-    cost: 'A report from 2022 shows that one change of leader was enough to make a node treat a committed entry as uncommitted again.',
+    cost: 'A report from 2022 shows that one leader change was enough to make a node treat a committed entry as uncommitted again.',
   },
   {
     bug: 'readindex-before-noop-commit',
-    title: 'A new leader answers too soon',
+    title: 'A new leader serves reads too soon',
     project: 'etcd',
     url: 'https://github.com/etcd-io/etcd/issues/7331',
-    mistake: 'A new leader answers reads before it knows which entries are committed.',
-    cost: 'In 2017, reads in the safe mode could return old values after a change of leader. TiKV needed the same fix days later (pull request 1634).',
+    mistake: 'A new leader serves reads before it knows which entries are committed.',
+    cost: 'In 2017, reads in the safe mode could return stale values after a leader change. TiKV needed the same fix days later (pull request 1634).',
   },
   {
     bug: 'readindex-context-reuse',
-    title: 'An old answer confirms a new read',
+    title: 'An old response confirms a new read',
     project: 'etcd',
     url: 'https://github.com/etcd-io/etcd/issues/20418',
-    mistake: 'A leader takes a late answer to an earlier question as proof that it still leads.',
+    mistake: 'A leader takes a late response to an earlier heartbeat as proof that it still leads.',
     cost: 'Pausing a process could cause stale reads. The issue was marked critical and took months to solve; a fix in 2026 was tested with 48 hours of simulation (pull request 21399).',
   },
   {
@@ -94,7 +95,7 @@ const BUGS = [
   },
   {
     bug: 'transfer-flag-never-cleared',
-    title: 'A handover that never ends',
+    title: 'A leadership transfer that never ends',
     project: 'hashicorp/raft',
     url: 'https://github.com/hashicorp/raft/issues/696',
     mistake:
@@ -107,7 +108,7 @@ const BUGS = [
     project: 'LogCabin',
     url: 'https://github.com/logcabin/logcabin/issues/174',
     mistake:
-      'A leader continues in the middle of a snapshot, although the follower has lost the first pieces.',
+      'A leader continues in the middle of a snapshot, although the follower has lost the first chunks.',
     cost: 'In a test in 2015, the follower panicked again and again until the term changed. A second failure would have made the cluster unavailable for a while.',
   },
   {

@@ -92,7 +92,7 @@ function faultRows(world: World, { id, core, condition, isLive }: Server): Row[]
     [core !== null, `crash ${id}`, 'Stops the node. It keeps only what is on its disk.'],
     [condition === 'down', `restart ${id}`, 'Starts the node again, from its disk.'],
     [isLive, `pause ${id}`, 'Freezes the node. Its messages wait.'],
-    [core !== null && !isLive, `resume ${id}`, 'Lets the node continue.'],
+    [core !== null && !isLive, `resume ${id}`, 'Resumes the node.'],
     [cuts.includes(false), `isolate ${id}`, 'Cuts its links to all other nodes.'],
     [cuts.includes(true), `heal ${id}`, 'Restores all its links.'],
   ];
@@ -105,7 +105,7 @@ function requestRows({ id, core, isLive }: Server, client: number): Row[] {
   const mayCampaign = !isLeader && role.kind !== 'read-only' && configuration.voters.includes(id);
   return [
     [mayCampaign, `campaign ${id}`, 'Makes the node start an election.'],
-    [isLeader, `step down ${id}`, 'Makes the leader a follower.'],
+    [isLeader, `step down ${id}`, 'Makes the leader step down.'],
     [true, `client ${client} writes x = ${client} to ${id}`, 'Sends a write to this node.'],
     [true, `client ${client} reads x from ${id}`, 'Asks this node for the current value.'],
     [
@@ -133,17 +133,17 @@ function linkRows(world: World, links: readonly Link[]): Row[] {
     [
       whole.length > 0 && groups.length > 1,
       `partition ${groups.map((group) => group.join(' ')).join(' | ')}`,
-      'Nodes reach only their own group.',
+      'Nodes reach only their own side.',
     ],
     ...whole.map(({ from, to }): Row => [
       true,
       `cut ${nameOf(from)} <-> ${nameOf(to)}`,
-      'Loses all messages on this link.',
+      'Drops all messages on this link.',
     ]),
     ...directions.map(({ from, to }): Row => [
       !network.isCut(from, to),
       `cut ${nameOf(from)} -> ${nameOf(to)}`,
-      'Loses the messages in one direction.',
+      'Drops the messages in one direction.',
     ]),
     ...ends.map((end): Row => [
       true,
@@ -185,18 +185,18 @@ function messageRows(world: World, gap: Gap, sent: number): Row[] {
   }
   const waiting = world.nodes.find(({ backlog }) => backlog.some(({ cause }) => cause === sent));
   return [
-    [waiting === undefined, `drop next ${filter}`, 'Loses this message.'],
+    [waiting === undefined, `drop next ${filter}`, 'Drops this message.'],
     [
       waiting === undefined,
       `hold ${filter}`,
-      'Keeps back this message, and others of its kind on this link.',
+      'Holds this message, and others of its kind on this link.',
     ],
   ];
 }
 
 function releaseRow({ network }: World): Row {
   const isHolding = network.rules.some(({ action }) => action === 'hold');
-  return [isHolding, 'release', 'Lets all held messages continue.'];
+  return [isHolding, 'release', 'Releases all held messages.'];
 }
 
 /** The words that select a message. Operators and probes have no name in the language. */

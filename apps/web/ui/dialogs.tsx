@@ -29,7 +29,7 @@ export function Dialogs() {
 const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
   [<Badge state="leader" term={1} />, 'leader, with a thick lane'],
   [<Badge state="candidate" term={2} />, 'candidate, with a hollow lane'],
-  [<Badge state="pre-candidate" term={1} />, 'pre-candidate: asks whether it could win'],
+  [<Badge state="pre-candidate" term={1} />, 'pre-candidate: requests pre-votes'],
   [<Badge state="follower" term={1} />, 'follower, with a thin lane'],
   [
     <Badge state="learner" term={1} />,
@@ -46,18 +46,18 @@ const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
     'entry that the node does not know to be committed',
   ],
   [<Cell term={2} size={16} look="lost" />, 'entry that was overwritten or lost'],
-  [<PendingDot />, 'pending: a write that is not durable, or a request without an answer'],
-  [<Parcel kind="vote-request" isRefusal={false} />, 'request for a vote'],
+  [<PendingDot />, 'pending: a write that is not durable, or a request without a response'],
+  [<Parcel kind="vote-request" isRefusal={false} />, 'vote request'],
   [<Parcel kind="vote-response" isRefusal={false} />, 'vote'],
   [<Parcel kind="vote-response" isRefusal />, 'rejection'],
   [<Parcel kind="append-request" isRefusal={false} />, 'heartbeat; an acknowledgement is hollow'],
-  [<Parcel kind="client-request" isRefusal={false} />, 'request of a client, or its answer'],
+  [<Parcel kind="client-request" isRefusal={false} />, 'client request or response'],
   [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link'],
   [
     <g class="group g0">
       <path d="M-4 0H4" stroke-width="14" />
     </g>,
-    'one group of a partition',
+    'one side of a partition',
   ],
 ];
 
@@ -69,9 +69,9 @@ const GLOSSARY = {
   'no-op': 'the empty entry with which a leader starts its term',
   durable: 'on disk, so that it survives a crash',
   committed: 'final; commitIndex is the position of the last such entry',
-  applied: 'carried out, after it is committed',
+  applied: 'executed by the state machine, after it is committed',
   'pre-vote': 'a trial election that does not start a new term',
-  checkQuorum: 'a leader steps down if no majority answers it',
+  checkQuorum: 'a leader steps down if no majority responds to it',
   tick: 'one step of simulated time',
   seed: 'decides all random choices; the same seed gives the same run',
   'final check': 'after the last line, every fault ends, and the cluster must recover',

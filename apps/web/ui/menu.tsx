@@ -77,7 +77,8 @@ export function cutLinks(links: Link[], anchor: DOMRect): void {
 function obstacle(): string | null {
   if (isRecorded.value)
     return `This run is a recording, so the viewer cannot change it. Edit the scenario, and type \`${reproduce.value}\``;
-  if (isStale.value) return 'The picture is that of an earlier text. Correct the scenario first.';
+  if (isStale.value)
+    return 'This run is from an earlier version of the scenario. Fix the scenario first.';
   return run.value?.verdict === 'interrupted'
     ? 'This run did not end. Shorten the scenario first.'
     : null;

@@ -58,7 +58,7 @@ export function StatePanel() {
           <b>n{id}</b> {node.unreported ? 'not reported' : logText(node)}
         </p>
       ))}
-      {requests.length > 0 && <h2>Clients that wait</h2>}
+      {requests.length > 0 && <h2>Waiting clients</h2>}
       {requests.slice(0, REQUESTS_MAX).map(({ client, text, row: sent }) => (
         <p>
           <b>{endpointName(client)}</b> {text}, since tick {timeline.value.events.tick[sent]}
@@ -76,7 +76,7 @@ export function StatePanel() {
         );
       })}
       {underWay.length > 0 && (
-        <h2>{flying.value.length < FLYING_MAX ? 'Messages' : 'The latest messages'} under way</h2>
+        <h2>{flying.value.length < FLYING_MAX ? 'Messages' : 'The latest messages'} in flight</h2>
       )}
       {underWay.map((flight) => (
         <p>

@@ -119,7 +119,7 @@ function Failure({ ticks, ...explanation }: Explanation & { ticks: number }) {
     return (
       <>
         <p>
-          - golden lines, + what <code>show</code> prints now:
+          - expected output, + what <code>show</code> prints now:
         </p>
         <pre>{difference.join('\n')}</pre>
       </>

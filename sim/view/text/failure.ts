@@ -125,7 +125,7 @@ export function failureSections(
       const mark = line.startsWith('-') ? style.bad : line.startsWith('+') ? style.good : String;
       return hanging(printable(line), width - 2).map((part) => mark(part));
     });
-    const title = hanging('- golden lines, + what `show` prints now:', width);
+    const title = hanging('- expected output, + what `show` prints now:', width);
     const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
     const place = renderFacts(
       facts.filter(([label]) => label === 'where'),
