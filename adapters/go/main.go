@@ -23,7 +23,7 @@ func main() {
 
 type node struct{ server *raft.Server }
 
-// start makes a node from what its disk holds, with Whitewater as its storage and its network.
+// start creates a node from its persisted state, with Whitewater as its storage and its network.
 func start(host *blocking.Host, call *protocol.Call) (blocking.Library, error) {
 	// Random choices must depend on nothing but the seed.
 	random := rand.New(rand.NewPCG(call.Seed, 0))
@@ -51,7 +51,7 @@ func start(host *blocking.Host, call *protocol.Call) (blocking.Library, error) {
 	}, saved)}, nil
 }
 
-// Do makes a call to the library. An error says that the library refuses it.
+// Do makes a call to the library. An error means that the library rejects the call.
 func (n node) Do(call *protocol.Call) error {
 	switch call.Call {
 	case "tick":

@@ -23,7 +23,7 @@ ABOUT: About = {
 
 class Node:
     def __init__(self, host: Host, call: StartCall) -> None:
-        """Starts a node from what its disk holds."""
+        """Starts a node from its persisted state."""
         term, vote, entries = json.loads(call.get("state", "[0, -1, []]"))
         voters, options = call["members"]["voters"], dict(call["options"])
         self.server = Server(host.id, voters, options, call["seed"], term, vote, entries)
@@ -47,7 +47,7 @@ class Node:
         self.server.append(data=call["data"])
         self.carry_out()
 
-    # What the library wants done. If yours has callbacks for this, call the host from those.
+    # The library's output. If your library has callbacks for it, call the host from those.
 
     def carry_out(self) -> None:
         server = self.server

@@ -12,7 +12,7 @@ from kit.tasks import Host, NoResponse, Refusal, serve
 # isort: split
 from asyncio_raft import Json, Raft
 
-# What the library is, what it can do, and which settings it follows.
+# The library's name, version, capabilities and options.
 ABOUT: About = {
     "protocol": 3,
     "name": "asyncio_raft.py",
@@ -25,7 +25,7 @@ ABOUT: About = {
 
 class Node:
     def __init__(self, host: Host, call: StartCall) -> None:
-        """Starts a node from what its disk holds."""
+        """Starts a node from its persisted state."""
         options, tick = call["options"], host.tick_seconds
         self.host = host
         self.seconds = {
@@ -35,7 +35,7 @@ class Node:
         }
         self.raft = Raft(call["id"], call["members"]["voters"], dict(call), self.seconds, self)
 
-    # What the library calls. Only `body` is delivered: the rest tells the checks what it says.
+    # What the library calls. Only `body` is delivered: the other fields are for the checks.
 
     async def save(self, term: int, vote: int, entries: Any) -> None:
         await self.host.store(lambda: {"term": term, "vote": vote, "entries": entries})

@@ -15,7 +15,7 @@ Json = dict[str, Any]
 
 class Surroundings(Protocol):
     async def save(self, term: int, vote: int, entries: list[Json]) -> None:
-        """The entries replace the log from the first one's index on."""
+        """The entries overwrite the log, starting at their first index."""
 
     async def call(self, peer: int, request: Json) -> Json | None:
         """Returns None if there is no response."""
@@ -31,12 +31,12 @@ class Raft:
         self.peers = [member for member in members if member != id]
         self.term: int = stored["term"]
         self.vote: int = stored["vote"]
-        # Entry 0 is the same in every log, so each later entry has one before it.
+        # Entry 0 is a sentinel, so that every real entry has a predecessor.
         self.log: list[Json] = [{"index": 0, "term": 0}, *stored["entries"]]
         self.role, self.leader, self.commit_index = "follower", -1, 0
         self.next: dict[int, int] = {}
         self.match: dict[int, int] = {}
-        # Changes take turns, so that nothing builds on state that is not durable yet.
+        # Updates are serialized, so that nothing builds on state that is not durable yet.
         self.lock = asyncio.Lock()
         self.timer: asyncio.TimerHandle | None = None
         self.restart_election_timer()
@@ -73,7 +73,7 @@ class Raft:
     def ask(
         self, peer: int, index: int, take: Callable[[Json], Awaitable[None]], **content: Any
     ) -> None:
-        """Sends a request about a position in the log, and takes a response in the same term."""
+        """Sends a request about a log position. Ignores the response if the term has changed."""
         position = {"index": index, "log_term": self.log[index]["term"]}
         request = {"term": self.term, "sender": self.id, **position, **content}
 
@@ -112,7 +112,7 @@ class Raft:
                 self.role, self.leader = "leader", self.id
                 self.next = dict.fromkeys(self.members, len(self.log))
                 self.match = dict.fromkeys(self.members, 0)
-                # With an empty entry, older ones are committed without waiting for a client (8).
+                # The no-op commits entries of older terms without waiting for a client (8).
                 await self.append(kind="no-op")
 
         for peer in self.peers:
@@ -161,7 +161,7 @@ class Raft:
         self.ask(peer, index, take, type="append", entries=entries, commit=self.commit_index)
 
     def matched(self, member: int, index: int) -> None:
-        """Commits what a majority stores, if it ends with an entry of this term (5.4.2)."""
+        """Commits the highest index that a majority stores, if it has this term (5.4.2)."""
         self.match[member] = max(self.match[member], index)
         self.next[member] = self.match[member] + 1
         stored = sorted(self.match.values(), reverse=True)[len(self.members) // 2]

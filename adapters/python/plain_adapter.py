@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Connects the Raft in raft.py as a library that goes on while its host writes."""
+"""Connects the Raft in raft.py as a library with asynchronous writes."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ from raft import Json, Server
 
 
 class Host:
-    """Connects a server to Whitewater. Its methods are the calls that the server can take."""
+    """Connects a server to Whitewater. Its methods are the calls that the server supports."""
 
     def __init__(self, call: Any) -> None:
         term, vote, voters = call["term"], call["vote"], call["members"]["voters"]
@@ -28,7 +28,7 @@ class Host:
             call["id"], voters, call["options"], call["seed"], term, vote, call["entries"]
         )
         self.stored = (term, vote)
-        # For each write under way: what the server has sent to itself.
+        # For each write in progress: the messages that the server has sent to itself.
         self.own_messages: list[list[Json]] = []
         self.last_applied = 0
 
@@ -55,7 +55,7 @@ class Host:
         self.server.election_timeout = call["ticks"]
 
     def output(self) -> Any:
-        """What the server wants done. The kit leaves out a status that has not changed."""
+        """Returns the server's output. The kit leaves out a status that has not changed."""
         server = self.server
         status = {
             "role": server.role,

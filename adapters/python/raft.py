@@ -32,7 +32,7 @@ class Server:
         self.options = options
         self.random = random.Random(seed)  # Its own, so that a run can be repeated.
 
-        # Persistent state. Entry 0 is the same in every log, so each later entry has one before it.
+        # Persistent state. Entry 0 is a sentinel, so that every real entry has a predecessor.
         self.current_term = term
         self.voted_for = vote
         self.log = [{"index": 0, "term": 0}, *entries]
@@ -41,9 +41,9 @@ class Server:
         self.role = "follower"
         self.leader = NOBODY
         self.commit_index = 0
-        self.votes: set[int] = set()  # Of a candidate: the servers that voted for it.
-        self.next_index: dict[int, int] = {}  # Of a leader: the next entry to send to each server.
-        self.match_index: dict[int, int] = {}  # Of a leader: what each server is known to store.
+        self.votes: set[int] = set()  # On a candidate: the servers that voted for it.
+        self.next_index: dict[int, int] = {}  # On a leader: the next entry to send to each server.
+        self.match_index: dict[int, int] = {}  # On a leader: what each server is known to store.
         self.elapsed = 0  # Ticks since the timer was restarted.
         self.restart_election_timer()
 
@@ -57,7 +57,7 @@ class Server:
         self.messages.append((receiver, message))
 
     def receive(self, kind: str, sender: int, term: int, **arguments: Any) -> None:
-        """Takes a message, which may be late, arrive twice, or overtake others."""
+        """Handles a message, which may be delayed, duplicated or reordered."""
         if term > self.current_term:
             self.start_term(term)
         handle = getattr(self, "on_" + kind.replace("-", "_"))
@@ -66,7 +66,7 @@ class Server:
     # Elections (5.2)
 
     def tick(self) -> None:
-        """Time passes. A leader sends heartbeats. The others campaign when they hear none."""
+        """One tick passes. A leader sends heartbeats, and others campaign after a timeout."""
         self.elapsed += 1
         if self.role == "leader":
             if self.elapsed >= self.options["heartbeatTicks"]:
@@ -129,26 +129,26 @@ class Server:
             self.leader = self.id
             self.next_index = {member: len(self.log) for member in self.members}
             self.match_index = {member: 0 for member in self.members}
-            # With an empty entry, older ones are committed without waiting for a client (8).
+            # The no-op commits entries of older terms without waiting for a client (8).
             self.append(kind="no-op")
 
     # Replication (5.3)
 
     def append(self, **content: Any) -> None:
-        """Adds an entry to the leader's log, and sends it to the followers."""
+        """Appends an entry to the leader's log, and sends it to the followers."""
         index = len(self.log)
         self.store([{"index": index, "term": self.current_term, **content}])
         self.replicate()
         self.send(self.id, "append-response", success=True, index=index)
 
     def store(self, entries: list[Json]) -> None:
-        """Replaces the log from the first of these entries on."""
+        """Overwrites the log, starting at the index of the first entry."""
         del self.log[entries[0]["index"] :]
         self.log += entries
         self.unsaved += entries
 
     def replicate(self) -> None:
-        """Sends each follower what it may lack. Without entries, that is a heartbeat."""
+        """Sends each follower the entries that it may lack, or an empty heartbeat."""
         self.elapsed = 0
         for peer in self.peers:
             self.send_entries(peer)
@@ -160,7 +160,7 @@ class Server:
             "append-request",
             prev_log_index=index - 1,
             prev_log_term=self.log[index - 1]["term"],
-            # Entries are repeated until they are confirmed, so their number is limited.
+            # Entries are resent until they are acknowledged, so a batch has a limit.
             entries=self.log[index : index + 64],
             leader_commit=self.commit_index,
         )
@@ -174,13 +174,13 @@ class Server:
         entries: list[Json],
         leader_commit: int,
     ) -> None:
-        """Makes the log equal to the leader's, up to the last of these entries."""
+        """Handles AppendEntries: makes the log match the leader's up to the last entry sent."""
         if term == self.current_term:
-            self.role = "follower"  # A candidate learns here that another one has won.
+            self.role = "follower"  # A candidate learns here that it has lost.
             self.leader = leader
             self.elapsed = 0
         if term < self.current_term or not self.has(prev_log_index, prev_log_term):
-            # The leader can go on after the last committed entry, because every leader has that.
+            # The leader can retry from our commit index, because it has every committed entry.
             known = self.commit_index
             self.send(leader, "append-response", success=False, index=prev_log_index, known=known)
             return
@@ -211,7 +211,7 @@ class Server:
             self.send_entries(follower)
 
     def advance_commit_index(self) -> None:
-        """Commits what a majority stores, if it ends with an entry of this term.
+        """Commits the highest index that a majority stores, if it has this term.
 
         An older entry could still be replaced, even if a majority has it (5.4.2, Figure 8).
         """

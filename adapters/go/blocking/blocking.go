@@ -13,12 +13,12 @@ import (
 // Library is one node of your library. With "status" in About.Reports, it also has the method
 // `Status() protocol.Status`, which is asked only between calls.
 type Library interface {
-	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error says
-	// that the library refuses it.
+	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error means
+	// that the library rejects the call.
 	Do(call *protocol.Call) error
 }
 
-// Start makes a node from what its disk holds. An error says that it cannot run with these options.
+// Start creates a node from its persisted state. An error means that it cannot run with these options.
 type Start func(host *Host, call *protocol.Call) (Library, error)
 
 // Run answers calls until standard input ends.
@@ -35,7 +35,7 @@ func Serve(input io.Reader, output io.Writer, about protocol.About, start Start)
 
 // Host is the disk, the network and the state machine of one node.
 type Host struct {
-	// Out takes what has no method here, such as confirmed reads and lines of the library's log.
+	// Out is for output that has no method here, such as confirmed reads and the library's log lines.
 	Out protocol.Output
 }
 

@@ -11,12 +11,12 @@ import (
 type Host struct {
 	// ID is the node's number in the cluster.
 	ID int
-	// Tick is how far a tick moves the clock. Unless Start changes it, the shortest election
+	// Tick is how far a tick moves the clock. Unless Start changes it, the minimum election
 	// timeout of the test is one second.
 	Tick time.Duration
 	// Out is the next answer. Add committed entries and confirmed reads to it at any time.
 	Out protocol.Output
-	// Log takes the library's log. It is io.Discard unless the run is traced.
+	// Log receives the library's log. It is io.Discard unless the run is traced.
 	Log io.Writer
 
 	disk    chan struct{} // full during a write

@@ -1,5 +1,5 @@
 // Package goroutines connects a Raft library that has its own goroutines and timers to Whitewater.
-// Each node has its own clock, and its seed decides all that Go leaves to chance. Goroutines switch
+// Each node has its own clock, and its seed controls all of Go's nondeterminism. Goroutines switch
 // only where they block, so an adapter needs no locks. Build with simgo, as README.md says.
 package goroutines
 
@@ -27,7 +27,7 @@ type Library interface {
 	Report(out *protocol.Output)
 }
 
-// Start makes a node from what its disk holds. It must not wait for time, the disk or a peer.
+// Start creates a node from its persisted state. It must not wait for time, the disk or a peer.
 type Start func(host *Host, call *protocol.Call) (Library, error)
 
 // Run answers calls until standard input ends.

@@ -1,5 +1,5 @@
 // Runs a Raft in the shape of a university lab in Whitewater. To test yours, change the folder raft.
-// This file needs no change, unless your leaders append an empty entry.
+// This file needs no change, unless your leaders append a no-op.
 package main
 
 import (
@@ -81,7 +81,7 @@ func stateOf(call *protocol.Call) []byte {
 
 // save stores the bytes, and tells the checks how they differ from the last ones.
 func (n *node) save(state []byte) {
-	// Many save with each heartbeat. A write would hold the node up for nothing.
+	// Many solutions save on every heartbeat. Writing unchanged state would only delay the node.
 	if bytes.Equal(state, n.state) {
 		return
 	}
@@ -141,7 +141,7 @@ func (n *node) Serve(body []byte) protocol.Message {
 	asked := raft.DescribeRequest(args.Interface())
 	method.Call([]reflect.Value{args, reply})
 	message := raft.DescribeReply(asked, reply.Interface())
-	// Some reply with the term that they had before the request. The caller learns nothing from either.
+	// Some solutions reply with the term from before the request. Neither term tells the caller more.
 	message.Term = max(message.Term, asked.Term)
 	message.Body = must(json.Marshal(reply.Interface()))
 	return message

@@ -1,6 +1,6 @@
 package protocol
 
-// Whether a panic is the library's or the adapter's. In doubt, it is the library's.
+// Whether a panic is the library's or the adapter's. If unsure, the library's.
 
 import (
 	"errors"

@@ -60,7 +60,7 @@ type Waiver struct {
 	Reason string `json:"reason"`
 }
 
-// Model limits the faults of random runs to those that the library is made to bear. Excludes can have
+// Model limits the faults of random runs to those that the library must tolerate. Excludes can have
 // those of docs/reference/protocol.md#fault-model, such as "reordering" and "duplication".
 type Model struct {
 	Excludes     []string `json:"excludes,omitempty"`
@@ -145,7 +145,7 @@ type SettingValue struct {
 	Value int    `json:"value"`
 }
 
-// Applied is how far a durable state machine has come.
+// Applied is the last entry that a durable state machine has applied.
 type Applied struct {
 	Index   uint64  `json:"index"`
 	Members Members `json:"members"`
@@ -169,7 +169,7 @@ type Options struct {
 	LeaseDriftPercent int  `json:"leaseDriftPercent"`
 }
 
-// Members are the members of the cluster. Outgoing is empty unless a joint change is under way.
+// Members is a cluster configuration. Outgoing is empty unless the configuration is joint.
 type Members struct {
 	Voters     []int `json:"voters"`
 	Outgoing   []int `json:"outgoing,omitempty"`
@@ -177,7 +177,7 @@ type Members struct {
 	StaysJoint bool  `json:"staysJoint,omitempty"`
 }
 
-// Entry is an entry of the log. A configuration has Members once they count: when it is written or
+// Entry is a log entry. A configuration entry has Members once it takes effect: when it is written or
 // when it is committed, as the contract says.
 type Entry struct {
 	Index   uint64   `json:"index"`
@@ -196,7 +196,7 @@ type Snapshot struct {
 	Extra   string  `json:"extra,omitempty"`
 }
 
-// Status is what a node is and knows. Vote and Leader are -1 for nobody.
+// Status is a node's Raft state. Vote and Leader are -1 if there is none.
 type Status struct {
 	Role   string `json:"role"`
 	Term   uint64 `json:"term"`
@@ -235,13 +235,13 @@ type Message struct {
 	Name    string `json:"name,omitempty"`
 }
 
-// Read is a read that is confirmed.
+// Read is a confirmed ReadIndex.
 type Read struct {
 	Request string `json:"request"`
 	Index   uint64 `json:"index"`
 }
 
-// Failed is an earlier call that the library refuses only now. It never takes effect.
+// Failed is an earlier call that the library rejects only now. It never takes effect.
 type Failed struct {
 	Call    string `json:"call"`
 	Request string `json:"request"`
@@ -255,7 +255,7 @@ type Progress struct {
 	Next  uint64 `json:"next"`
 }
 
-// Output is what a node wants done.
+// Output is what a node stores, sends and applies after a call.
 type Output struct {
 	Node               int        `json:"node,omitempty"`
 	Status             *Status    `json:"status,omitempty"`

@@ -1,5 +1,5 @@
 // Package protocol connects a Raft library to Whitewater: it reads calls from standard input, hands
-// them to your nodes, and writes what they want done to standard output. Copy it as it is.
+// them to your nodes, and writes their answers to standard output. Copy it as it is.
 package protocol
 
 import (
@@ -16,10 +16,10 @@ import (
 
 // Node is one node of the cluster, running on your library.
 type Node interface {
-	// Do makes one call to the library. An error means that the library refused it and that nothing
+	// Do makes one call to the library. An error means that the library rejected it and that nothing
 	// has changed.
 	Do(call *Call) error
-	// Take adds to out what the library wants done now. It follows every call.
+	// Take adds the library's output to out. The kit calls it after every call.
 	Take(out *Output)
 }
 
@@ -28,7 +28,7 @@ type Releaser interface {
 	Release()
 }
 
-// Run answers calls until standard input ends. Start makes a node from what its disk holds.
+// Run answers calls until standard input ends. Start creates a node from its persisted state.
 func Run(about About, start func(call *Call) (Node, error)) {
 	debug.SetGCPercent(1000) // there is little to collect, but often
 	runtime.GOMAXPROCS(1)

@@ -10,7 +10,7 @@ import (
 // Nobody is the vote or the leader of a server that has none.
 const Nobody = -1
 
-// Entry is an entry of the log. The first one of each leader is a no-op.
+// Entry is a log entry. Each leader begins its term with a no-op.
 type Entry struct {
 	Index, Term uint64
 	Command     string
@@ -34,7 +34,7 @@ type Message struct {
 	Refused                      bool
 }
 
-// Config has a server's settings and surroundings.
+// Config has a server's settings and callbacks.
 type Config struct {
 	ID             int
 	Members        []int
@@ -74,7 +74,7 @@ func (s *Server) Tick() {
 	}
 }
 
-// Receive takes a message, which may be late, arrive twice, or overtake others.
+// Receive handles a message, which may be delayed, duplicated or reordered.
 func (s *Server) Receive(m Message) {
 	if m.Term > s.Term {
 		s.Term, s.Vote, s.Role, s.Leader = m.Term, Nobody, "follower", Nobody
@@ -161,7 +161,7 @@ func (s *Server) count(voter int) {
 	for _, member := range s.config.Members {
 		s.next[member], s.match[member] = s.lastIndex()+1, 0
 	}
-	// With an empty entry, older ones are committed without waiting for a client (8).
+	// The no-op commits entries of older terms without waiting for a client (8).
 	s.append(Entry{IsNoOp: true})
 }
 
@@ -193,7 +193,7 @@ func (s *Server) sendEntries(peer int) {
 	s.send(peer, Message{Kind: "append-request", Index: before, LogTerm: s.termAt(before), Entries: entries, Commit: s.Commit})
 }
 
-// follow makes the log equal to the leader's, and says up to where, or which index it refuses.
+// follow makes the log match the leader's, and returns the last matching or the rejected index.
 func (s *Server) follow(m Message) (index uint64, isTaken bool) {
 	if m.Term == s.Term {
 		s.Role, s.Leader, s.elapsed = "follower", m.From, 0
@@ -210,7 +210,7 @@ func (s *Server) follow(m Message) (index uint64, isTaken bool) {
 	return index, true
 }
 
-// matched commits what a majority stores, if it ends with an entry of this term (5.4.2).
+// matched commits the highest index that a majority stores, if it has this term (5.4.2).
 func (s *Server) matched(member int, index uint64) {
 	s.match[member] = max(s.match[member], index)
 	s.next[member] = s.match[member] + 1

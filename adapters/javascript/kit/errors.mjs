@@ -1,4 +1,4 @@
-// What an error means, and whether it is the library's or the adapter's. In doubt, it is the library's.
+// What an error means, and whether it is the library's or the adapter's. If unsure, the library's.
 
 /** @import { Output } from './messages.mjs' */
 

@@ -13,7 +13,7 @@ export { randomNumbers } from './random.mjs';
  * Makes an adapter: a function that takes a call and returns the answer.
  * @param {About} about The answer to `hello`.
  * @param {new (call: StartCall) => { output(): Output }} Node Runs one node. It has a method for
- * each call, which can return why the library refuses it. `output` returns what it wants done.
+ * each call, which can return why the library rejects it. `output` returns the library's output.
  * @param {{ adapterFiles?: (string | URL)[] }} [settings] More files or folders of the adapter.
  * @returns {(call: Call) => About | Output | TickAnswer}
  */

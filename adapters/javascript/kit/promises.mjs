@@ -25,7 +25,7 @@ export { serve } from './lines.mjs';
 /**
  * One node of your library. `report` adds the status after every call. `serve` answers a request, and
  * `receive` takes a message without a response. `tick` is for a library that counts ticks. The other
- * methods are named like the calls. They return why the library refuses the call, which then must
+ * methods are named like the calls. They return why the library rejects the call, which then must
  * never take effect. All but `report` may wait.
  * @typedef {{
  *   report?(out: Output): void,

@@ -1,7 +1,7 @@
 // Random numbers from a seed. Each node needs its own, so that it does not depend on what others draw.
 
 /**
- * Returns a function that draws whole numbers between two others, inclusive, up to 2^24 apart.
+ * Returns a function that draws integers from an inclusive range of at most 2^24.
  * @param {number} seed
  * @returns {(least: number, most: number) => number}
  */

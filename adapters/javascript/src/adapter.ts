@@ -15,7 +15,7 @@ const ABOUT: About = {
   options: ['electionTimeoutTicksMax'],
 };
 
-/** Starts a node from what its disk holds, with Whitewater as its storage and its network. */
+/** Starts a node from its persisted state, with Whitewater as its storage and its network. */
 function start(host: Host, call: StartCall): Library {
   const { id, members, options } = call;
   const tick = host.tickMilliseconds;

@@ -4,7 +4,7 @@
 export interface LogEntry {
   index: number;
   term: number;
-  /** Left out in the first entry of a leader. */
+  /** Absent in a new leader's no-op. */
   command?: string;
 }
 
@@ -25,7 +25,7 @@ export interface Config {
   heartbeatMilliseconds: number;
   electionMilliseconds: [least: number, most: number];
   stored: { term: number; vote: number | undefined; log: LogEntry[] };
-  /** The entries replace the log from the first one's index on. */
+  /** The entries overwrite the log, starting at their first index. */
   save: (term: number, vote: number | undefined, entries: LogEntry[]) => Promise<void>;
   /** Resolves to nothing if there is no response. */
   call: (to: number, request: Request) => Promise<Response | undefined>;
@@ -38,7 +38,7 @@ export class Raft {
   vote: number | undefined;
   leader: number | undefined;
   commitIndex = 0;
-  /** Entry 0 is the same in every log, so each later entry has one before it. */
+  /** Entry 0 is a sentinel, so that every real entry has a predecessor. */
   private readonly log: LogEntry[];
   private progress = new Map<number, { next: number; match: number }>();
   private electionTimer: NodeJS.Timeout | undefined;
@@ -71,7 +71,7 @@ export class Raft {
     });
   }
 
-  /** Changes take turns, so that nothing builds on state that is not durable yet. */
+  /** Updates are serialized, so that nothing builds on state that is not durable yet. */
   private exclusively<Result>(change: () => Promise<Result>): Promise<Result> {
     const result = this.queue.then(change);
     this.queue = result;
@@ -91,7 +91,7 @@ export class Raft {
     await this.save();
   }
 
-  /** Sends a request, and takes the response if it comes in the same term. */
+  /** Sends a request, and ignores the response if the term has changed. */
   private async ask(peer: number, request: Request, take: (response: Response) => unknown) {
     const response = await this.config.call(peer, request);
     if (response === undefined) return;
@@ -126,7 +126,7 @@ export class Raft {
       if (this.role !== 'candidate' || 2 * votes <= peers.length + 1) return;
       [this.role, this.leader] = ['leader', id];
       this.progress = new Map([id, ...peers].map((one) => [one, { next: index + 1, match: 0 }]));
-      // With an empty entry, older ones are committed without waiting for a client (8).
+      // The no-op commits entries of older terms without waiting for a client (8).
       await this.append({});
     };
     const request = { type: 'vote', term: this.term, from: id, index, logTerm } as const;
@@ -172,7 +172,7 @@ export class Raft {
     }
   }
 
-  /** Commits what a majority stores, if it ends with an entry of this term (5.4.2). */
+  /** Commits the highest index that a majority stores, if it has this term (5.4.2). */
   private matched(id: number, index: number): void {
     const progress = this.progress.get(id);
     if (progress === undefined) return;

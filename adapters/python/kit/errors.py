@@ -17,7 +17,7 @@ MISTAKES = (AttributeError, LookupError, NameError, TypeError, ValueError, ZeroD
 
 
 class Refusal(Exception):
-    """Raise it if the library refuses a call, or cannot start. It must have changed nothing."""
+    """Raise it if the library rejects a call, or cannot start. It must have changed nothing."""
 
 
 class StorageError(OSError):
@@ -45,7 +45,7 @@ def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> di
 
 
 def is_of_adapter(causes: list[BaseException], files: Collection[str]) -> bool:
-    """Whether the root cause is the adapter's. In doubt it is the library's."""
+    """Whether the root cause is the adapter's. If unsure, it blames the library."""
     root = causes[-1]
     frames = foreign_frames_of(root)
     if not frames or file_of(frames[-1]) not in files:

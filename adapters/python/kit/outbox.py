@@ -47,7 +47,7 @@ class Outbox:
         self.out["restored"] = list(commands)
 
     def fail(self, call: Any, why: str) -> None:
-        """The library has refused this earlier call, which will never take effect."""
+        """The library has rejected this earlier call, which will never take effect."""
         if call["call"] in ("propose", "read", "change"):
             request = call.get("request", call.get("data"))
             self.out.setdefault("failed", []).append(

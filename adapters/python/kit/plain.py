@@ -24,7 +24,7 @@ class Node(Protocol):
     """One node. It also has a method for each call, such as `step_down(call)` for `stepDown`."""
 
     def output(self) -> Output:
-        """What the library wants done. It follows every call."""
+        """Returns the library's output. The kit calls this after every call."""
 
 
 def serve(

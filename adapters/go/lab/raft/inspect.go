@@ -4,7 +4,7 @@ package raft
 
 import "whitewater/protocol"
 
-// The shortest election timeout, and the longest pause between two heartbeats.
+// The minimum election timeout, and the maximum heartbeat interval.
 const (
 	ElectionTimeout   = electionTimeout
 	HeartbeatInterval = heartbeatInterval
@@ -26,7 +26,7 @@ func ReadState(data []byte) (term uint64, vote int, log []protocol.Entry) {
 	return uint64(state.CurrentTerm), state.VotedFor, log
 }
 
-// WriteState makes such bytes, for tests that begin with a given log or damage a disk.
+// WriteState makes such bytes, for tests that begin with a given log or corrupt a disk.
 func WriteState(term uint64, vote int, log []protocol.Entry) []byte {
 	state := persistent{int(term), vote, []LogEntry{{}}}
 	for _, entry := range log {

@@ -1,5 +1,5 @@
 // Package raft is a small Raft in the shape that university labs ask for: one mutex, goroutines that
-// sleep, and calls that block. Replace this file by yours, and adjust inspect.go to your names.
+// sleep, and calls that block. Replace this file with yours, and adjust inspect.go to your names.
 // Numbers such as (5.2) are sections of the Raft paper (https://raft.github.io/raft.pdf).
 package raft
 
@@ -205,7 +205,7 @@ type AppendEntriesArgs struct {
 type AppendEntriesReply struct {
 	Term    int
 	Success bool
-	// After a refusal, the leader goes on from here, because every leader has what is committed.
+	// After a rejection, the leader retries from here, because it has every committed entry.
 	CommitIndex int
 }
 
@@ -247,7 +247,7 @@ func (rf *Raft) replicate(peer int) {
 	}()
 }
 
-// matched commits what a majority stores, if it ends with an entry of this term (5.4.2).
+// matched commits the highest index that a majority stores, if it has this term (5.4.2).
 func (rf *Raft) matched(peer, index int) {
 	rf.matchIndex[peer] = max(rf.matchIndex[peer], index)
 	rf.nextIndex[peer] = rf.matchIndex[peer] + 1
@@ -258,7 +258,7 @@ func (rf *Raft) matched(peer, index int) {
 	}
 }
 
-// AppendEntries makes the log equal to the leader's, up to the last of these entries.
+// AppendEntries makes the log match the leader's, up to the last of these entries.
 func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()

@@ -79,7 +79,7 @@ public final class Host {
     setTick(Duration.ofSeconds(1), start.options.electionTimeoutTicksMin);
   }
 
-  /** Follows from the node's seed. */
+  /** A generator that is seeded with the node's seed. */
   public Random random() {
     return random;
   }
@@ -89,18 +89,18 @@ public final class Host {
     return ((InstantSource) () -> START.plusNanos(scheduler.now())).withZone(ZoneOffset.UTC);
   }
 
-  /** How long so many ticks take on the node's clock. */
+  /** The duration of this many ticks on the node's clock. */
   public Duration ticks(long count) {
     return tick.multipliedBy(count);
   }
 
-  /** Lets {@code count} ticks take this time. At first, the shortest election timeout is 1 s. */
+  /** Lets {@code count} ticks take this time. By default, the minimum election timeout is 1 s. */
   public void setTick(Duration time, int count) {
     // Rounded up, so that a timer of this length is not a tick late.
     tick = time.plusNanos(count - 1).dividedBy(count);
   }
 
-  /** An executor with so many threads. With 1, a task that waits holds up all later ones. */
+  /** An executor with this many threads. With 1, a blocked task delays all later tasks. */
   public ScheduledExecutorService newExecutor(int threads) {
     return new TaskExecutor(scheduler, threads);
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives {@code Set.of}, {@code Set.copyOf}, {@code Map.of} and their kin the same order in every
+ * Gives {@code Set.of}, {@code Set.copyOf}, {@code Map.of} and the like the same order in every
  * process. The JDK draws that order from the clock as it starts, and has no option for it.
  */
 public final class ImmutableOrder {

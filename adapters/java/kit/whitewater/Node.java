@@ -14,25 +14,25 @@ import whitewater.Protocol.Status;
  * One node of your library. Implement {@link #propose}, either {@link #step} or {@link #serve}, and
  * the methods for what your adapter lists in {@code reports} and {@code can}.
  *
- * <p>Each call is a task of its own, so it may wait with the methods of {@link Host}. To refuse a
+ * <p>Each call is a task of its own, so it may wait with the methods of {@link Host}. To reject a
  * call, throw a {@link Refusal}, or fail the returned future with one at any later time. If the
  * outcome is unknown, complete the future normally.
  */
 public interface Node {
   /**
-   * What the node is and knows, if {@code reports} has {@code status}. Asked between tasks, but
+   * The node's Raft status, if {@code reports} has {@code status}. Asked between tasks, but
    * never while one is in {@link Host#store}.
    */
   default Status status() {
     throw new Blame.MissingMethod(getClass(), "status", "reports");
   }
 
-  /** Of a leader, if {@code can} has {@code progress}: all peers. Otherwise null. */
+  /** A leader's progress for all peers, if {@code can} has {@code progress}. Otherwise null. */
   default List<Progress> progress() {
     return null;
   }
 
-  /** The state in the library's own words, or null. Asked only in traced runs. */
+  /** The library's own description of its state, or null. Called only in traced runs. */
   default String view() {
     return null;
   }
@@ -40,7 +40,7 @@ public interface Node {
   /** A client sends a command. */
   CompletionStage<?> propose(String data);
 
-  /** A message of {@link Host#send} arrives. It may be late, arrive twice, or overtake others. */
+  /** A message of {@link Host#send} arrives. It may be delayed, duplicated or reordered. */
   default void step(JsonElement body) {
     throw missing("step");
   }
@@ -54,19 +54,19 @@ public interface Node {
   default void tick() {}
 
   /**
-   * Completes with the index from which the read may be answered. A lease may confirm it only if
+   * Requests a ReadIndex, and completes with it. A lease may confirm the read only if
    * the option {@code leaseReads} is on, too.
    */
   default CompletionStage<Long> read(boolean byLease) {
     throw missing("read");
   }
 
-  /** Changes the members to these. */
+  /** Starts a membership change to this configuration. */
   default CompletionStage<?> change(Members members) {
     throw missing("change");
   }
 
-  /** Hands leadership over. */
+  /** Transfers leadership. */
   default CompletionStage<?> transfer(int to) {
     throw missing("transfer");
   }
@@ -76,7 +76,7 @@ public interface Node {
     throw missing("campaign");
   }
 
-  /** Makes a leader a follower in its term. */
+  /** Makes a leader step down, without changing its term. */
   default void stepDown() {
     throw missing("stepDown");
   }
@@ -91,7 +91,7 @@ public interface Node {
     throw missing("configure");
   }
 
-  /** Sets the election timeout that is running. */
+  /** Sets the current election timeout. */
   default void timeout(int ticks) {
     throw missing("timeout");
   }
@@ -103,10 +103,10 @@ public interface Node {
     throw missing("snapshot");
   }
 
-  /** Offers to remove the log up to this index. */
+  /** Offers to compact the log up to this index. */
   default void compact(long index) {}
 
-  /** What became of a snapshot that this node sent. */
+  /** Reports whether a snapshot that this node sent was delivered. */
   default void delivered(int to, boolean arrived) {}
 
   /** The network has lost a message of {@link Host#send}. */

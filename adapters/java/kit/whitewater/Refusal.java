@@ -1,6 +1,6 @@
 package whitewater;
 
-/** The library has refused a call, which will never take effect. Any other exception is a panic. */
+/** The library rejected a call, which will never take effect. Any other exception is a panic. */
 public final class Refusal extends RuntimeException {
   private static final long serialVersionUID = 1;
 

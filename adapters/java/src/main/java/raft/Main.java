@@ -30,14 +30,14 @@ public final class Main implements Node, Raft.Environment {
   private final ScheduledExecutorService executor;
   private final Raft raft;
 
-  /** Says what the implementation is and can do, and then answers calls. */
+  /** Declares the library and its capabilities, and then answers calls. */
   public static void main(String[] args) {
     List<Setting> options = List.of(Setting.ELECTION_TIMEOUT_TICKS_MAX);
     About about = new About(3, "Raft.java", "1", List.of(), options);
     Adapter.run(about.reports(List.of()), Main::new);
   }
 
-  /** Starts a node with what its disk holds. */
+  /** Starts a node from its persisted state. */
   private Main(Host host, Call start) {
     this.host = host;
     executor = host.newExecutor(1);

@@ -31,7 +31,7 @@ final class Raft {
     LEADER
   }
 
-  /** The command is null in the empty entry of a new leader. */
+  /** The command is null in a new leader's no-op. */
   record LogEntry(int index, long term, String command) {}
 
   /** What survives a crash. */
@@ -43,7 +43,7 @@ final class Raft {
 
   /** The disk, the network and the state machine. */
   interface Environment {
-    /** Blocks until all is durable. The entries replace the log from the first one's index on. */
+    /** Blocks until the write is durable. The entries overwrite the log from their index on. */
     void store(Stored stored);
 
     void send(int to, Rpc message);
@@ -63,7 +63,7 @@ final class Raft {
   private final Environment environment;
   private final ScheduledExecutorService executor;
 
-  /** Begins with an entry 0, so that each real entry has one before it. */
+  /** Entry 0 is a sentinel, so that every real entry has a predecessor. */
   private final List<LogEntry> log = new ArrayList<>(List.of(new LogEntry(0, 0, null)));
 
   private final Set<Integer> votes = new HashSet<>();
@@ -98,9 +98,9 @@ final class Raft {
     return role == Role.LEADER;
   }
 
-  /** Takes a message, which may be late, arrive twice, or overtake others. */
+  /** Handles a message, which may be delayed, duplicated or reordered. */
   void receive(Rpc message) {
-    // A newer term ends whatever this server was (5.1).
+    // A server that sees a newer term becomes a follower (5.1).
     if (message.term() > currentTerm) {
       boolean hasLed = role == Role.LEADER;
       enter(message.term(), Role.FOLLOWER, NOBODY);
@@ -149,7 +149,7 @@ final class Raft {
     store(List.of());
   }
 
-  /** One vote per term, for a log that has everything that this one may have committed (5.4.1). */
+  /** One vote per term, for a log that is at least as up to date (5.4.1). */
   private boolean vote(VoteRequest request) {
     boolean isBehind =
         request.lastLogTerm() == last().term()
@@ -177,7 +177,7 @@ final class Raft {
       nextIndex.put(peer, log.size());
       matchIndex.put(peer, 0);
     }
-    // With an empty entry, older ones are committed without waiting for a client (8).
+    // The no-op commits entries of older terms without waiting for a client (8).
     append(null);
   }
 

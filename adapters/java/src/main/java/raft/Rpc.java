@@ -22,7 +22,7 @@ sealed interface Rpc {
       int leaderCommit)
       implements Rpc {}
 
-  /** The index is the last one that equals the leader's, or the one that was refused. */
+  /** The index is the last one that matches the leader's log, or the one that was rejected. */
   record AppendResponse(int from, long term, boolean success, int index, int commitIndex)
       implements Rpc {}
 }
