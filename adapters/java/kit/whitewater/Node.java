@@ -20,8 +20,8 @@ import whitewater.Protocol.Status;
  */
 public interface Node {
   /**
-   * The node's Raft status, if {@code reports} has {@code status}. Asked between tasks, but
-   * never while one is in {@link Host#store}.
+   * The node's Raft status, if {@code reports} has {@code status}. Asked between tasks, but never
+   * while one is in {@link Host#store}.
    */
   default Status status() {
     throw new Blame.MissingMethod(getClass(), "status", "reports");
@@ -54,8 +54,8 @@ public interface Node {
   default void tick() {}
 
   /**
-   * Requests a ReadIndex, and completes with it. A lease may confirm the read only if
-   * the option {@code leaseReads} is on, too.
+   * Requests a ReadIndex, and completes with it. A lease may confirm the read only if the option
+   * {@code leaseReads} is on, too.
    */
   default CompletionStage<Long> read(boolean byLease) {
     throw missing("read");
