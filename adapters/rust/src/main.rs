@@ -19,7 +19,7 @@ fn main() -> std::io::Result<()> {
 struct Adapter(raft::Server<Simulated>);
 
 impl Library for Adapter {
-    /// Makes a node from what its disk holds.
+    /// Creates a node from its persisted state.
     fn start(host: Host, start: Start) -> Outcome<Self> {
         let Start { id, options, seed, .. } = start;
         let state = start.state.as_deref().map(decode).unwrap_or_default();

@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-/// Entries are sent until they are confirmed, so a message has only so many.
+/// Entries are resent until they are acknowledged, so a batch has a limit.
 const BATCH_ENTRIES_MAX: usize = 64;
 
-/// The first entry of each leader has no command.
+/// A new leader's no-op has no command.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Entry {
     pub index: usize,
@@ -65,7 +65,7 @@ pub enum Rpc {
         entries: Vec<Entry>,
         leader_commit: usize,
     },
-    /// `index` is the last one that matches, or the one that was refused.
+    /// `index` is the last one that matches, or the one that was rejected.
     AppendResponse {
         success: bool,
         index: usize,
@@ -127,7 +127,7 @@ impl<S: Surroundings> Server<S> {
         }
     }
 
-    /// Takes a packet, which may be late, arrive twice, or overtake others.
+    /// Handles a packet, which may be delayed, duplicated or reordered.
     pub fn receive(&mut self, Packet { from, term, rpc, .. }: Packet) {
         if term > self.state.term {
             self.enter_term(term, None, Role::Follower);
@@ -212,7 +212,7 @@ impl<S: Surroundings> Server<S> {
             let next = self.state.log.len() + 1;
             self.next_index = self.members.iter().map(|id| (*id, next)).collect();
             self.match_index = self.members.iter().map(|id| (*id, 0)).collect();
-            // With an empty entry, older ones are committed without waiting for a client (8).
+            // The no-op commits entries of older terms without waiting for a client (8).
             self.append(None);
         }
     }
@@ -234,7 +234,7 @@ impl<S: Surroundings> Server<S> {
         }
     }
 
-    /// Sends each follower what it may lack. Without entries, that is a heartbeat.
+    /// Sends each follower the entries that it may lack, or an empty heartbeat.
     fn replicate(&mut self) {
         self.elapsed = 0;
         for peer in self.peers() {
@@ -253,8 +253,8 @@ impl<S: Surroundings> Server<S> {
         self.send(peer, request);
     }
 
-    /// Commits what a majority stores, if it ends with an entry of this term. An older entry could
-    /// still be replaced (5.4.2, Figure 8).
+    /// Commits the highest index that a majority stores, if it has this term. An older entry
+    /// could still be replaced (5.4.2, Figure 8).
     fn count_entries(&mut self, member: u64, index: usize) {
         let matched = self.match_index[&member].max(index);
         self.match_index.insert(member, matched);

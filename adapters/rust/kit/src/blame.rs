@@ -1,4 +1,4 @@
-//! Whether a panic is the library's or the adapter's. In doubt, it is the library's.
+//! Whether a panic is the library's or the adapter's. If unsure, the library's.
 
 use std::cell::RefCell;
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, take_hook};

@@ -6,9 +6,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::{Call, Entry, Message, Node, Outcome, Output, Progress, Start, Status, Write};
 
-/// A node of your library. An error says that the library refuses the call.
+/// A node of your library. An error means that the library rejects the call.
 pub trait Library: Sized {
-    /// Starts a node with what its disk holds.
+    /// Starts a node from its persisted state.
     fn start(host: Host, start: Start) -> Outcome<Self>;
 
     /// Moves its clock by one tick.
@@ -20,7 +20,7 @@ pub trait Library: Sized {
     /// [`Call::Propose`], and the calls of the capabilities in [`crate::Hello::can`].
     fn call(&mut self, call: Call) -> Outcome;
 
-    /// What the node is and knows, for [`crate::Report::Status`]. Asked only between calls.
+    /// The node's Raft status, for [`crate::Report::Status`]. Asked only between calls.
     fn status(&self) -> Status {
         Status::UNKNOWN
     }
@@ -30,7 +30,7 @@ pub trait Library: Sized {
         vec![]
     }
 
-    /// The state of the node in the words of the library. Asked only if [`Start::verbose`] is set.
+    /// The library's own description of its state. Asked only if [`Start::verbose`] is set.
     fn view(&self) -> String {
         String::new()
     }

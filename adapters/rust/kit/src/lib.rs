@@ -1,6 +1,6 @@
 //! Connects a Raft library to Whitewater. Implement [`blocking::Library`] for a library that is
 //! driven by ticks and messages, `tasks::Library` for one that runs on tokio, or [`Node`] for one
-//! that goes on while its host writes. [`serve`] then answers Whitewater's calls.
+//! that writes asynchronously. [`serve`] then answers Whitewater's calls.
 
 mod blame;
 pub mod blocking;

@@ -11,7 +11,7 @@ pub const STORAGE_ERROR: &str = "the test makes this access to the storage fail"
 
 /// A node of a cluster, run by your library. A panic in any method is reported as the node's.
 pub trait Node: Sized {
-    /// Starts a node with what its disk holds.
+    /// Starts a node from its persisted state.
     fn start(start: Start) -> Outcome<Self>;
 
     /// Moves its clock by one tick.
@@ -20,7 +20,7 @@ pub trait Node: Sized {
     /// A message arrives: the `body` of a [`crate::Message`].
     fn step(&mut self, body: String) -> Outcome;
 
-    /// The oldest [`crate::Write`] that was not confirmed yet is durable. Does nothing if there is
+    /// The oldest [`crate::Write`] that was still pending is now durable. Does nothing if there is
     /// none.
     fn written(&mut self);
 
@@ -28,10 +28,10 @@ pub trait Node: Sized {
     /// other with [`unsupported`].
     fn call(&mut self, call: Call) -> Outcome;
 
-    /// Takes from the library all that it wants done. Follows every call that was not refused.
+    /// Collects the library's output. The kit calls it after every call that was not rejected.
     fn output(&mut self) -> Output;
 
-    /// What the node is and knows, after `output`. If the library holds new entries back while a
+    /// The node's Raft status, after `output`. If the library holds new entries back while a
     /// write is under way, return the status that belongs to the entries before. It is needed
     /// with [`crate::Report::Status`].
     fn status(&self) -> Status {
@@ -43,7 +43,7 @@ pub trait Node: Sized {
         vec![]
     }
 
-    /// The state of the node in the words of the library. Asked only if [`Start::verbose`] is set.
+    /// The library's own description of its state. Asked only if [`Start::verbose`] is set.
     fn view(&self) -> String {
         String::new()
     }

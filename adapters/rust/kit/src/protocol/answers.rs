@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Entry, Write, is_default};
 
-/// What a node wants done.
+/// What a node stores, sends and applies after a call.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Output {
@@ -29,7 +29,7 @@ pub struct Output {
     /// The library asks for the call [`super::Call::Snapshot`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub wants_snapshot: bool,
-    /// The leader has given up a transfer, and goes on leading.
+    /// The leader has aborted a leadership transfer, and keeps leading.
     #[serde(default, skip_serializing_if = "is_default")]
     pub transfer_aborted: bool,
     /// The library gives up because of the error that [`super::Call::FailStorage`] caused.
@@ -83,7 +83,7 @@ pub struct Message {
     pub to: u64,
     pub term: u64,
     /// The end of a candidate's log or of a snapshot, the index before the entries of a request, or
-    /// the index that a response accepts or refuses.
+    /// the index that a response accepts or rejects.
     #[serde(default, skip_serializing_if = "is_default")]
     pub index: u64,
     /// The term of the entry at `index`.
@@ -96,7 +96,7 @@ pub struct Message {
     pub commit: u64,
     #[serde(default, skip_serializing_if = "is_default")]
     pub refused: bool,
-    /// Whether a transfer of leadership caused this request for a vote.
+    /// Whether a leadership transfer caused this RequestVote.
     #[serde(default, skip_serializing_if = "is_default")]
     pub forced: bool,
     /// Whether this response only says where the log ends.
@@ -127,7 +127,7 @@ pub enum MessageKind {
     Other,
 }
 
-/// A read that is confirmed: it may be answered once the entry at `index` is applied.
+/// A confirmed ReadIndex: the read may be served once the entry at `index` is applied.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Read {
@@ -135,7 +135,7 @@ pub struct Read {
     pub index: u64,
 }
 
-/// An earlier call that the library refuses only now. It never takes effect.
+/// An earlier call that the library rejects only now. It never takes effect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Failed {
     pub call: FailedCall,
@@ -162,7 +162,7 @@ pub struct Progress {
     pub next: u64,
 }
 
-/// What a node is and knows. `vote` and `leader` are -1 if there is none.
+/// A node's Raft state. `vote` and `leader` are -1 if there is none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Status {

@@ -30,7 +30,7 @@ pub enum Call {
         node: u64,
         data: String,
     },
-    /// From which index may this node answer a read? [`super::Read`] is the answer.
+    /// Requests a ReadIndex. [`super::Read`] is the answer.
     Read {
         node: u64,
         request: String,
@@ -38,7 +38,7 @@ pub enum Call {
         #[serde(default, skip_serializing_if = "is_default")]
         lease: bool,
     },
-    /// Changes the members to these.
+    /// Starts a membership change to this configuration.
     Change {
         node: u64,
         members: Members,
@@ -48,7 +48,7 @@ pub enum Call {
         #[serde(default, skip_serializing_if = "is_default")]
         joint: Option<Joint>,
     },
-    /// Hands leadership over.
+    /// Transfers leadership.
     Transfer {
         node: u64,
         to: u64,
@@ -60,7 +60,7 @@ pub enum Call {
         #[serde(default, skip_serializing_if = "is_default")]
         force: bool,
     },
-    /// Makes a leader a follower in its term.
+    /// Makes a leader step down, without changing its term.
     StepDown {
         node: u64,
     },
@@ -73,7 +73,7 @@ pub enum Call {
         node: u64,
         options: Options,
     },
-    /// Sets the election timeout that is running. 0: expired.
+    /// Sets the current election timeout. 0: expired.
     Timeout {
         node: u64,
         ticks: u64,
@@ -83,7 +83,7 @@ pub enum Call {
         node: u64,
         snapshot: Snapshot,
     },
-    /// Removes the start of the log, up to `index`. The snapshot covers it.
+    /// Compacts the log up to `index`. The snapshot covers it.
     Compact {
         node: u64,
         index: u64,
@@ -140,7 +140,7 @@ pub struct Start {
     /// All random choices of the node must follow from it.
     pub seed: u64,
     pub options: Options,
-    /// The members at the end of the snapshot or, without one, at the start of the cluster.
+    /// The configuration of the snapshot or, without one, the initial configuration.
     pub members: Members,
     pub term: u64,
     /// -1 if it has not voted.
@@ -173,7 +173,7 @@ impl Start {
     }
 }
 
-/// The last entry that a state machine has applied, and the members as of then.
+/// The last entry that a state machine has applied, and the configuration at that index.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Applied {
     pub index: u64,

@@ -12,7 +12,7 @@ pub struct Hello {
     pub version: String,
     /// Tests that need anything else are skipped.
     pub can: Vec<Can>,
-    /// The settings that it follows, besides the shortest election timeout and the heartbeat.
+    /// The settings that it follows, besides the minimum election timeout and the heartbeat.
     pub options: Vec<Setting>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub fixed: Fixed,
@@ -91,7 +91,7 @@ pub struct Waiver {
     pub reason: String,
 }
 
-/// What the library is made to bear. It limits the faults of random runs, and never the rules.
+/// The library's fault model. It limits the faults of random runs, and never the rules.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Model {
@@ -230,15 +230,15 @@ pub struct Contract {
     pub snapshots: Option<Snapshots>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub terms: Option<Terms>,
-    /// If a node waits for a response: the longest wait, in shortest election timeouts.
+    /// If a node waits for a response: the longest wait, in minimum election timeouts.
     #[serde(default, skip_serializing_if = "is_default")]
     pub rpc_timeout: Option<u32>,
-    /// If it ignores `heartbeat_ticks`: the fewest heartbeats in a shortest election timeout.
+    /// If it ignores `heartbeat_ticks`: the fewest heartbeats in a minimum election timeout.
     #[serde(default, skip_serializing_if = "is_default")]
     pub heartbeats_per_timeout: Option<u32>,
 }
 
-/// When new members count.
+/// When a configuration takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MembersCount {
@@ -295,7 +295,7 @@ pub enum CommitQuorum {
     Half,
 }
 
-/// The members that a node starts with if it joins.
+/// The configuration that a joining node starts with.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Joiners {

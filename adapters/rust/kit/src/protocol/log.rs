@@ -14,7 +14,7 @@ pub struct Members {
     /// Includes voters that are becoming learners, which are also in `outgoing`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub learners: Vec<u64>,
-    /// These joint members stay until a change has [`super::Joint::Leave`].
+    /// This joint configuration stays until a change has [`super::Joint::Leave`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub stays_joint: bool,
 }
@@ -29,7 +29,7 @@ pub struct Entry {
     /// Of a command, exactly the text that was proposed.
     #[serde(default, skip_serializing_if = "is_default")]
     pub data: String,
-    /// Of a configuration, the members that are in force once it counts.
+    /// In a configuration entry, the resulting configuration.
     #[serde(default, skip_serializing_if = "is_default")]
     pub members: Option<Members>,
 }
@@ -70,7 +70,7 @@ pub struct Write {
     /// Removes the entries from this index on.
     #[serde(default, skip_serializing_if = "is_default")]
     pub truncate: Option<u64>,
-    /// They replace everything in the log from the first one's index on.
+    /// They overwrite the log, starting at their first index.
     #[serde(default, skip_serializing_if = "is_default")]
     pub entries: Vec<Entry>,
     /// Removes the entries up to this index.

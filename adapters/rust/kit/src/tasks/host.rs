@@ -53,7 +53,7 @@ impl Host {
         }
     }
 
-    /// How far a tick moves the node's clock: so many whole milliseconds that the shortest election
+    /// How far a tick moves the node's clock: so many whole milliseconds that the minimum election
     /// timeout is at least a second.
     pub fn tick(&self) -> Duration {
         self.tick

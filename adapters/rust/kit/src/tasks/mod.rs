@@ -25,7 +25,7 @@ pub use sandbox::random;
 
 /// A node of your library. The kit calls each of these functions inside the node's runtime.
 pub trait Library: Sized + Send + Sync + 'static {
-    /// Starts a node with what its disk holds. It must not wait for time, the disk or a peer.
+    /// Starts a node from its persisted state. It must not wait for time, the disk or a peer.
     fn start(host: Host, start: Start) -> impl Future<Output = Outcome<Self>> + Send;
 
     /// Makes a call such as [`Call::Propose`], in a task of its own. An error means that the call
@@ -35,13 +35,13 @@ pub trait Library: Sized + Send + Sync + 'static {
     /// Answers the `body` of a [`Host::request`], in a task of its own. The kit fills in `to`.
     fn serve(&self, body: String) -> impl Future<Output = Option<Message>> + Send;
 
-    /// What the node is and knows. Asked whenever all tasks wait. It is needed with
+    /// The node's Raft status. Asked whenever all tasks wait. It is needed with
     /// [`crate::Report::Status`].
     fn status(&self) -> Status {
         Status::UNKNOWN
     }
 
-    /// The state of the node in the words of the library.
+    /// The library's own description of its state.
     fn view(&self) -> String {
         String::new()
     }
