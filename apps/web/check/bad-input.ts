@@ -22,7 +22,7 @@ const HOSTILE = '</script><img src=x onerror=alert(1)><!--';
 
 async function assertUsable(page: Page): Promise<void> {
   await page.getByLabel('Open a story').selectOption('story=split-vote');
-  await sees(page, '.caption', 'n0 and n1 both ask');
+  await sees(page, '.caption', 'n0 and n1 both become');
   await sees(page, '.verdict', 'passed');
 }
 
