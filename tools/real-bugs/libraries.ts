@@ -1,0 +1,76 @@
+// How each adapter is built with any published version of its library.
+
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** A copy of `adapters/`, in which one version is built. */
+export interface Workshop {
+  readonly folder: string;
+  readonly version: string;
+  /** The path of the adapter to make, in the copy's `bin/`. */
+  readonly program: string;
+  /** A folder that all builds share. */
+  readonly shared: string;
+  /** Runs a tool in a folder of the copy. Errors: a `UsageError` if it fails. */
+  readonly run: (folder: string, ...command: string[]) => void;
+}
+
+export interface Library {
+  /** Patterns for the files in `adapters/` that the build needs. */
+  readonly sources: readonly string[];
+  /** The version whose known findings apply if the fixed version has no list of its own. */
+  readonly newest: string;
+  build(workshop: Workshop): void;
+}
+
+const GO_KIT = ['go/go.mod', 'go/{protocol,blocking,goroutines}/**/*.go'];
+
+export const LIBRARIES = {
+  etcd: {
+    sources: [...GO_KIT, 'etcd/*.{go,mod,sum}', 'etcd/3.5.4/**'],
+    newest: '3.7.0',
+    build({ version, program, run }) {
+      const series = { '3.5': '3.5.4', '3.6': '3.6.0' }[version.slice(0, 3)];
+      const module = series === '3.5.4' ? 'go.etcd.io/etcd/raft/v3' : 'go.etcd.io/raft/v3';
+      const file = `${series ?? 'go'}.mod`;
+      const tags = series === undefined ? [] : ['-tags', `v${series}`];
+      run('etcd', 'go', 'get', '-modfile', file, `${module}@v${version}`);
+      run('etcd', 'go', 'build', '-mod=mod', '-trimpath', '-modfile', file, ...tags, '-o', program);
+    },
+  },
+  hashicorp: {
+    sources: [...GO_KIT, 'hashicorp/*.{go,mod,sum}'],
+    newest: '1.8.0',
+    build({ version, program, run }) {
+      const simgo = ['go', 'run', '-trimpath', 'whitewater/goroutines/simgo'];
+      run('hashicorp', 'go', 'get', `github.com/hashicorp/raft@v${version}`);
+      run('hashicorp', ...simgo, 'build', '-mod=mod', '-trimpath', '-o', program);
+    },
+  },
+  openraft: {
+    sources: ['Cargo.*', '*.rs', '.cargo/*', 'rust/{Cargo.toml,kit/**}', 'openraft/{0.9,src}/*'],
+    newest: '0.9.26',
+    build({ folder, version, program, shared, run }) {
+      rewrite(join(folder, 'Cargo.toml'), /^members = \[[^\]]*\]/m, 'members = ["openraft/0.9"]');
+      // Both the version of the adapter, which it reports, and that of the library.
+      rewrite(join(folder, 'openraft/0.9/Cargo.toml'), /\b0\.9\.\d+/g, version);
+      run('.', 'cargo', 'build', '--quiet', '--release', '--target-dir', join(shared, 'cargo'));
+      copyFileSync(join(shared, 'cargo/release/openraft-0-9-adapter'), program);
+    },
+  },
+  pysyncobj: {
+    sources: ['python/kit/*.py', 'pysyncobj/*.{py,sh}'],
+    newest: '0.3.17',
+    build({ folder, version, program, run }) {
+      const quiet = ['--quiet', '--disable-pip-version-check'];
+      run('pysyncobj', 'pip3', 'install', ...quiet, '--target', 'target', `pysyncobj==${version}`);
+      writeFileSync(program, readFileSync(join(folder, 'pysyncobj/launcher.sh')), { mode: 0o755 });
+    },
+  },
+} as const satisfies Record<string, Library>;
+
+export type LibraryName = keyof typeof LIBRARIES;
+
+function rewrite(path: string, pattern: RegExp, text: string): void {
+  writeFileSync(path, readFileSync(path, 'utf8').replace(pattern, text));
+}

@@ -1,0 +1,88 @@
+// `npm run real-bugs`: says which bugs Whitewater finds in the versions before their upstream fixes.
+
+import { join, resolve } from 'node:path';
+import { newProgram, nonEmpty, runProgram, wholeNumber } from '../../apps/cli/commander.ts';
+import { explain } from '../../apps/cli/mistakes.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../apps/system/exit.ts';
+import type { Host } from '../../apps/system/host.ts';
+import { packageRoot } from '../../apps/system/version.ts';
+import { printable } from '../../sim/view/index.ts';
+import { type Bug, readBugs } from './list.ts';
+import { measure } from './measure.ts';
+import { otherText, type Outcome, outcomeText, summaryText } from './report.ts';
+import type { OnOther } from './search.ts';
+
+const LIST = 'tools/real-bugs/bugs.json';
+
+const HELP = `
+Needs Go, Rust and Python, or those of them that the chosen bugs need.
+tools/real-bugs/README.md explains what counts as found.
+
+Examples:
+  npm run real-bugs
+  npm run real-bugs -- --only etcd-sole-voter
+
+Exit status: 0 every bug was found, 1 some were missed, 2 a mistake in the command
+or the list, or a version that is missing or does not build, 130 interrupted.`;
+
+function programFor(host: Host) {
+  return newProgram('npm run real-bugs --', host)
+    .description('Searches old versions of libraries for bugs that were fixed upstream.')
+    .option('--only <id...>', 'search only for these bugs')
+    .option('--bugs <file>', `another list than ${LIST}`, nonEmpty)
+    .option('-n, --runs <count>', 'random runs after the suite', wholeNumber(0, 1_000_000), 1_000)
+    .option('--check', 'only build the versions, and run the scenario of each bug on both')
+    .addHelpText('after', HELP);
+}
+
+type Options = ReturnType<ReturnType<typeof programFor>['opts']>;
+
+/** Never throws. Returns the exit status. */
+export function runRealBugs(words: readonly string[], host: Host): Promise<ExitStatus> {
+  const program = programFor(host);
+  return runProgram(program, words, host, async () => {
+    try {
+      return await measureAll(program.parse([...words], { from: 'user' }).opts(), host);
+    } catch (error) {
+      if (host.interrupted.aborted) return EXIT.interrupted;
+      throw error;
+    }
+  });
+}
+
+async function measureAll(options: Options, host: Host): Promise<ExitStatus> {
+  const root = packageRoot();
+  const runs = options.check ? undefined : options.runs;
+  const onOther: OnOther = (...other) => host.err.write(`${printable(otherText(...other))}\n`);
+  const outcomes: Outcome[] = [];
+  for (const bugs of byPair(chosenBugs(options, root, host))) {
+    const catches = await measure(bugs, { runs, root, host, onOther }).catch(async (error) => {
+      if (host.interrupted.aborted || !(error instanceof UsageError)) throw error;
+      await explain(error, (text) => host.err.write(text));
+      return undefined;
+    });
+    for (const bug of bugs) {
+      const outcome = { bug, isError: catches === undefined, caught: catches?.get(bug.id) };
+      outcomes.push(outcome);
+      for (const line of outcomeText(outcome, runs)) host.out.write(`${printable(line)}\n`);
+    }
+  }
+  if (runs !== undefined) host.out.write(`\n${summaryText(outcomes)}\n`);
+  if (outcomes.some(({ isError }) => isError)) return EXIT.usage;
+  return runs === undefined || outcomes.every(({ caught }) => caught) ? EXIT.ok : EXIT.failed;
+}
+
+/** Errors: a `UsageError` for a damaged list, or a bug that is not in it. */
+function chosenBugs({ bugs: file, only }: Options, root: string, host: Host): Bug[] {
+  const bugs = readBugs(file === undefined ? join(root, LIST) : resolve(host.folder, file));
+  const ids = bugs.map(({ id }) => id);
+  const unknown = only?.find((id) => !ids.includes(id));
+  if (unknown !== undefined)
+    throw new UsageError(`there is no bug ${unknown}`, `the bugs are: ${ids.join(', ')}`);
+  return bugs.filter(({ id }) => only?.includes(id) ?? true);
+}
+
+function byPair(bugs: readonly Bug[]): Bug[][] {
+  const keyOf = ({ library, before, after }: Bug): string => `${library} ${before} ${after}`;
+  return [...new Set(bugs.map(keyOf))].map((key) => bugs.filter((bug) => keyOf(bug) === key));
+}

@@ -1,0 +1,137 @@
+// One version of a library, tested through the command line with its defaults, as a user would.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { UsageError } from '../../apps/system/exit.ts';
+import type { Finding } from '../../sim/index.ts';
+import type { Failure, Trial } from './search.ts';
+
+/** The fields that are needed of a line of `--json`. */
+interface Line {
+  readonly type: string;
+  readonly version?: string;
+  readonly verdict?: string;
+  readonly accepted?: boolean;
+  readonly file: string;
+  readonly scenario?: string;
+  readonly test: string;
+  readonly index: number;
+  readonly finding?: Finding;
+  readonly message?: string;
+  readonly failure?: { readonly finding?: Finding; readonly message: string };
+}
+
+export interface Surroundings {
+  readonly root: string;
+  /** The list of known findings, and a folder for what `fuzz` saves. */
+  readonly known: string;
+  readonly out: string;
+  readonly signal: AbortSignal;
+}
+
+const SANITY = 'tools/real-bugs/sanity.raft';
+const FAILED = ['failed', 'violated', 'stalled', 'broken'];
+
+export class Version {
+  /** Such as `etcd 3.6.0`. */
+  readonly name: string;
+  private readonly adapter: string;
+  private readonly surroundings: Surroundings;
+
+  constructor(name: string, adapter: string, surroundings: Surroundings) {
+    this.name = name;
+    this.adapter = adapter;
+    this.surroundings = surroundings;
+  }
+
+  /** An adapter that does not fit its library fails everything, which must not pass for a catch. Errors: a `UsageError`. */
+  async checkSanity(version: string): Promise<void> {
+    const lines = await this.all(['run', SANITY]);
+    const reported = lines.find(({ type }) => type === 'implementation')?.version;
+    if (reported !== version)
+      throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
+    const test = lines.find(({ type }) => type === 'test');
+    if (test?.verdict === 'passed') return;
+    throw new UsageError(
+      `${this.name} fails without any fault: ${test?.failure?.message ?? 'the test did not run'}`,
+      `whitewater run ${SANITY} --adapter ${this.adapter}`,
+    );
+  }
+
+  async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
+    const lines = await this.all(['run', file, '--known', this.surroundings.known]);
+    const tests = lines.filter(({ type }) => type === 'test');
+    const passed = tests.filter(({ verdict }) => verdict === 'passed').length;
+    return { failures: tests.filter(isFailure).map(failureOf), passed, tests: tests.length };
+  }
+
+  async *failures(runs: number): AsyncGenerator<Failure> {
+    const { known, out } = this.surroundings;
+    for await (const line of this.lines(['suite', '--known', known]))
+      if (line.type === 'test' && isFailure(line)) yield failureOf(line);
+    if (runs === 0) return;
+    // One thread, so that the first catch is always the same.
+    const options = ['--runs', String(runs), '--jobs', '1', '--no-shrink', '--out', out];
+    for await (const line of this.lines(['fuzz', '--known', known, ...options])) {
+      const { type, index, finding, message = '' } = line;
+      if (type === 'run' && isFailure(line)) yield { trial: { run: index }, finding, message };
+    }
+  }
+
+  /** A trial that ends at a known finding has not passed, because it may have ended before the bug. */
+  async passes(trial: Trial): Promise<boolean> {
+    const words =
+      'run' in trial
+        ? ['replay', `1.${trial.run}`]
+        : ['suite', trial.scenario, '--grep', trial.test];
+    for await (const line of this.lines([...words, '--known', this.surroundings.known]))
+      if (line.type === 'test' && ('run' in trial || line.test === trial.test))
+        return line.verdict === 'passed';
+    return false;
+  }
+
+  private async all(words: readonly string[]): Promise<Line[]> {
+    const lines: Line[] = [];
+    for await (const line of this.lines(words)) lines.push(line);
+    return lines;
+  }
+
+  /** The command ends when the caller stops reading. Errors: a `UsageError` unless it reaches a verdict. */
+  private async *lines(words: readonly string[]): AsyncGenerator<Line> {
+    const { root, signal } = this.surroundings;
+    const typed = [...words, '--adapter', this.adapter];
+    const child = spawn(process.execPath, ['bin/whitewater.js', ...typed, '--no-cause', '--json'], {
+      cwd: root,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    const closed = once(child, 'close');
+    const stop = (): boolean => child.kill();
+    signal.addEventListener('abort', stop);
+    let said = '';
+    child.stderr.on('data', (chunk) => (said = (said + String(chunk)).slice(-2_000)));
+    try {
+      for await (const text of createInterface(child.stdout)) yield JSON.parse(text) as Line;
+      const [status] = (await closed) as [number | null];
+      signal.throwIfAborted();
+      if (status === 0 || status === 1) return;
+      throw new UsageError(
+        `cannot test ${this.name}: \`whitewater ${typed.join(' ')}\` ends with status ${String(status)}`,
+        ...said.split('\n').filter((line) => line !== ''),
+      );
+    } finally {
+      signal.removeEventListener('abort', stop);
+      child.stdout.resume();
+      stop();
+      await closed;
+    }
+  }
+}
+
+function isFailure({ verdict = '', accepted }: Line): boolean {
+  return FAILED.includes(verdict) && accepted !== true;
+}
+
+function failureOf({ file, scenario = file, test, failure }: Line): Failure {
+  return { trial: { scenario, test }, finding: failure?.finding, message: failure?.message ?? '' };
+}
