@@ -87,7 +87,7 @@ export class Scenarios {
     one: KnownCase,
     found: TestCase,
     known: Record<'rules' | 'lines', readonly FindingPattern[]>,
-    signal = new AbortController().signal,
+    signal: AbortSignal = new AbortController().signal,
   ): Promise<TestResult> {
     const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
     const { seed = '1', edition } = one;
