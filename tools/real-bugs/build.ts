@@ -64,13 +64,14 @@ function runTool({ library, version }: Order, cwd: string, [tool, ...words]: str
     RUSTFLAGS: undefined,
     PIP_ROOT_USER_ACTION: 'ignore',
   };
-  const { error, status, stderr } = spawnSync(tool, words, { cwd, env, encoding: 'utf8' });
+  const { error, status, stdout, stderr } = spawnSync(tool, words, { cwd, env, encoding: 'utf8' });
   if (error !== undefined)
     throw new UsageError(`cannot run ${tool}: ${error.message}`, `install ${tool}`);
   if (status === 0) return;
   throw new UsageError(
     `cannot build ${library} ${version}, because \`${tool} ${words[0]}\` failed`,
-    ...stderr.trim().split('\n').slice(-SHOWN_LINES),
+    // Maven prints its errors on standard output.
+    ...(stdout + stderr).trim().split('\n').slice(-SHOWN_LINES),
     'name a version that the registry has; tools/real-bugs/ports.ts fits adapters to older versions',
   );
 }

@@ -47,6 +47,20 @@ export const LIBRARIES = {
       run('hashicorp', ...simgo, 'build', '-mod=mod', '-trimpath', '-o', program);
     },
   },
+  microraft: {
+    sources: ['java/kit/**', 'microraft/{pom.xml,launcher.sh,src/main/**}'],
+    newest: '0.9',
+    build({ folder, version, program, run }) {
+      const main = join(folder, 'microraft/src/main/java/adapter/Main.java');
+      rewrite(main, /(?<="MicroRaft", ")[^"]+/, version);
+      const options = ['-q', '-B', '-Dmaven.test.skip', `-Dmicroraft.version=${version}`];
+      run('microraft', 'mvn', 'package', ...options);
+      const parts = ['launcher.sh', 'target/adapter.jar'].map((file) =>
+        readFileSync(join(folder, 'microraft', file)),
+      );
+      writeFileSync(program, Buffer.concat(parts), { mode: 0o755 });
+    },
+  },
   openraft: {
     sources: ['Cargo.*', '*.rs', '.cargo/*', 'rust/{Cargo.toml,kit/**}', 'openraft/{0.9,src}/*'],
     newest: '0.9.26',

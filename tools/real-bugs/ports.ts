@@ -23,6 +23,7 @@ interface Port {
 const STAT = `
 func (n *node) stat(name string) uint64 { return must(strconv.ParseUint(n.raft.Stats()[name], 10, 64)) }
 `;
+const COMMIT_INDEX = 'n.stat("commit_index")';
 
 /** Types for code that never runs without pre-vote. */
 const NO_PRE_VOTE = `
@@ -31,6 +32,19 @@ type (
 	preVoteResponse raft.RequestVoteResponse
 )
 `;
+
+/** Before a wrapped snapshot could be unwrapped, it had to say its index when it was read. */
+const INDEX_OF = `
+var lastRead uint64
+
+func (s source) Read(data []byte) (int, error) { lastRead = s.index; return s.Reader.Read(data) }
+func indexOf(reader io.Reader) uint64          { reader.Read(nil); return lastRead }
+`;
+
+/** A dependency of 0.7 is signed, and Java rejects a signature in a merged jar. */
+const UNSIGNED = `<filters><filter>
+  <artifact>*:*</artifact><excludes><exclude>META-INF/*.SF</exclude></excludes>
+</filter></filters>`;
 
 const END = /$/g;
 
@@ -58,6 +72,54 @@ export const PORTS: readonly Port[] = [
       { file: 'hashicorp/main.go', find: '"checkQuorum": true', replace: '$&, "preVote": false' },
       { file: 'hashicorp/transport.go', find: 'raft.RequestPreVote', replace: 'preVote' },
       { file: 'hashicorp/transport.go', find: END, replace: NO_PRE_VOTE },
+    ],
+  },
+  {
+    library: 'hashicorp',
+    until: '1.6.0',
+    edits: [
+      { file: 'hashicorp/node.go', find: 'n.raft.CommitIndex()', replace: COMMIT_INDEX },
+      { file: 'hashicorp/calls.go', find: 'n.raft.CommitIndex()', replace: COMMIT_INDEX },
+    ],
+  },
+  {
+    library: 'hashicorp',
+    until: '1.3.9',
+    edits: [
+      { file: 'hashicorp/snapshots.go', find: END, replace: INDEX_OF },
+      {
+        file: 'hashicorp/machine.go',
+        find: 'reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index',
+        replace: 'indexOf(reader)',
+      },
+    ],
+  },
+  {
+    library: 'hashicorp',
+    until: '1.3.7',
+    edits: [
+      // A node's address is its id.
+      {
+        file: 'hashicorp/node.go',
+        find: '_, leader := n.raft.LeaderWithID()',
+        replace: 'leader := n.raft.Leader()',
+      },
+    ],
+  },
+  {
+    library: 'microraft',
+    until: '0.9',
+    edits: [
+      {
+        file: 'microraft/src/main/java/adapter/Server.java',
+        find: 'report.getReason() == RaftNodeReport.RaftNodeReportReason.FATAL_FAILURE',
+        replace: 'report.getReason().name().equals("FATAL_FAILURE")',
+      },
+      {
+        file: 'microraft/pom.xml',
+        find: '</createDependencyReducedPom>',
+        replace: `$&${UNSIGNED}`,
+      },
     ],
   },
   {

@@ -15,7 +15,7 @@ import type { OnOther } from './search.ts';
 const LIST = 'tools/real-bugs/bugs.json';
 
 const HELP = `
-Needs Go, Rust and Python, or those of them that the chosen bugs need.
+Needs Go, Rust, Java with Maven, and Python, or those of them that the chosen bugs need.
 tools/real-bugs/README.md explains what counts as found.
 
 Examples:
