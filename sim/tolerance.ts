@@ -53,7 +53,7 @@ function addWarning(world: World, warning: RuleWarning): boolean {
 /** Takes over what a copy of the world has warned of, and the waivers of the user and the adapter that it has used. */
 export function takeWarnings(world: World, copy: World): void {
   for (const warning of copy.warnings)
-    addWarning(world, { ...warning, message: `in a copy of the world, ${warning.message}` });
+    addWarning(world, { ...warning, message: `in a recovery check, ${warning.message}` });
   for (const name of copy.checks.rules.waived) {
     const [rule, waiver] = name.split('/');
     if (waiver === 'by-adapter' || waiver === 'by-user')

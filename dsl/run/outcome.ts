@@ -387,7 +387,7 @@ export class Outcome {
   private hostNotes(): readonly string[] {
     const { hostTraits } = this.state.world;
     if (this.failure?.property === undefined || hostTraits.length === 0) return [];
-    return [`this happens with a particular kind of host: ${hostTraits.join('; ')}`];
+    return [`this run has these settings and host behaviours: ${hostTraits.join('; ')}`];
   }
 
   /** Ends the test well, unless a violation was expected. */

@@ -311,7 +311,7 @@ test('a finding names the kind of host that its run had, and a test that passes 
   const { failure, notes } = run(text, { raft });
   expect(failure?.finding?.rule).toBe('entry-applied-again');
   expect(notes.join()).toMatchInlineSnapshot(
-    `"this happens with a particular kind of host: a state machine lags behind its commit index; state machines are durable"`,
+    `"this run has these settings and host behaviours: a state machine lags behind its commit index; state machines are durable"`,
   );
   expect(run(text).notes).toEqual([]);
 });

@@ -6,6 +6,9 @@ const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
   [/(?<=: |\bis )refused\b/g, 'rejected'],
   [/\bthe members (?=\{)/g, 'the configuration '],
   [/\banother change of the members\b/g, 'another membership change'],
+  [/\bcuts its log off from\b/g, 'truncates its log from'],
+  [/\bits disk is in order\b/g, 'its disk works again'],
+  [/\bare whole again\b/g, 'work again'],
 ];
 
 /** The text of an event in the terms of the field. */
