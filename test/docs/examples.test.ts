@@ -1,7 +1,8 @@
 // Every example of the pages is run. A `raft` block without a `cluster of` line stands in a test of five
 // nodes that n0 leads; one with the word `error` is refused and one with `fails` fails, both in the words of
 // the next `text` block; one with a file's name is a file for the blocks and commands of its page. A line
-// `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`.
+// `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`,
+// and readme.long.ts those with the word `adapters`.
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -96,8 +97,9 @@ const withExamples = PAGES.filter((page) =>
 for (const page of withExamples) {
   const blocks = blocksOf(page);
   // The commands of a page build on each other, so they run together or not at all.
-  const hasSweep = blocks.some(({ text }) =>
-    /^\$ whitewater (fuzz|shrink|explore|check-adapter) /m.test(text),
+  const hasSweep = blocks.some(
+    ({ word, text }) =>
+      word !== 'adapters' && /^\$ whitewater (fuzz|shrink|explore|check-adapter) /m.test(text),
   );
   for (const [at, block] of blocks.entries()) {
     const place = `${page}:${block.line}`;
@@ -126,7 +128,7 @@ for (const page of withExamples) {
       });
     } else if (
       block.language === 'console' &&
-      block.word !== 'installed' &&
+      !['installed', 'adapters'].includes(block.word) &&
       (IS_LONG || !hasSweep)
     ) {
       test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {

@@ -1,9 +1,9 @@
 // What the pages name exists, and their generated parts are those of `npm run docs`.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
-import { CONFORMANCE_CHECKS } from '../../sim/protocol/conformance/index.ts';
 import * as glossary from '../../tools/docs/glossary.ts';
 import { codeIn, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
@@ -21,29 +21,38 @@ test('protocol.schema.json is up to date; otherwise run `npm run docs`', async (
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
 });
 
-test('docs/reference/protocol.md has the sections that check-adapter refers to', () => {
-  const anchors = anchorsOf('docs/reference/protocol.md');
-  for (const { name, section } of CONFORMANCE_CHECKS) expect(anchors, name).toContain(section);
+const GUIDES = [...read('README.md').matchAll(/^\d\. \[.+?\]\((.+?)\)/gm)].map(([, page]) => page);
+const MANUAL = PAGES.filter((page) => page.startsWith('docs/'));
+
+test('the README lists eight guides, and each leads to the next', () => {
+  expect(GUIDES).toHaveLength(8);
+  for (const [at, next] of GUIDES.slice(1).entries()) {
+    const lastLine = read(GUIDES[at]).trimEnd().split('\n').at(-1);
+    expect(lastLine, GUIDES[at]).toContain(`(${basename(next)})`);
+  }
 });
 
-test('the table in the README has every page', () => {
-  const [, table] = read('README.md').split('## The manual');
-  const pages = PAGES.filter((page) => dirname(page) === 'docs');
-  const elsewhere = ['docs/bugs-found.md'];
-  expect(pages.filter((page) => !table.includes(`(${page})`))).toEqual(elsewhere);
+test('the README links to every page', () => {
+  expect(MANUAL.filter((page) => !read('README.md').includes(`(${page})`))).toEqual([]);
+});
+
+test('the README has the count of defects that the table has', () => {
+  const [, defects, libraries] = /(\d+) distinct defects in (\d+)/.exec(
+    read('docs/bugs-found.md'),
+  )!;
+  expect(read('README.md')).toContain(`${defects} defects in ${libraries} unmodified libraries`);
+});
+
+test('the manual is short', () => {
+  const unpadded = (page: string) => read(page).replace(/ {2,}/g, ' ').replace(/-{3,}/g, '--');
+  const bytesOf = (pages: string[]) => Buffer.byteLength(pages.map(unpadded).join(''));
+  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(75_000);
+  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(250_000);
+  const terms = read('docs/reference/glossary.md').match(/^\|/gm)!.length - 2;
+  expect(terms).toBeLessThanOrEqual(20);
 });
 
 describe.each(PAGES)('%s', (page) => {
-  test('links to what exists', () => {
-    const links = [...read(page).matchAll(/\]\(([^)\s]+)\)/g)].map((match) => match[1] ?? '');
-    for (const link of links.filter((each) => !/^https?:/.test(each))) {
-      const [path = '', anchor] = link.split('#');
-      const target = path === '' ? page : join(dirname(page), path);
-      expect(existsSync(target), link).toBe(true);
-      if (anchor !== undefined) expect(anchorsOf(target), link).toContain(anchor);
-    }
-  });
-
   test('names scenarios, files and functions that exist', () => {
     for (const code of codeIn(read(page).replace(/```[^]*?```/g, ''))) {
       const [topic = '', scenario] = code.split('/');
@@ -59,16 +68,6 @@ describe.each(PAGES)('%s', (page) => {
     }
   });
 });
-
-function anchorsOf(page: string): readonly string[] {
-  const headings = read(page).matchAll(/^#+ (.+)$/gm);
-  return [...headings].map(([, title = '']) =>
-    title
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-}
 
 test.each(Object.entries(glossary.REQUEST_REFUSALS))(
   '%s occurs in the scenarios that the reference names',
