@@ -6,7 +6,8 @@ import { EXEMPTIONS, IMPACTS } from './labels.ts';
 import { commands, distinct, linked, table } from './markdown.ts';
 import type { Program } from './programs.ts';
 
-const CLASSES = `Each finding is counted once, by the worst result that a scenario shows. The classes are model-labelled:
+const CLASSES = `A row counts each finding once, by the worst result that a scenario shows. Versions share defects, so the rows add up to more than the total.
+The two rows of etcd raft 3.7.0 are alike because tests and random runs can turn on asynchronous writes themselves. The classes are model-labelled:
 
 - **Lost write or divergence, stale read, crash and stall** are user-visible. A stall is a connected majority that elects
   no leader or commits no write, or a follower that never catches up.
