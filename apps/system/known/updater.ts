@@ -85,7 +85,7 @@ export class Updater {
     if (this.acceptors(sighting, last, true).length === 0) this.widen(finding);
     const unnamed = this.acceptors(sighting, last, true).at(0);
     const old = unnamed === undefined ? this.takeStale(finding, reference) : undefined;
-    const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result);
+    const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result, finding);
     const after = isOfLine(finding) ? [] : finding.after;
     this.cover(entry, sighting, last, { after, ignoring: old?.one.ignoring ?? [] });
   }
@@ -200,7 +200,11 @@ export class Updater {
   }
 
   /** A new entry, unless the same test has begun one that nobody has explained yet. */
-  private entryFor(reference: Reference, { failure, tolerated }: TestResult): number {
+  private entryFor(
+    reference: Reference,
+    { failure, tolerated }: TestResult,
+    finding: Finding,
+  ): number {
     const { findings } = this.file;
     const begun = findings.findLastIndex(
       ({ title, reason, cases }) =>
@@ -210,7 +214,7 @@ export class Updater {
     );
     if (begun >= 0 && tolerated !== undefined) return begun;
     const isLine = failure?.property === undefined;
-    const what = isLine ? `\`${failure?.finding?.rule}\` fails` : failure.message;
+    const what = isLine ? `\`${finding.rule}\` fails` : failure.message;
     return findings.push({ reason: `${UNEXPLAINED}: ${what}`, cases: [] }) - 1;
   }
 }
