@@ -249,5 +249,5 @@ export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export { acceptorsOf } from './known-chains.ts';
-export { takeWarnings } from './tolerance.ts';
+export { takeTolerated } from './tolerance.ts';
 export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

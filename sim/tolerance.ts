@@ -50,8 +50,18 @@ function addWarning(world: World, warning: RuleWarning): boolean {
   return true;
 }
 
-/** Takes over what a copy of the world has warned of, and the waivers of the user and the adapter that it has used. */
-export function takeWarnings(world: World, copy: World): void {
+/** Takes over the known findings that a copy of the world went on past, because the result relies on them. */
+export function takeKnown(world: World, copy: World): void {
+  for (const one of [...copy.tolerated, ...copy.toleratedInCopies]) {
+    const earlier = [...world.tolerated, ...world.toleratedInCopies];
+    if (!earlier.some((old) => matchesFinding(old, one)))
+      world.toleratedInCopies = [...world.toleratedInCopies, one];
+  }
+}
+
+/** Takes over all that a copy of the world went on past: known findings, warnings, and waivers of the user or the adapter. */
+export function takeTolerated(world: World, copy: World): void {
+  takeKnown(world, copy);
   for (const warning of copy.warnings)
     addWarning(world, { ...warning, message: `in a recovery check, ${warning.message}` });
   for (const name of copy.checks.rules.waived) {

@@ -123,6 +123,8 @@ export class World implements WorldView {
   failedCopy: World | null = null;
   /** What broke without halting it, because it is known. Replaced, never changed. */
   tolerated: readonly Tolerated[] = [];
+  /** The same for the copies in which checks have tried something. Later findings do not follow from these. */
+  toleratedInCopies: readonly Tolerated[] = [];
   /** What broke with weaker evidence than `failOn`. Replaced, never changed. */
   warnings: readonly RuleWarning[] = [];
   /** Failed assertions of the core that a lenient world did not stop for. */
@@ -430,6 +432,7 @@ export class World implements WorldView {
     copy.hash = this.hash.copy();
     copy.violations = this.violations.slice();
     copy.tolerated = this.tolerated;
+    copy.toleratedInCopies = this.toleratedInCopies;
     copy.warnings = this.warnings;
     copy.passedOver = this.passedOver.slice();
     copy.gaps = this.gaps;

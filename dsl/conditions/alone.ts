@@ -1,6 +1,12 @@
 // `check … recover alone`: whether some nodes can elect a leader and commit while all other nodes are frozen.
 
-import { checkGap, endpointNames, checkIsolatedQuorum, type World } from '../../sim/index.ts';
+import {
+  checkGap,
+  endpointNames,
+  checkIsolatedQuorum,
+  takeTolerated,
+  type World,
+} from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
@@ -22,7 +28,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
     excuse,
     cause,
   } = checkIsolatedQuorum(world, ids);
-  outcome.noteTolerated(copy);
+  takeTolerated(world, copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);

@@ -11,7 +11,6 @@ import {
   IS_PLANTED,
   type Lack,
   lackIn,
-  matchesFinding,
   nameOf,
   OwnCodeFailure,
   type PropertyId,
@@ -19,8 +18,6 @@ import {
   type Report,
   skipGap,
   stateRows,
-  takeWarnings,
-  type Tolerated,
   Unsupported,
   type Violation,
   type World,
@@ -66,8 +63,6 @@ export class Outcome {
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
-  /** Known findings that only copies of the world went on past. */
-  private toleratedInCopies: readonly Tolerated[] = [];
   /** A chain, so that copies cost nothing. */
   private lastRequest: Requested | null = null;
 
@@ -87,7 +82,6 @@ export class Outcome {
     copy.lastRequest = this.lastRequest;
     copy.warnings = this.warnings.copyFor(state);
     copy.operations = this.operations.copyFor(state, copy.warnings);
-    copy.toleratedInCopies = this.toleratedInCopies;
     copy.skipped = this.skipped;
     copy.unreached = this.unreached;
     return copy;
@@ -329,14 +323,6 @@ export class Outcome {
     this.hasEnded = true;
   }
 
-  /** Takes over the known findings and warnings that a copy of the world went on past. */
-  noteTolerated(copy: World): void {
-    const earlier = [...this.state.world.tolerated, ...this.toleratedInCopies];
-    const more = copy.tolerated.filter((one) => !earlier.some((old) => matchesFinding(old, one)));
-    this.toleratedInCopies = [...this.toleratedInCopies, ...more];
-    takeWarnings(this.state.world, copy);
-  }
-
   /** Forgets the failure, so that the test can continue. */
   forgive(): void {
     this.failure = null;
@@ -346,7 +332,7 @@ export class Outcome {
 
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
-    const tolerated = [...world.tolerated, ...this.toleratedInCopies];
+    const tolerated = [...world.tolerated, ...world.toleratedInCopies];
     // A status may have shown first what an act has then proved.
     const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
     const gaps = gapsOf(world.raft.about, world.gaps);

@@ -18,6 +18,7 @@ import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
+import { takeKnown } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
 import { findRule } from '../checks/catalogue.ts';
@@ -224,6 +225,7 @@ export class Convergence {
     return unlessCrashed(true, () => {
       while (!catchUp.advance()) continue;
       if (catchUp.gap !== undefined) this.world.noteGap(catchUp.gap);
+      takeKnown(this.world, copy);
       return copy.halted || catchUp.behind.length > 0;
     });
   }

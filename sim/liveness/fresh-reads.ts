@@ -9,7 +9,7 @@ import { checkGap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { Server } from '../server/server.ts';
-import { takeWarnings } from '../tolerance.ts';
+import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';
 
 /** The most members that get a read, besides the leader. */
@@ -52,7 +52,7 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   }
   const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
-  takeWarnings(world, copy);
+  takeTolerated(world, copy);
   if (copy.violation !== undefined) {
     const message = `when the final check tries new reads, ${copy.violation.message}`;
     world.reportViolation({ ...copy.violation, message });

@@ -11,6 +11,8 @@ import {
   type KnownFile,
 } from '../../../apps/system/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
+import { PROBES_FIRST } from '../../../sim/common/endpoint.ts';
+import type { World } from '../../../sim/index.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { inject, type Injected } from './injected.ts';
@@ -99,6 +101,28 @@ describe('in the suite', () => {
       'fixed: Torn vote',
       'partly fixed: Lost write',
     ]);
+  });
+});
+
+describe('a finding in the reads of the final check, which run in a copy of the world,', () => {
+  const isReading = ({ clients }: World): boolean => clients.has(PROBES_FIRST + 1);
+
+  test('stays known after --update-known', async () => {
+    inject(() => [VOTE], isReading);
+    const { type, list } = project(2, entry('A', caseOf(VOTE, 'four.raft')));
+    expect((await type('suite', ALONE)).status).toBe(1);
+    await type('suite', ALONE, '--update-known');
+    expect(list().findings[0].cases).toMatchObject([{ alsoIn: [ALONE_NAME] }]);
+    const { out, status } = await type('suite', ALONE);
+    expect(status).toBe(0);
+    expect(out).toContain('known in 1 run: A');
+  });
+
+  test('is not accepted by a case that is fixed', async () => {
+    inject(({ nodes }) => (nodes.length === 6 ? [VOTE] : []), isReading);
+    const { out, status } = await project(2, entry('A', caseOf(VOTE))).type('run', 'six.raft');
+    expect(status).toBe(1);
+    expect(out).toContain('fixed: A');
   });
 });
 

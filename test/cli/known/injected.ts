@@ -8,11 +8,14 @@ import type { World } from '../../../sim/index.ts';
 /** The code of a rule, with the details of its violation. */
 export type Injected = string | readonly [rule: string, ...details: string[]];
 
-/** Until the test ends or injects another defect, the second tick of each run violates these rules, in this order. */
-export function inject(defect: (world: World) => readonly Injected[]): void {
+/** Until the test ends or injects another defect, each run violates these rules, in this order, by default in its second tick. */
+export function inject(
+  defect: (world: World) => readonly Injected[],
+  isDue: (world: World) => boolean = ({ now }) => now === 2,
+): void {
   const spy = vi.spyOn(Checks.prototype, 'tickEnded').mockImplementation(function (this: Checks) {
     const { world } = this as unknown as { world: World };
-    if (world.now !== 2) return;
+    if (!isDue(world)) return;
     for (const injected of defect(world)) {
       const [rule, ...details] = typeof injected === 'string' ? [injected] : injected;
       const { property = 'assertion' } = findRule(rule) ?? {};
