@@ -1,6 +1,6 @@
 // `whitewater suite`, in an empty folder.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
@@ -82,6 +82,19 @@ test.runIf(IS_LONG).each([
   const [, result] = objectsIn((await library('paper', refusing).suite(scenario, '--json')).out);
   if (reason === undefined) expect(result.verdict).toBe('failed');
   else expect(result.skipped).toMatchObject({ reason: expect.stringContaining(reason) as unknown });
+});
+
+test('it says what is fixed even if all chosen tests are skipped', async () => {
+  const { folder, suite } = library('required-calls');
+  const alone = ['requirements/alone.raft', '--known', 'known.json'];
+  await suite(...alone, '--update-known');
+  const path = join(folder, 'known.json');
+  const scenario = `whitewater:scenarios/${alone[0]}`;
+  const findings = [{ reason: 'A', cases: [{ property: 'election-safety', scenario }] }];
+  writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), findings }));
+  const { status, out } = await suite('learners/never-campaign.raft', '--known', 'known.json');
+  expect(out).toMatch(/^fixed: A$/m);
+  expect(status).toBe(2);
 });
 
 describe('a defect', () => {

@@ -175,7 +175,7 @@ class Run {
       }
       mistake = this.nothingRan();
       commonCause = await this.commonCause();
-      if (mistake === undefined) await this.endList();
+      if (mistake === undefined || this.tally.tests > 0) await this.endList();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       mistake = error;
