@@ -207,9 +207,11 @@ export class Checks implements Partial<Events> {
   heardLeader(server: Server, node: NodeView, term: Term): void {
     this.contacts.heardLeader(server, node, term);
     this.receivers.heardLeader(server, node, term);
+    if (server.options.leaseReads) this.staleReads.heardLeader(server, node, term);
   }
 
   answered(server: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
+    this.checker.causes.answered(node, response, this.world.before);
     this.evidence.answered(server, node, by, term, response);
     this.contacts.answered(server, node, by, term, response);
     this.leaderships.answered(server, node, by, term);

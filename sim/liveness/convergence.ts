@@ -27,7 +27,7 @@ import { Deadline, recoveringServers } from './deadline.ts';
 import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
-import { stallFacts } from './stall-facts.ts';
+import { stallDetails, stallFacts } from './stall-facts.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { isOutside, isReported } from '../common/model.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
@@ -283,7 +283,8 @@ export class Convergence {
   } {
     const facts = stallFacts(this.world, this.catchUp?.owed ?? this.target, this.limit.traffic);
     // Users see a stall, even if its rule is only a convention before the recovery.
-    const { rule, details = [] } = this.lack();
+    const { rule, details: ofRun = [] } = this.lack();
+    const details = [...ofRun, ...stallDetails(this.world, this.limit.traffic)];
     return { rule, facts, details, evidence: 'outcome' };
   }
 

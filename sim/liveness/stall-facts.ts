@@ -28,6 +28,22 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
   return sorted(facts);
 }
 
+/** What else may have caused a stall. */
+export function stallDetails(world: World, traffic: Traffic): readonly string[] {
+  const leader = world.currentLeader();
+  const getsOnlyCovered = ({ id, core }: Server): boolean => {
+    const covered = core?.snapshot?.index ?? 0;
+    const starts = (leader === undefined ? [] : traffic.from(leader.id, id)).flatMap((one) =>
+      one.kind === 'append-request' && one.entries.length > 0 ? one.prevLogIndex : [],
+    );
+    return starts.length > 0 && starts.every((index) => index < covered);
+  };
+  return [
+    ...(liveServers(world).some(getsOnlyCovered) ? ['entries-begin-inside-snapshot'] : []),
+    ...world.checker.causes.ofStall(),
+  ];
+}
+
 /** Where messages or logs are not reported, little more is known than what clients get. */
 function reportedFacts({ nodes }: World, target: LogIndex, traffic: Traffic): readonly string[] {
   if (target > 0) return ['member-does-not-apply'];

@@ -23,6 +23,8 @@ export class Before {
   configuration: Configuration = NO_CONFIGURATION;
   /** matchIndex of the peer that an append-response came from, while leading; -1 otherwise. */
   matchIndex = -1;
+  /** The same for its nextIndex. */
+  nextIndex = -1;
 
   capture(node: Node, peer: NodeId): void {
     this.term = node.currentTerm;
@@ -33,8 +35,10 @@ export class Before {
     this.lastIndex = node.log.lastIndex;
     this.lastTerm = node.log.lastTerm;
     if (this.configuration !== node.configuration) this.configuration = node.configuration;
-    this.matchIndex =
-      peer >= 0 && node.role.kind === 'leader' ? (node.role.matchIndex[peer] ?? -1) : -1;
+    if (peer >= 0 && node.role.kind === 'leader') {
+      this.matchIndex = node.role.matchIndex[peer] ?? -1;
+      this.nextIndex = node.role.nextIndex[peer] ?? -1;
+    } else this.matchIndex = this.nextIndex = -1;
   }
 
   /** After a snapshot has replaced the log, changes count from its end. */

@@ -1,27 +1,116 @@
 // The details of a finding tell causes with the same symptom apart.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { AppendRequest, AppendResponse } from '../../core/index.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
+import { submit } from '../../sim/clients/simulated-clients.ts';
+import { commandAsk } from '../../sim/common/command.ts';
+import { faults, type World } from '../../sim/index.ts';
+import { stallDetails } from '../../sim/liveness/stall-facts.ts';
+import { Traffic } from '../../sim/liveness/traffic.ts';
+import { Before } from '../../sim/server/before.ts';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+
+const LED = 'cluster of 2\nelect 0\ntick 5\n';
+
+function worldAfter(text: string): World {
+  const run = new TestRun(parseFile('a.raft', text).tests[0], {});
+  while (!run.advance(100));
+  return run.scope.world;
+}
 
 test.each([
   ['client a', []],
   ['crash 1\nrestart 1', ['after-a-restart']],
   ['snapshot 0', ['after-a-snapshot']],
   ['transfer leadership to 1', ['after-a-transfer']],
-  ['remove 1', ['after-a-membership-change']],
+  ['remove 1', ['after-a-membership-change', 'one-voter-left']],
   [
     'remove 1\ntick 10\nallow error no-voters: remove 0 through 0',
-    ['after-a-membership-change', 'no-voters-requested'],
+    ['after-a-membership-change', 'no-voters-requested', 'one-voter-left'],
   ],
 ])('a panic after `%s` has the details %j', (lines, details) => {
-  const [one] = parseFile('a.raft', `cluster of 2\nelect 0\ntick 5\n${lines}\ntick 5\n`).tests;
-  const run = new TestRun(one, {});
-  while (!run.advance(100));
+  const { checks } = worldAfter(`${LED}${lines}\ntick 5\n`);
   const crash = { said: 'removed all voters', message: '', expected: '', observed: '' };
-  expect(run.scope.world.checks.rules.firstFailure('crashed', crash)).toMatchObject({ details });
+  expect(checks.rules.firstFailure('crashed', crash)).toMatchObject({ details });
+});
+
+test('a panic has a detail while a write is pending', () => {
+  const world = worldAfter(LED);
+  faults.slowDisk(world, 0, { min: 50, max: 50 });
+  submit(world, 1, { ask: commandAsk({ kind: 'value', value: 'a' }), to: 0, redirects: false });
+  for (let tick = 0; tick < 5; tick++) world.tick();
+  const crash = { said: 'assertion failed', message: '', expected: '', observed: '' };
+  expect(world.checks.rules.firstFailure('crashed', crash).details).toEqual(['during-a-write']);
+});
+
+test.each([
+  [{ term: 0, rejectedIndex: 1, nextIndex: 2 }, ['probe-rejected']],
+  [{ term: 0, rejectedIndex: 1, nextIndex: 4 }, []],
+  [{ term: 0, rejectedIndex: 3, nextIndex: 4 }, []],
+  [{ term: 1, rejectedIndex: 3, nextIndex: 4 }, ['response-had-later-term']],
+])('a leader with three entries that ignores the rejection %j has %j', (given, details) => {
+  const world = worldAfter(LED);
+  const { core } = world.leader()!;
+  const { causes } = world.checker;
+  const term = core.currentTerm + given.term;
+  const response = { ...given, kind: 'append-response', success: false, term };
+  const before = Object.assign(new Before(), { nextIndex: given.nextIndex, lastIndex: 3 });
+  causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
+  expect([...causes.ofProgress(), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
+});
+
+test.each([
+  [[-1], ['entries-begin-inside-snapshot']],
+  [[-1, 0], []],
+  [[], []],
+])('a stall with entries that begin %j after a snapshot has %j', (offsets, details) => {
+  const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
+  const { index } = world.node(1).core!.snapshot!;
+  const traffic = new Traffic();
+  for (const offset of offsets) {
+    const request = { kind: 'append-request', from: 0, to: 1, prevLogIndex: index + offset };
+    traffic.sent({ ...request, entries: [{}] } as unknown as AppendRequest);
+  }
+  expect(stallDetails(world, traffic)).toEqual(details);
+});
+
+test('a stall has a detail if a snapshot has met a conflicting entry', () => {
+  const world = worldAfter(
+    readFileSync('scenarios/snapshots/conflicting-suffix-goes.raft', 'utf8'),
+  );
+  expect(stallDetails(world, new Traffic())).toEqual(['snapshot-met-conflict']);
+});
+
+const EARLY_ELECTION = `cluster of 3 with leaseReads on, preVote off, electionTimeout 40..80
+elect 0
+client 1 writes x = 5
+tick 10
+cut 0 <-> 1
+tick until 1.state is candidate
+cut 0 <-> 2
+tick until 1.state is leader
+client 2 writes x = 6 to 1
+tick until client 2 is answered
+client 3 reads x by lease from 0 without redirects
+tick 2
+`;
+
+test.runIf(IS_LONG).each([
+  ['lease-starts-at-acknowledgement', ['promises-expired'], undefined],
+  ['lease-without-vote-stickiness', undefined, EARLY_ELECTION],
+])('the stale read of the bug %s has the details %j', async (id, details, text) => {
+  const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
+  const { failure } = runText(engine, text ?? cleanTwin(scenarioOf(id)), { failOn: 'outcome' });
+  expect(failure?.finding?.facts, failure?.message).toEqual([
+    'by-lease',
+    'quorum-answered',
+    'replaced-leader',
+  ]);
+  expect(failure?.finding?.details).toEqual(details);
 });
 
 test.runIf(IS_LONG).each([

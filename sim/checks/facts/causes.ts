@@ -2,10 +2,12 @@
 // accept the same symptom in a run that lacks one of them.
 
 import type { Configuration, NodeId, Term } from '../../../core/index.ts';
-import { hasMajority } from '../../common/majority.ts';
+import { hasMajority, isSoleVoter } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/properties.ts';
-import type { Request } from '../../listener.ts';
+import type { PeerResponse, Request } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -25,6 +27,12 @@ export class Causes {
   /** By node: the last of its incarnations that an InstallSnapshot has reached. */
   private snapshotIn: readonly (number | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
+  /** Whether a snapshot has reached a node whose log had another entry at its last index. */
+  private hasSnapshotOverConflict = false;
+  /** By node: the last term in which it stayed, although a response had a later one. */
+  private outdatedIn: readonly (Term | undefined)[] = [];
+  /** Whether the last response rejected its leader's nextIndex, while that was not at the end of the log. */
+  private isProbeRejected = false;
 
   requested(request: Request): void {
     if (request.kind !== 'client-request') return;
@@ -35,15 +43,31 @@ export class Causes {
   delivered(packet: Packet, nodes: readonly Server[]): void {
     const { kind, to } = packet;
     if (kind === 'timeout-now') this.hasTransfer = true;
-    else if (kind === 'snapshot-request')
-      this.snapshotIn = replaced(this.snapshotIn, to, nodes[to].incarnation);
-    else if (kind === 'vote-response' && packet.granted) {
+    else if (kind === 'snapshot-request') {
+      const { core, incarnation } = nodes[to];
+      const { index, indexTerm } = packet;
+      this.snapshotIn = replaced(this.snapshotIn, to, incarnation);
+      this.hasSnapshotOverConflict ||=
+        core !== null &&
+        index > core.commitIndex &&
+        index <= core.log.lastIndex &&
+        !core.log.holds(index, indexTerm);
+    } else if (kind === 'vote-response' && packet.granted) {
       const { term, from } = packet;
       const earlier = this.granted.at(to);
       if (term < (earlier?.term ?? 0)) return;
       const voters = earlier?.term === term ? earlier.voters : [];
       this.granted = replaced(this.granted, to, { term, voters: [...voters, from] });
     }
+  }
+
+  answered({ id, currentTerm }: NodeView, response: PeerResponse, before: Before): void {
+    if (response.term > currentTerm) this.outdatedIn = replaced(this.outdatedIn, id, currentTerm);
+    this.isProbeRejected =
+      response.kind === 'append-response' &&
+      !response.success &&
+      response.rejectedIndex === before.nextIndex - 1 &&
+      before.nextIndex <= before.lastIndex;
   }
 
   /** The parts of Raft that the run has used so far. */
@@ -70,9 +94,34 @@ export class Causes {
     return new Set(voters).size < voters.length ? ['vote-arrived-twice'] : [];
   }
 
+  /** For a leader that does not step down. */
+  ofLeader(id: NodeId, term: Term): string[] {
+    return this.outdatedIn.at(id) === term ? ['response-had-later-term'] : [];
+  }
+
+  /** For a leader whose nextIndex falls too far. */
+  ofProgress(): string[] {
+    return this.isProbeRejected ? ['probe-rejected'] : [];
+  }
+
+  /** For a cluster that does not recover. */
+  ofStall(): string[] {
+    return this.hasSnapshotOverConflict ? ['snapshot-met-conflict'] : [];
+  }
+
   copy(): Causes {
     return Object.assign(new Causes(), this);
   }
+}
+
+/** For a panic, whose message may fit many assertions. It is not always known which node's it is. */
+export function unusualStates(nodes: readonly Server[]): string[] {
+  const isAlone = ({ id, core }: Server): boolean =>
+    core !== null && isSoleVoter(core.configuration, id);
+  return [
+    ...(nodes.some(({ disk }) => disk.pending.length > 0) ? ['during-a-write'] : []),
+    ...(nodes.some(isAlone) ? ['one-voter-left'] : []),
+  ];
 }
 
 /** For a node that takes its supporters for a quorum, although they are none of the configuration that counts. */

@@ -243,11 +243,11 @@ export function checkClientHistory(world: World): void {
     time: (operation) => timesOf(known.get(operation)),
   };
   const blamed = known.get(window.culprit);
-  const facts = [window.culprit, ...window.operations]
-    .map((operation) => world.checks.staleReads.factsOf(words.name(operation)))
+  const circumstances = [window.culprit, ...window.operations]
+    .map((operation) => world.checks.staleReads.circumstancesOf(words.name(operation)))
     .find((found) => found !== undefined);
   world.checks.rules.answeredWrongly({
-    ...(facts === undefined ? {} : { facts }),
+    ...circumstances,
     ...staleRead(
       world,
       window.operations.flatMap((each) => known.get(each) ?? []),

@@ -23,25 +23,41 @@ interface Arrival {
   readonly answers: number;
 }
 
+/** The sorted facts of a stale read, and its details. */
+interface Circumstances {
+  readonly facts: readonly string[];
+  readonly details: readonly string[];
+}
+
 /** Notes the circumstances of each read that is allowed before all that it must see. */
 export class StaleReads {
   private readonly world: World;
   /** By the name of the read. */
-  private facts = new Map<string, readonly string[]>();
+  private facts = new Map<string, Circumstances>();
   /** By `answerKey`: the facts at a leader as it answered a follower, which hears of that later. */
-  private forwarded = new Map<string, readonly string[]>();
+  private forwarded = new Map<string, Circumstances>();
   /** By node. */
   private arrivals: (Arrival | undefined)[] = [];
   /** By node: the last term in which it told another to campaign. */
   private orderedIn: Term[] = [];
+  /** With leases, by leader and follower: the follower's own clock when it last heard from that leader. */
+  private heardAt: (number | undefined)[][] = [];
 
   constructor(world: World) {
     this.world = world;
   }
 
-  /** The sorted facts of a read such as `c1.2`; undefined if its index was high enough. */
-  factsOf(name: string): readonly string[] | undefined {
+  /** Those of a read such as `c1.2`; undefined if its index was high enough. */
+  circumstancesOf(name: string): Circumstances | undefined {
     return this.facts.get(name);
+  }
+
+  factsOf(name: string): readonly string[] | undefined {
+    return this.circumstancesOf(name)?.facts;
+  }
+
+  heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
+    if (term === currentTerm && leaderId !== NOBODY) (this.heardAt[leaderId] ??= [])[id] = ownTicks;
   }
 
   requested({ id }: Server, { currentTerm: term }: NodeView, packet: Request): void {
@@ -74,14 +90,26 @@ export class StaleReads {
   }
 
   /** The facts if `server` now vouches for an index that is too low for a read. */
-  private judge(server: Server, read: PendingRead, index: LogIndex): string[] | undefined {
+  private judge(server: Server, read: PendingRead, index: LogIndex): Circumstances | undefined {
     const { history, clients } = this.world;
     const { client, sequence } = read.packet.request;
     const sending = history.sendings.get(client);
     if (sending === undefined || index >= (sending.committedIndex ?? 0)) return undefined;
     if (clients.get(client)?.outstanding?.request.sequence !== sequence) return undefined;
     const isByLease = read.manner === 'lease' && server.options.leaseReads;
-    return this.causeOf(server, index, isByLease, sending.answers ?? 0).sort();
+    const facts = this.causeOf(server, index, isByLease, sending.answers ?? 0).sort();
+    const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
+    return { facts, details: isOfLease && !this.isPromised(server) ? ['promises-expired'] : [] };
+  }
+
+  /** Whether a quorum has heard from a leader so recently that it should still withhold its votes. */
+  private isPromised({ id, core }: Server): boolean {
+    const isBound = (voter: NodeId): boolean => {
+      const { ownTicks, options } = this.world.node(voter);
+      const heardAt = this.heardAt.at(id)?.[voter] ?? -Infinity;
+      return voter === id || ownTicks - heardAt < options.electionTimeoutTicksMin;
+    };
+    return core !== null && hasMajority(core.configuration, isBound);
   }
 
   /** `since`: `Evidence.answers` as the read began. */
@@ -162,6 +190,7 @@ export class StaleReads {
     copy.forwarded = new Map(this.forwarded);
     copy.arrivals = this.arrivals.slice();
     copy.orderedIn = this.orderedIn.slice();
+    copy.heardAt = this.heardAt.map((heard) => heard.slice());
     return copy;
   }
 }

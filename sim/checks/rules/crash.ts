@@ -1,5 +1,6 @@
 import { WORLD } from '../../common/endpoint.ts';
 import { crashFacts } from '../../common/finding.ts';
+import { unusualStates } from '../facts/causes.ts';
 import { rule } from '../rule.ts';
 
 export const crash = rule({
@@ -14,7 +15,10 @@ export const crash = rule({
     crashed(check, { said, ...words }) {
       // A library may panic at an impossible change, and with the same words if it takes a legal one for impossible.
       const isImpossible = check.ledger.askedVoters.some((voters) => voters.length === 0);
-      const details = isImpossible ? ['no-voters-requested'] : [];
+      const details = [
+        ...(isImpossible ? ['no-voters-requested'] : []),
+        ...unusualStates(check.world.nodes),
+      ];
       check.fail(WORLD, { facts: crashFacts(said), details, ...panicOf(said), ...words });
     },
   },

@@ -35,6 +35,7 @@ export const leadsWithoutQuorum = rule({
           others.length === 0 ? 'no-answers' : answers,
           ...(mayVote(configuration, id) ? [] : ['non-voter-leads']),
         ],
+        details: check.ledger.causes.ofLeader(id, term),
         message: `${name} still leads term ${term}, although no quorum answered it for ${span} ticks`,
         expected: 'a leader that no quorum answers steps down',
         observed: `${others.length === 0 ? 'no node' : endpointNames(others)} answered it`,

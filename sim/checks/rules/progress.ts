@@ -30,7 +30,10 @@ export const nextNotAboveMatch = rule({
   on: {
     progressed(check, server, peer, progress) {
       if (progress.next <= progress.match && progress.match >= progress.earlier)
-        check.fail(server.id, sentAgain(server, peer, progress));
+        check.fail(server.id, {
+          ...sentAgain(server, peer, progress),
+          details: check.ledger.causes.ofProgress(),
+        });
     },
   },
 });
