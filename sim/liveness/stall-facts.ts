@@ -28,7 +28,7 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
   return sorted(facts);
 }
 
-/** What else may have caused a stall. */
+/** What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends. */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
   const getsOnlyCovered = ({ id, core }: Server): boolean => {
@@ -38,10 +38,9 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
     );
     return starts.length > 0 && starts.every((index) => index < covered);
   };
-  return [
-    ...(liveServers(world).some(getsOnlyCovered) ? ['entries-begin-inside-snapshot'] : []),
-    ...world.checker.causes.ofStall(),
-  ];
+  const overlaps =
+    world.checker.causes.hasSnapshotOverEntries || liveServers(world).some(getsOnlyCovered);
+  return overlaps ? ['snapshot-overlaps-entries'] : [];
 }
 
 /** Where messages or logs are not reported, little more is known than what clients get. */

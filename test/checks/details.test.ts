@@ -64,7 +64,7 @@ test.each([
 });
 
 test.each([
-  [[-1], ['entries-begin-inside-snapshot']],
+  [[-1], ['snapshot-overlaps-entries']],
   [[-1, 0], []],
   [[], []],
 ])('a stall with entries that begin %j after a snapshot has %j', (offsets, details) => {
@@ -82,7 +82,7 @@ test('a stall has a detail if a snapshot has met a conflicting entry', () => {
   const world = worldAfter(
     readFileSync('scenarios/snapshots/conflicting-suffix-goes.raft', 'utf8'),
   );
-  expect(stallDetails(world, new Traffic())).toEqual(['snapshot-met-conflict']);
+  expect(stallDetails(world, new Traffic())).toEqual(['snapshot-overlaps-entries']);
 });
 
 const EARLY_ELECTION = `cluster of 3 with leaseReads on, preVote off, electionTimeout 40..80

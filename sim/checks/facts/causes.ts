@@ -22,13 +22,13 @@ interface Granted {
 
 /** Its lists are replaced, never changed. */
 export class Causes {
+  /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
+  hasSnapshotOverEntries = false;
   private hasChange = false;
   private hasTransfer = false;
   /** By node: the last of its incarnations that an InstallSnapshot has reached. */
   private snapshotIn: readonly (number | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
-  /** Whether a snapshot has reached a node whose log had another entry at its last index. */
-  private hasSnapshotOverConflict = false;
   /** By node: the last term in which it stayed, although a response had a later one. */
   private outdatedIn: readonly (Term | undefined)[] = [];
   /** Whether the last response rejected its leader's nextIndex, while that was not at the end of the log. */
@@ -47,11 +47,10 @@ export class Causes {
       const { core, incarnation } = nodes[to];
       const { index, indexTerm } = packet;
       this.snapshotIn = replaced(this.snapshotIn, to, incarnation);
-      this.hasSnapshotOverConflict ||=
+      this.hasSnapshotOverEntries ||=
         core !== null &&
-        index > core.commitIndex &&
-        index <= core.log.lastIndex &&
-        !core.log.holds(index, indexTerm);
+        (index < core.log.lastIndex ||
+          (index === core.log.lastIndex && indexTerm !== core.log.lastTerm));
     } else if (kind === 'vote-response' && packet.granted) {
       const { term, from } = packet;
       const earlier = this.granted.at(to);
@@ -102,11 +101,6 @@ export class Causes {
   /** For a leader whose nextIndex falls too far. */
   ofProgress(): string[] {
     return this.isProbeRejected ? ['probe-rejected'] : [];
-  }
-
-  /** For a cluster that does not recover. */
-  ofStall(): string[] {
-    return this.hasSnapshotOverConflict ? ['snapshot-met-conflict'] : [];
   }
 
   copy(): Causes {
