@@ -45,9 +45,9 @@ test('a failure that both versions share neither counts nor ends the search', as
   });
 });
 
-test('another bug that the same release fixed is no catch', async () => {
+test('another bug that the same release fixed is no catch, and is reported once', async () => {
   const limit = { trial: { run: 4 }, message: 'a limit was reached' };
-  const failures = [failure(1, 'b'), failure(2, 'a', 'other-cause'), limit];
+  const failures = [failure(1, 'b'), failure(2, 'a', 'other-cause'), failure(3, 'b'), limit];
   expect(await searched({ bug: ['p/a'] }, failures)).toMatchObject({
     caught: {},
     repeated: [],

@@ -1,12 +1,12 @@
 // Measures the bugs that were fixed between the same two versions, with one search for all of them.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { UsageError } from '../../apps/system/exit.ts';
 import type { Host } from '../../apps/system/host.ts';
 import { buildAdapter } from './build.ts';
-import { LIBRARIES } from './libraries.ts';
+import { knownFindingsFor } from './known.ts';
 import type { Bug } from './list.ts';
 import { editsFor } from './ports.ts';
 import { type Failure, type OnOther, search, symptomOf } from './search.ts';
@@ -63,17 +63,4 @@ async function symptomsOf(bug: Bug, old: Version, fixed: Version): Promise<strin
   if ((await fixed.run(bug.scenario)).passed < tests)
     throw new UsageError(`the scenario of ${bug.id} does not pass on ${fixed.name}`, hint);
   return [...shown, ...(bug.symptoms ?? [])];
-}
-
-/** The list of the fixed or the newest version, which has no entry for a fixed bug, as a list for any version and folder. */
-function knownFindingsFor({ library, after }: Bug, root: string): string {
-  const pathOf = (version: string): string =>
-    join(root, `adapters/known/${library}-${version}.json`);
-  const path = existsSync(pathOf(after)) ? pathOf(after) : pathOf(LIBRARIES[library].newest);
-  const list = JSON.parse(readFileSync(path, 'utf8'), (key, value: unknown) =>
-    key === 'scenario' && typeof value === 'string' && !value.startsWith('whitewater:')
-      ? resolve(dirname(path), value)
-      : value,
-  ) as { implementation: { name: string } };
-  return JSON.stringify({ ...list, implementation: { name: list.implementation.name } });
 }

@@ -25,7 +25,7 @@ export type OnOther = (failure: Failure, isSymptom: boolean) => void;
 
 /**
  * Returns the first catch of each bug, and stops once all have one. `symptoms` has those of each bug, by its id.
- * Other failures do not end the search.
+ * Other failures do not end the search, and each kind of them is reported once.
  */
 export async function search(
   pair: Pair,
@@ -33,11 +33,15 @@ export async function search(
   onOther: OnOther,
 ): Promise<Map<string, Failure>> {
   const catches = new Map<string, Failure>();
+  const others = new Set<string>();
   for await (const failure of pair.failures()) {
     const symptom = symptomOf(failure);
     const id = [...symptoms].find(([, own]) => symptom !== undefined && own.includes(symptom))?.[0];
-    if (id === undefined) onOther(failure, false);
-    else if (catches.has(id)) continue;
+    if (id === undefined) {
+      const other = symptom ?? failure.message;
+      if (!others.has(other)) onOther(failure, false);
+      others.add(other);
+    } else if (catches.has(id)) continue;
     else if (await pair.passesWhenFixed(failure.trial)) catches.set(id, failure);
     else onOther(failure, true);
     if (catches.size === symptoms.size) break;

@@ -69,7 +69,9 @@ export class Version {
   async *failures(runs: number): AsyncGenerator<Failure> {
     const { known, out } = this.surroundings;
     for await (const line of this.lines(['suite', '--known', known]))
-      if (line.type === 'test' && isFailure(line)) yield failureOf(line);
+      // The list's own scenarios were written for a defect, and have no name in the suite.
+      if (line.type === 'test' && line.scenario !== undefined && isFailure(line))
+        yield failureOf(line);
     if (runs === 0) return;
     // One thread, so that the first catch is always the same.
     const options = ['--runs', String(runs), '--jobs', '1', '--no-shrink', '--out', out];
