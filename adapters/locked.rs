@@ -2,7 +2,7 @@
 //! stays true after a `[patch]`, a path dependency or an upgrade.
 
 /// A working copy has the suffix `+local`, which lists of known findings ignore.
-#[cfg(not(test))]
+#[cfg_attr(test, allow(dead_code))]
 pub fn version_of(library: &str) -> String {
     version_in(include_str!("Cargo.lock"), env!("CARGO_PKG_NAME"), library)
         .expect("Cargo.lock names the library")
