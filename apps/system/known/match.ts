@@ -5,8 +5,8 @@ import {
   acceptorsOf,
   type Finding,
   type FindingPattern,
-  findProperty,
   levelOf,
+  PROPERTIES,
 } from '../../../sim/index.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
@@ -27,7 +27,7 @@ export interface Match {
 
 /** Whether a finding says enough about its cause to be recognised outside its own test. */
 export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
-  const id = findProperty(property)?.id;
+  const id = PROPERTIES.find((one) => one.id === property)?.id;
   if (id === undefined || rule === '') return false;
   return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
 }
