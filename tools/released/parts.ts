@@ -142,7 +142,7 @@ export const PARTS: Record<string, Part> = {
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
       const implementation = { name: 'whitewater' };
       writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
-      const { of, stderr } = user.whitewater(`suite requirements/alone.raft --known ${name}`);
+      const { of, stderr } = user.whitewater(`run one-write.raft --known ${name}`);
       user.gives(`list ${name}`, staleText(of('summary').at(0)) ?? firstLine(stderr));
     }
   },

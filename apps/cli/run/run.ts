@@ -212,11 +212,13 @@ class Run {
   /** Saves the list of known findings if that is wanted, and reports its scenarios that have come to fail. */
   private async endList(): Promise<void> {
     const { known, engine, host } = this.tools;
-    const { updateKnown, isSuite, topics, grep } = this.options;
+    const { updateKnown, isSuite, topics, grep, json, reporter } = this.options;
     if (known === undefined) return;
     if (updateKnown && !this.interrupted) known.save(topics?.length === 0 && grep === undefined);
     if (this.stopped) return;
-    if (isSuite) await known.verify(host.interrupted);
+    // Programs of 0.6.0 find every stale case in the JSON of `run`.
+    const isPromised = known.version === 1 && (json === true || reporter === 'json');
+    if (isSuite || isPromised) await known.verify(host.interrupted);
     const tools = { known, engine, host, tested: this.options };
     for (const outcome of await listedFailures(tools, this.failures)) this.report(outcome);
   }
