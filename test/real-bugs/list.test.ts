@@ -3,6 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readKnownFile } from '../../apps/system/known/format.ts';
+import { knownFindingsFor } from '../../tools/real-bugs/known.ts';
 import { LIBRARIES } from '../../tools/real-bugs/libraries.ts';
 import { readBugs } from '../../tools/real-bugs/list.ts';
 import { edited, editsFor, PORTS } from '../../tools/real-bugs/ports.ts';
@@ -35,6 +37,13 @@ test('each library has a list of known findings, and each traced test is in the 
     .filter((symptom) => symptom.endsWith('.raft'))
     .map((file) => `scenarios/${file}`);
   expect([...lists, ...tests].filter((path) => !existsSync(path))).toEqual([]);
+});
+
+test.for(BUGS)('the known findings for $id match in any test and version', (bug) => {
+  const folder = folderWith({ 'known.json': knownFindingsFor(bug, process.cwd()) });
+  const list = readKnownFile(join(folder, 'known.json'), 'known.json');
+  expect(list.version).toBe(1);
+  expect(list.implementation.version).toBeUndefined();
 });
 
 const { scenario: _, ...BUG } = BUGS[0];

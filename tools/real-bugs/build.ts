@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { globSync } from 'tinyglobby';
 import { UsageError } from '../../apps/system/exit.ts';
 import { hashOfFiles } from '../mutants/cache.ts';
@@ -17,7 +18,7 @@ export interface Order {
 
 export const OUTPUTS = '.whitewater/real-bugs';
 
-/** The lines at the end of a tool's output that a failed build shows. */
+/** How many lines of each of a tool's outputs a failed build shows. */
 const SHOWN_LINES = 8;
 
 /** Returns the adapter's path from `root`. Errors: a `UsageError` if the version is missing or does not build. */
@@ -70,8 +71,15 @@ function runTool({ library, version }: Order, cwd: string, [tool, ...words]: str
   if (status === 0) return;
   throw new UsageError(
     `cannot build ${library} ${version}, because \`${tool} ${words[0]}\` failed`,
-    // Maven prints its errors on standard output.
-    ...(stdout + stderr).trim().split('\n').slice(-SHOWN_LINES),
+    // Maven begins its standard output with the error. The other tools end their standard error with it.
+    ...linesOf(stdout).slice(0, SHOWN_LINES),
+    ...linesOf(stderr).slice(-SHOWN_LINES),
     'name a version that the registry has; tools/real-bugs/ports.ts fits adapters to older versions',
   );
+}
+
+function linesOf(output: string): string[] {
+  return stripVTControlCharacters(output)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
 }
