@@ -57,10 +57,13 @@ test.each([
   const { core } = world.leader()!;
   const { causes } = world.checker;
   const term = core.currentTerm + given.term;
-  const response = { ...given, kind: 'append-response', success: false, term };
+  const response = { ...given, kind: 'append-response', from: 1, success: false, term };
   const before = Object.assign(new Before(), { nextIndex: given.nextIndex, lastIndex: 3 });
   causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
-  expect([...causes.ofProgress(), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
+  // The violation is reported again at each response, until nextIndex has recovered.
+  Object.assign(before, { nextIndex: 1, matchIndex: 1 });
+  causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
+  expect([...causes.ofProgress(0, 1), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
 });
 
 test.each([

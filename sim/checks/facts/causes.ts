@@ -31,8 +31,8 @@ export class Causes {
   private granted: readonly (Granted | undefined)[] = [];
   /** By node: the last term in which it stayed, although a response had a later one. */
   private outdatedIn: readonly (Term | undefined)[] = [];
-  /** Whether the last response rejected its leader's nextIndex, while that was not at the end of the log. */
-  private isProbeRejected = false;
+  /** By leader and peer: whether the last response that found nextIndex in order has rejected it, before the end of the log. */
+  private rejectedProbes: readonly (readonly boolean[] | undefined)[] = [];
 
   requested(request: Request): void {
     if (request.kind !== 'client-request') return;
@@ -62,11 +62,16 @@ export class Causes {
 
   answered({ id, currentTerm }: NodeView, response: PeerResponse, before: Before): void {
     if (response.term > currentTerm) this.outdatedIn = replaced(this.outdatedIn, id, currentTerm);
-    this.isProbeRejected =
+    if (before.nextIndex <= before.matchIndex) return;
+    const isRejected =
       response.kind === 'append-response' &&
       !response.success &&
       response.rejectedIndex === before.nextIndex - 1 &&
       before.nextIndex <= before.lastIndex;
+    const byPeer = this.rejectedProbes.at(id);
+    if (isRejected === (byPeer?.at(response.from) ?? false)) return;
+    const changed = replaced(byPeer ?? [], response.from, isRejected);
+    this.rejectedProbes = replaced(this.rejectedProbes, id, changed);
   }
 
   /** The parts of Raft that the run has used so far. */
@@ -99,8 +104,8 @@ export class Causes {
   }
 
   /** For a leader whose nextIndex falls too far. */
-  ofProgress(): string[] {
-    return this.isProbeRejected ? ['probe-rejected'] : [];
+  ofProgress(id: NodeId, peer: NodeId): string[] {
+    return this.rejectedProbes.at(id)?.at(peer) === true ? ['probe-rejected'] : [];
   }
 
   copy(): Causes {

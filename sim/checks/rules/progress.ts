@@ -32,7 +32,7 @@ export const nextNotAboveMatch = rule({
       if (progress.next <= progress.match && progress.match >= progress.earlier)
         check.fail(server.id, {
           ...sentAgain(server, peer, progress),
-          details: check.ledger.causes.ofProgress(),
+          details: check.ledger.causes.ofProgress(server.id, peer),
         });
     },
   },
