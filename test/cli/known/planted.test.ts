@@ -66,6 +66,7 @@ test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', a
   // The other bug breaks a rule first. If that is known, its harm shows.
   await run('local.raft', LOCAL_READ, '--update-known');
   const list = json<KnownFile>(folder, 'known.json');
+  expect(list.findings[0].cases.pop()?.rule).toBe('stale-read');
   const findings = [list.findings[0], earlyHarm];
   writeFileSync(join(folder, 'known.json'), JSON.stringify({ ...list, findings }));
   const { out, status } = await run('local.raft', LOCAL_READ);
@@ -133,7 +134,7 @@ test.runIf(IS_LONG)(
       whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
     expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
     const list = json<KnownFile>(folder, 'known.json');
-    expect(list.findings.pop()?.cases[0].property).toBe('state-machine-safety');
+    expect(list.findings[0].cases.pop()?.property).toBe('state-machine-safety');
     writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 
     await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
