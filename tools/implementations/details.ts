@@ -66,7 +66,7 @@ function figures(programs: readonly Program[]): string[] {
       fuzz?.seed ?? '–',
     ];
   });
-  const seed = measuredOf(first).fuzz?.seed ?? '1';
+  const { seed = '1', runs = 1000 } = measuredOf(first).fuzz ?? {};
   return [
     '## What was tested',
     table(
@@ -75,10 +75,11 @@ function figures(programs: readonly Program[]): string[] {
     ),
     commands(
       ['suite', ...optionsOf(first)],
-      ['fuzz', '--runs', '1000', '--seed', seed, ...optionsOf(first)],
+      ['fuzz', '--runs', `${runs}`, '--seed', seed, ...optionsOf(first)],
     ),
     `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
-A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.`,
+A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.
+An entry accepts only the circumstances of its scenarios, so a longer fuzz session can report a listed defect as new.`,
     first.lacksWideSession
       ? "[The adapter's README](README.md) says which runs were traced."
       : 'The list was also built from what `fuzz --runs 10000 --seed wide` found in the newest version. We traced the smallest run of each group of failures.',
