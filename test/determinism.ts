@@ -1,18 +1,19 @@
 // Makes every run of the tests' campaigns twice, on other threads, in reverse order and traced,
-// with the same seeds and at least as many runs. Run `npm run build` first, then `bash .ci/run
-// determinism`.
+// with the same seeds and at least as many runs. Run `npm run build` first, then
+// `npx tsx test/determinism.ts`. CI makes a share of the runs.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RANDOM_PROFILES } from '../dsl/index.ts';
+import { shareOf } from './setup/sweep.ts';
 
 /** The prefixes of the seeds in the tests' campaigns, by profile. Most use `everything`. */
 const SEEDS_OF_EVERYTHING = ['1', 'other', 'kinds', 'plan'];
 const SEEDS = ['1'];
 
-const RUNS_OF_EVERYTHING = 600;
+const RUNS_OF_EVERYTHING = shareOf(600);
 const RUNS = 60;
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-determinism-'));

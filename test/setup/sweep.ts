@@ -19,3 +19,8 @@ export function sampleOf<Case>(cases: readonly Case[], count: number): readonly 
 export function shareOf(whole: number): number {
   return Math.ceil((whole * Number(process.env.WHITEWATER_PERCENT ?? 100)) / 100);
 }
+
+/** That share of the cases, evenly spaced and starting with the first. */
+export function shareIn<Case>(cases: readonly Case[]): readonly Case[] {
+  return cases.filter((_, at) => shareOf(at + 1) > shareOf(at));
+}

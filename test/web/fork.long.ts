@@ -2,10 +2,10 @@
 
 import { expect, it } from 'vitest';
 import { scenarios } from '../scenarios/scenarios.ts';
-import { shareOf } from '../setup/sweep.ts';
+import { shareIn } from '../setup/sweep.ts';
 import { checkForks } from './forks.ts';
 
-const SHARE = scenarios.filter((_, at) => shareOf(at + 1) > shareOf(at));
+const SHARE = shareIn(scenarios);
 
 it.each(SHARE)('$name keeps its past in every fork', ({ text }) => {
   const limits = [
