@@ -18,6 +18,7 @@ export const FORGETFUL = 'node adapter/forgetful.mjs';
 export const CAMPAIGN = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
 export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --adapter';
 export const FORGETFUL_RUNS = 'fuzz -j 1 -n 12 -p crash --ticks 300 --no-shrink --no-cause';
+export const LAB = 'lab course --runs 2 --out lab';
 
 const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
@@ -165,6 +166,15 @@ export const PARTS: Record<string, Part> = {
     }
     session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
   },
+  lab(user) {
+    const { of, stderr } = user.whitewater(LAB);
+    const saved = of('saved').at(0);
+    if (saved === undefined) throw new Error(`lab repeats no saved failure: ${firstLine(stderr)}`);
+    user.gives('lab: saved failures', `${saved.fails} fail, ${saved.passes} pass`);
+    for (const { id, level, code, place, wasSaved } of of('finding'))
+      user.has('finding of lab', [JSON.stringify({ id, level, code, place, wasSaved })]);
+    for (const { id } of of('fixed')) user.has('fixed in lab', [String(id)]);
+  },
 };
 
 function buildEtcd(user: Workspace): void {
@@ -197,6 +207,7 @@ function totals(user: Workspace, name: string, { of, stderr }: Printed): void {
   user.gives(`${name}: hash`, `${ticks} ticks, hash ${hash}`);
   for (const run of of('run'))
     user.gives(`${name}: run ${run.index}`, `${run.property}, ${runText(run)}`);
+  for (const bug of of('bug')) user.has(`bug of ${name}`, [`${bug.signature}, ${bug.runs} runs`]);
   const stale = staleText(summary);
   if (stale !== undefined) user.gives(`${name}: list`, stale);
 }

@@ -17,9 +17,10 @@ import { transformSync } from 'esbuild';
 import { globSync } from 'tinyglobby';
 import type * as Whitewater from '../../index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
+import { EDITION_NAMES } from '../../sim/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
-import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, PARTS } from './parts.ts';
+import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
 import { type Observed, Workspace } from './workspace.ts';
 
 const TICKETS = 210;
@@ -51,14 +52,15 @@ export async function record(project: string, corpora: string): Promise<string> 
     for (const name of names) rmSync(user.path(name), { recursive: true, force: true });
   };
   remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
-  remove('known.json', 'known', 'shards');
+  remove('known.json', 'known', 'shards', 'course', 'lab');
   copyShipped(user);
   packAdapters(user);
   await writeStored(user);
   writeKnown(user);
   writeShards(user);
+  writeLab(user);
   await interruptSession(user);
-  remove('node_modules', 'types', 'adapters', 'known-out');
+  remove('node_modules', 'types', 'adapters', 'known-out', 'course');
 
   const later = new Workspace(user.folder, project);
   const expected: Record<string, Observed> = {};
@@ -116,9 +118,13 @@ async function writeStored(user: Workspace): Promise<void> {
     await user.load<typeof Whitewater>('whitewater');
   const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL, '--json');
   const implementation = /:on=([^:]+)/.exec(stdout)?.[1];
+  // Each edition that a replay id can have is frozen.
+  const editions = EDITION_NAMES.filter((name) => name !== '0.1');
   const tickets = Array.from({ length: TICKETS + ADAPTER_TICKETS }, (_, count) => {
     const profile = RANDOM_PROFILES[count % RANDOM_PROFILES.length];
-    const spec = { seed: `2.${count}`, profile, overrides: OVERRIDES[count % OVERRIDES.length] };
+    const edition = editions[count % editions.length];
+    const overrides = OVERRIDES[count % OVERRIDES.length];
+    const spec = { seed: `2.${count}`, profile, overrides, edition };
     if (count < TICKETS) return ticketOf(user.version, spec);
     return ticketOf(user.version, { ...spec, overrides: { ticks: 200 } }, implementation);
   });
@@ -175,6 +181,21 @@ function writeShards(user: Workspace): void {
     user.whitewater(`${FORGETFUL_RUNS} ${shard('failing')} --adapter`, FORGETFUL);
   }
   for (const name of globSync('shards/**/*.raft', { cwd: user.folder })) rmSync(user.path(name));
+}
+
+/** A results folder with two saved failures, and the student's code after one of them was fixed. */
+function writeLab(user: Workspace): void {
+  const layOut = (...bugs: string[]): void => {
+    const words = ['test/lab/lay-out.ts', user.path('course'), '2025', ...bugs];
+    execFileSync(process.execPath, ['--import', 'tsx', ...words], { cwd: user.project });
+  };
+  layOut('vote-not-saved', 'panic');
+  user.whitewater(LAB);
+  layOut('panic');
+  execFileSync('tar', ['czf', 'course.tar.gz', '--numeric-owner', 'course'], { cwd: user.folder });
+  // The adapter is built again, and `.gitignore` would keep the folder out of the repository.
+  for (const name of user.list('lab').filter((one) => one !== 'failures'))
+    rmSync(user.path(`lab/${name}`), { recursive: true });
 }
 
 async function interruptSession(user: Workspace): Promise<void> {
