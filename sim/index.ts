@@ -45,6 +45,7 @@ export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
+  bugKeyOf,
   crashFacts,
   detailedName,
   type Finding,

@@ -2,7 +2,7 @@
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
 // change to any of these is a new switch here. Code reads the switches, and never compares names.
 
-export type EditionName = '0.1' | '0.5' | '0.6' | '0.7';
+export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8';
 
 /** Everything that differs between editions. */
 export interface Edition {
@@ -54,6 +54,12 @@ export interface Edition {
   readonly catchesUpFirst: boolean;
   /** A line with several meanings is an error. Otherwise it gets a warning, and runs with one of them. */
   readonly rejectsAmbiguity: boolean;
+  /** A fuzz session groups its failures by `bugKeyOf`. Otherwise it groups them by their signature. */
+  readonly groupsByRule: boolean;
+  /** Random runs seldom make requests that a library must reject, such as removing the last voter. */
+  readonly avoidsRefusedRequests: boolean;
+  /** An idle cluster that stays in a committed joint configuration fails. Otherwise it gets a warning. */
+  readonly failsOnIdleJoint: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -79,6 +85,9 @@ const EDITION_0_5: Edition = {
   storesCommitOnRemoval: false,
   catchesUpFirst: false,
   rejectsAmbiguity: false,
+  groupsByRule: false,
+  avoidsRefusedRequests: false,
+  failsOnIdleJoint: false,
   spareEvents: 10_000_000,
 };
 
@@ -100,18 +109,27 @@ const EDITION_0_6: Edition = {
   spareEvents: 20_000,
 };
 
+const EDITION_0_7: Edition = {
+  ...EDITION_0_6,
+  name: '0.7',
+  distrustsHints: true,
+  failsOnIdleTimeout: true,
+  storesCommitOnRemoval: true,
+  catchesUpFirst: true,
+  rejectsAmbiguity: true,
+};
+
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
   '0.6': EDITION_0_6,
-  '0.7': {
-    ...EDITION_0_6,
-    name: '0.7',
-    distrustsHints: true,
-    failsOnIdleTimeout: true,
-    storesCommitOnRemoval: true,
-    catchesUpFirst: true,
-    rejectsAmbiguity: true,
+  '0.7': EDITION_0_7,
+  '0.8': {
+    ...EDITION_0_7,
+    name: '0.8',
+    groupsByRule: true,
+    avoidsRefusedRequests: true,
+    failsOnIdleJoint: true,
   },
 };
 
@@ -122,7 +140,7 @@ export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
 export const DEFAULT_EDITION: EditionName = '0.5';
 
 /** The edition of new fuzz sessions. */
-export const NEWEST_EDITION: EditionName = '0.7';
+export const NEWEST_EDITION: EditionName = '0.8';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);

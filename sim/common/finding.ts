@@ -15,6 +15,8 @@ export interface Finding {
   readonly facts: readonly string[];
   /** What else may have caused it, sorted. A known case names those that its defect needs. Signatures leave them out. */
   readonly details?: readonly string[];
+  /** For a panic: the library's function in which it happened, if the adapter says so. */
+  readonly site?: string;
   /** The known rules and expectations that broke earlier in the run, each as `ruleName` writes it. */
   readonly after: readonly string[];
 }
@@ -80,7 +82,16 @@ export function findingName(finding: Finding): string {
   return `${ruleName(finding)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`;
 }
 
-/** The same with its details. */
+/**
+ * The one definition of "the same bug": the rule and its facts. The fact of a panic is its message, which can differ in
+ * each run, so its function takes that place if it is known.
+ */
+export function bugKeyOf(finding: Finding): string {
+  const { site } = finding;
+  return findingName(site === undefined ? finding : { ...finding, facts: [`in ${site}`] });
+}
+
+/** The rule with its facts and details. */
 export function detailedName(finding: Finding): string {
   return findingName({ ...finding, facts: [...finding.facts, ...(finding.details ?? [])] });
 }

@@ -123,6 +123,7 @@ export const FindingSchema = closed({
   rule: Text,
   facts: Texts,
   details: Type.Optional(Texts),
+  site: Type.Optional(Text),
   after: Texts,
 } satisfies FieldsOf<Finding>);
 
