@@ -16,6 +16,7 @@ export {
   type RuleCode,
   RULES,
   waiverProblem,
+  whyOff,
 } from './checks/catalogue.ts';
 export {
   EXCLUDABLE_FAULTS,
