@@ -51,7 +51,8 @@ export {
   type RandomProfile,
   type RandomStream,
 } from './run/random-port.ts';
-export { type Recording, recordingText, seedText, withValues } from './run/recording.ts';
+export { type Recording, recordingText, seedText } from './run/recording.ts';
+export { withValues } from './run/with-values.ts';
 export {
   joinedStrictness,
   recordedStrictness,

@@ -2,11 +2,13 @@
 // and blocks. Run as a plan, it comes to the same hash.
 
 import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
-import type { ClusterAction, Operand, Statement } from '../syntax/ast.ts';
-import { quoted, resolved } from '../syntax/operands.ts';
+import type { Statement } from '../syntax/ast.ts';
+import { commentLines } from '../syntax/comments.ts';
+import { quoted } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
-import type { TestCase, Variables } from '../syntax/test-case.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { strictnessLines } from './strictness.ts';
+import { withValues } from './with-values.ts';
 
 /** The statements that a run carried out. */
 export interface Recording extends Strictness {
@@ -17,26 +19,9 @@ export interface Recording extends Strictness {
   readonly statements: readonly Statement[];
 }
 
-/** A statement with all variables replaced by their values. */
-export function withValues(statement: Statement, variables: Variables): Statement {
-  return variables.size === 0 ? statement : (replaced(statement, variables) as Statement);
-}
-
-function replaced(value: unknown, variables: Variables): unknown {
-  if (Array.isArray(value)) return value.map((item: unknown) => replaced(item, variables));
-  if (typeof value !== 'object' || value === null) return value;
-  if ('kind' in value && value.kind === 'variable') return resolved(value as Operand, variables);
-  return Object.fromEntries(
-    Object.entries(value).map(([key, inner]: [string, unknown]) => [
-      key,
-      replaced(inner, variables),
-    ]),
-  );
-}
-
 /** How a recording is written down. */
 export interface RecordingText {
-  /** Comments at the top, without their `#`. */
+  /** Comments at the top, without their `#`. Each can be any text, also of several lines. */
   readonly comments?: readonly string[];
   /** Omit the `expect violation` line. */
   readonly withoutExpectation?: boolean;
@@ -50,17 +35,16 @@ export function recordingText(
   recording: Recording,
   { comments = [], withoutExpectation = false, withoutPlan = false }: RecordingText = {},
 ): string {
-  const cluster = replaced(test.cluster, test.variables) as ClusterAction;
   const { expectedViolation, clusterSpan } = test;
+  const cluster = withValues({ action: test.cluster, span: clusterSpan }, test.variables);
   const isExpected = expectedViolation !== null && !withoutExpectation;
   const lines = [
-    ...comments.map((comment) => `# ${comment}`.trimEnd()),
+    ...comments.flatMap(commentLines),
     `edition ${recording.edition ?? test.edition ?? DEFAULT_EDITION}`,
     ...strictnessLines(recording),
     ...(withoutPlan ? [] : ['plan']),
     `seed ${seedText(recording.seed)}`,
-    ...printStatements([{ action: cluster, span: clusterSpan }]),
-    ...printStatements(recording.statements),
+    ...printStatements([cluster, ...recording.statements]),
     ...(test.convergence ? [] : ['no convergence']),
     ...(isExpected ? [`expect violation of ${expectedViolation.name}`] : []),
   ];

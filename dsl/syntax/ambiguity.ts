@@ -1,5 +1,6 @@
 // Lines that have several meanings. They are errors from edition 0.7 on. In older editions they run with the meaning that
-// they always had, and get a warning.
+// they always had, and get a warning. So does a usual form in a recorded run, which has lost the variables and later lines
+// that made it clear.
 
 import { DEFAULT_EDITION, type EditionName, EDITIONS } from '../../sim/index.ts';
 import type { Definition } from './ast.ts';
@@ -24,6 +25,8 @@ export interface Ambiguity {
   readonly hint?: string | Hint | undefined;
   /** The usual form that older editions run, unless the message says that. */
   readonly readAs?: string;
+  /** Whether it is in other words than the usual form, which Whitewater never writes. */
+  readonly isReworded?: boolean;
 }
 
 /** Whether a diagnostic is about a line with several meanings that older editions run. */
@@ -74,7 +77,7 @@ export class AmbiguousLines {
     const found = [...owners.flatMap((owner) => this.byOwner.get(owner) ?? []), ...checked]
       // Those above were reported when they were typed.
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
-      .map((ambiguity) => this.report(ambiguity, test.edition));
+      .map((ambiguity) => this.report(ambiguity, test.edition, test.plan));
     if (found.length > 0) this.warnings.set(test.clusterSpan.line, found);
   }
 
@@ -89,9 +92,14 @@ export class AmbiguousLines {
     return ambiguities === undefined ? test : { ...test, ambiguities };
   }
 
-  private report(ambiguity: Ambiguity, edition: EditionName = DEFAULT_EDITION): Diagnostic {
-    const { file, code, span, message, hint, readAs } = ambiguity;
-    const severity = EDITIONS[edition].rejectsAmbiguity ? 'error' : 'warning';
+  private report(
+    ambiguity: Ambiguity,
+    edition: EditionName = DEFAULT_EDITION,
+    isPlan = false,
+  ): Diagnostic {
+    const { file, code, span, message, hint, readAs, isReworded = false } = ambiguity;
+    const isRecorded = isPlan && !isReworded;
+    const severity = EDITIONS[edition].rejectsAmbiguity && !isRecorded ? 'error' : 'warning';
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readingOf(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
     this.sink.add(diagnostic);

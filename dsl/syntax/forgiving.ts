@@ -198,7 +198,8 @@ export class LineReader {
     if (found === undefined) return undefined;
     const { because: message, choices, readAs } = found;
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
-    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs };
+    const isReworded = reading !== undefined;
+    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs, isReworded };
   }
 
   private readings(text: string): readonly LineReading[] {

@@ -10,6 +10,7 @@ import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { AUTHORED } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
 import { type LineRead, LineReader } from './forgiving.ts';
+import { withMessageInComments } from './old-recordings.ts';
 import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import { HEADS, isReadable } from './source.ts';
@@ -31,7 +32,8 @@ interface Line {
 }
 
 /** Formats a text. Files that it uses are not looked at. Formatting twice changes nothing. */
-export function formatSource(path: string, text: string): Formatted {
+export function formatSource(path: string, written: string): Formatted {
+  const text = withMessageInComments(written);
   const sink = new DiagnosticSink(DEFAULT_LIMITS.diagnostics);
   const accept = sink.errorsIn(path);
   if (!isReadable(text, DEFAULT_LIMITS, accept)) return { ok: false, diagnostics: sink.list() };

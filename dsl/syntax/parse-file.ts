@@ -5,6 +5,7 @@ import { AmbiguousLines } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from './limits.ts';
+import { withMessageInComments } from './old-recordings.ts';
 import { prepareToRead } from './read-statement.ts';
 import { parseLine } from './parser.ts';
 import { type FilePort, SourceLoader, type TextAbove } from './source.ts';
@@ -32,12 +33,13 @@ export interface ParsedFile {
  */
 export function parseFile(
   path: string,
-  text: string,
+  written: string,
   files?: FilePort,
   limits: Partial<Limits> = {},
   above?: TextAbove,
   edition?: EditionName,
 ): ParsedFile {
+  const text = withMessageInComments(written);
   const all: Limits = { ...DEFAULT_LIMITS, ...limits };
   const sink = new DiagnosticSink(all.diagnostics);
   const accept = sink.errorsIn(path);

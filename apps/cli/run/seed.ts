@@ -10,7 +10,9 @@ export function drawnSeed(typed: string): { readonly seed: string; readonly isDr
     return { seed: String(randomInt(1, 1_000_000_000)), isDrawn: true };
   }
   const shown = JSON.stringify(typed);
-  if (typed.trim() === '' || /^-(?![0-9]+$)/.test(typed)) {
+  // A `seed` line has no way to write these, so the run could not be saved.
+  const isUnwritable = /(?![\t\n\r])\p{Cc}/u.test(typed);
+  if (isUnwritable || typed.trim() === '' || /^-(?![0-9]+$)/.test(typed)) {
     throw new UsageError(
       `${shown} cannot be a seed`,
       'type a number as in --seed 42, a word as in --seed river, or --seed random',
