@@ -4,6 +4,7 @@ import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
 import { EDITION_NAMES, PROPERTIES } from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
+import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';
 
 export const FORMAT = { format: 'whitewater known findings', version: 2 } as const;
@@ -112,12 +113,10 @@ function newerFieldIn({ version, findings }: KnownFile): string | undefined {
 }
 
 function parsed(text: string, shown: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    const why = (error as Error).message.replace(/\s+/g, ' ');
-    throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR);
-  }
+  const read = parseJson(text);
+  if (read.ok) return read.value;
+  const why = `line ${read.line}, column ${read.column}: ${read.problem}`;
+  throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR);
 }
 
 function problemOf({ type, path, schema }: ValueError): string {

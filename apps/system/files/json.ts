@@ -1,0 +1,59 @@
+// JSON that people edit. Node names the place of a mistake only for some mistakes, and before version 22 never its line.
+
+/** Why a text is not JSON, and where. Lines and columns count from 1. */
+interface JsonMistake {
+  readonly line: number;
+  readonly column: number;
+  /** Such as `a comma must not come before ]`. */
+  readonly problem: string;
+}
+
+/** The value of a text, or its first mistake. */
+export function parseJson(
+  text: string,
+): { readonly ok: true; readonly value: unknown } | ({ readonly ok: false } & JsonMistake) {
+  try {
+    return { ok: true, value: JSON.parse(text) };
+  } catch {
+    const { offset, problem } = mistakeAt(text, validLengthOf(text));
+    const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
+    return { ok: false, line: lines.length, column: lines[lines.length - 1].length + 1, problem };
+  }
+}
+
+function mistakeAt(text: string, offset: number): { offset: number; problem: string } {
+  const end = text.slice(0, offset).trimEnd().length;
+  if (offset === text.length)
+    return { offset: end, problem: end === 0 ? 'the file is empty' : 'the file ends too early' };
+  const found = String.fromCodePoint(text.codePointAt(offset) ?? 0);
+  if (text[end - 1] === ',' && ']}'.includes(found))
+    return { offset: end - 1, problem: `a comma must not come before ${found}` };
+  if (/^\/[/*]/.test(text.slice(offset, offset + 2)))
+    return { offset, problem: 'comments are not allowed' };
+  if (/[\r\n]/.test(found)) return { offset, problem: 'the line ends inside a value' };
+  const isSeparable = canBegin(`${text.slice(0, offset)},${found}`);
+  if (isSeparable && '"{['.includes(found)) return { offset: end, problem: 'a comma is missing' };
+  return { offset, problem: `${JSON.stringify(found)} is not expected here` };
+}
+
+/** The length of the longest start of a text that could still become JSON. */
+function validLengthOf(text: string): number {
+  let [low, high] = [0, text.length];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (canBegin(text.slice(0, middle))) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+function canBegin(start: string): boolean {
+  try {
+    JSON.parse(start);
+    return true;
+  } catch (error) {
+    const { message } = error as Error;
+    const position = / at position (\d+)(?: \(line \d+ column \d+\))?$/.exec(message)?.[1];
+    return message === 'Unexpected end of JSON input' || Number(position) >= start.length;
+  }
+}

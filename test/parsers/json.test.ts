@@ -1,0 +1,27 @@
+// A mistake in JSON that people edit gets its line and column.
+
+import { expect, test } from 'vitest';
+import { parseJson } from '../../apps/system/files/json.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+
+test.each([
+  ['{\n  "a": [1, 2,\n  ]\n}', '2:13 a comma must not come before ]'],
+  ['{\r\n  "a": 1,\r\n}', '2:9 a comma must not come before }'],
+  ['{\n  "a": 1\n  "b": 2\n}', '2:9 a comma is missing'],
+  ['{\n  // why\n  "a": 1\n}', '2:3 comments are not allowed'],
+  ['{\n  "a": "b\n}', '2:10 the line ends inside a value'],
+  ['{\n  "a": "\\u00e9\\n", "b": -1.5e+3, "c": nul }', '2:42 " " is not expected here'],
+  ["{\n  'a': 1\n}", `2:3 "'" is not expected here`],
+  ['{}\n}', '2:1 "}" is not expected here'],
+  ['{\n  "a": [\n', '2:9 the file ends too early'],
+  [' \n', '1:1 the file is empty'],
+])('%j', (text, expected) => {
+  const read = parseJson(text);
+  expect(read.ok || `${read.line}:${read.column} ${read.problem}`).toBe(expected);
+});
+
+test('a list of known bugs names the line of a trailing comma', async () => {
+  const folder = folderWith({ 'a.raft': 'cluster of 1\n', 'k.json': '{\n"findings": [\n{},\n]}' });
+  const { status, err } = await whitewater(folder, ['run', 'a.raft', '--known', 'k.json']);
+  expect([status, /line \d+/.exec(err)?.[0]]).toEqual([2, 'line 3']);
+});
