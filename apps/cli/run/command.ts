@@ -13,9 +13,10 @@ import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import type { RunOptions } from './options.ts';
-import { type RunEnd, runFiles, type RunTools } from './run.ts';
+import { type RunEnd, runFiles } from './run.ts';
 import { runInFreshThread } from './second-run.ts';
 import { drawnSeed } from './seed.ts';
+import type { RunTools } from './tools.ts';
 import { requestOf } from './tracing.ts';
 
 export async function runCommand(

@@ -1,85 +1,26 @@
 // `whitewater run`: runs every test of every file, one after the other, and reports it.
 
 import { resolve } from 'node:path';
-import {
-  type GoldenUpdate,
-  type TestCase,
-  type TestResult,
-  isOnlyOfSuite,
-} from '../../../dsl/index.ts';
-import type { RaftFactory } from '../../../sim/index.ts';
-import type { Engine, RunSettings } from '../../system/engine-loader.ts';
-import {
-  executeTest,
-  explainTest,
-  isSilent,
-  type RunListener,
-  runToEnd,
-  SILENCE,
-  SILENT_RUNS_MAX,
-} from '../../system/execute.ts';
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { isSilent, SILENCE, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
-import { replaceFile } from '../../system/files/replace.ts';
-import type { Host, Output } from '../../system/host.ts';
-import type { KnownFindings } from '../../system/known/list.ts';
-import type { KeepPage } from '../../system/page/keep.ts';
-import type { Progress } from '../../system/progress.ts';
-import {
-  commandName,
-  counted,
-  grouped,
-  printable,
-  replayOf,
-  type Tested,
-  testedIn,
-} from '../../../sim/view/index.ts';
+import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
-import { internalMistake } from '../mistakes.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
-import {
-  isAccepted,
-  isFailure,
-  type Reporter,
-  type ShrunkFailure,
-  type TestOutcome,
-} from '../report/reporter.ts';
+import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
 import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
-import { checkDeterminism } from './determinism.ts';
-import { applyGolden } from './golden.ts';
 import { listedFailures } from './listed-failures.ts';
 import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
-import type { SecondRun } from './second-run.ts';
-import { finishReruns } from './strict.ts';
-import { sweep } from './sweep.ts';
 import { Tally } from './tally.ts';
-import { Tracing } from './tracing.ts';
+import { TestRunner } from './test-runner.ts';
+import type { RunTools } from './tools.ts';
+import { rewriteGolden, withUnshown } from './update.ts';
 
 /** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
 const UPDATE_ROUNDS_MAX = 100;
-
-/** What a run works with. */
-export interface RunTools {
-  readonly host: Host;
-  readonly engine: Engine;
-  readonly reporter: Reporter;
-  readonly progress: Progress;
-  readonly secondRun: SecondRun;
-  /** Shrinks what `--seeds` finds. */
-  readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
-  /** With `--adapter`. */
-  readonly raft?: RaftFactory | undefined;
-  /** This command with other options. Without it, no common cause is looked for. */
-  readonly commandWith?: (tested: Tested) => string;
-  /** With `--known`. */
-  readonly known?: KnownFindings | undefined;
-  /** With `--html`. */
-  readonly keepPage?: KeepPage | undefined;
-  /** Where `--trace-out` goes. */
-  readonly traceFile?: Output | undefined;
-}
 
 /** How a run ended. */
 export interface RunEnd {
@@ -117,18 +58,15 @@ class Run {
   private readonly files: readonly FoundFile[];
   private readonly options: RunOptions;
   private readonly tools: RunTools;
-  private settings: RunSettings;
   private readonly tally: Tally;
+  private readonly runner: TestRunner;
   private readonly score: Score;
   private readonly causes: TestCauses;
   private readonly used = new Set<string>();
   /** Tests that `--grep` passed over. */
   private readonly passedOver: TestCase[] = [];
-  /** With `--seeds`: all runs so far, and the tests that ran once. */
-  private readonly swept = { runs: 0, pinned: 0 };
   /** The results of the tests that have failed. */
   private readonly failures: TestResult[] = [];
-  private done = 0;
   /** The last tests in a row in which the implementation did not answer. */
   private silent = 0;
   private notable: RunEnd['notable'];
@@ -141,19 +79,7 @@ class Run {
     this.tally = new Tally(tools.host);
     this.causes = new TestCauses(tools.engine);
     this.score = new Score(tools.engine.implementation);
-    const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
-    const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
-    const folder = bug && resolve(tools.host.folder, bug);
-    const tested = {
-      patterns: tools.known?.patterns,
-      cause: false,
-      bug: folder,
-      adapter,
-      adapterTimeout,
-      failOn: options.failOn,
-      waive: options.waive,
-    };
-    this.settings = { seed, trace: isTraced, staysInModel: options.isSuite, tested };
+    this.runner = new TestRunner(options, tools, this.tally, files.length);
   }
 
   async go(): Promise<RunEnd> {
@@ -170,7 +96,7 @@ class Run {
           this.tally.filesNotReached += 1;
         } else {
           await this.runFile(file);
-          this.done += 1;
+          this.runner.filesDone += 1;
         }
       }
       mistake = this.nothingRan();
@@ -196,7 +122,7 @@ class Run {
         nextStep: this.tally.nextStepOn(implementation),
         commonCause,
         knownFindings: known?.summary(this.tally.seen),
-        ...(seeds && { seeds: { ...seeds, ...this.swept } }),
+        ...(seeds && { seeds: { ...seeds, ...this.runner.swept } }),
         ...(suite && {
           suite,
           inconclusive: this.tally.inconclusive,
@@ -228,7 +154,7 @@ class Run {
     if (commandWith === undefined || this.stopped) return undefined;
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [testedIn(this.options), host.interrupted];
-    return this.causes.commonCause(this.settings, {
+    return this.causes.commonCause(this.runner.settings, {
       searches: this.tools.engine.findCause !== undefined,
       total,
       unit: 'test',
@@ -290,7 +216,7 @@ class Run {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
-        const outcome = await this.runSeeds(test, loaded);
+        const outcome = await this.runner.run(test, loaded);
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;
         if (skipped === undefined) {
@@ -298,7 +224,12 @@ class Run {
           if (this.failed === undefined) this.notable = { test, seed };
         }
         if (isFailure(outcome))
-          this.failed ??= { file, text: parsed.text, test: test.index, seed: this.settings.seed };
+          this.failed ??= {
+            file,
+            text: parsed.text,
+            test: test.index,
+            seed: this.runner.settings.seed,
+          };
         let { replay } = outcome;
         try {
           if (!isAccepted(outcome))
@@ -317,143 +248,6 @@ class Run {
     await known?.verifyTest(test, host.interrupted);
     if (!this.options.isSuite) return test;
     return known?.inSuite(test) ?? { ...test, suite: { knownLines: [] } };
-  }
-
-  /** Runs a test with every seed that was asked for. */
-  private async runSeeds(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
-    const { seeds } = this.options;
-    const { progress, shrink } = this.tools;
-    const { tests } = loaded.parsed;
-    if (seeds === undefined) return this.strictly(await this.runTest(test, loaded), test, tests);
-    const runWith = async (seed: number): Promise<TestOutcome> => {
-      this.settings = { ...this.settings, seed: String(seed) };
-      const outcome = await this.runTest(test, loaded);
-      this.tally.countRun(outcome);
-      if (outcome.result.skipped !== undefined) return outcome;
-      this.swept.runs += 1;
-      if (test.seed !== null) this.swept.pinned += 1;
-      // The reruns try other seeds themselves, so once is enough.
-      const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
-      return isExamined ? this.strictly(outcome, test, tests) : outcome;
-    };
-    if (test.seed !== null) return runWith(seeds.first);
-    const outcome = await sweep(seeds, runWith);
-    const { failure, seed } = outcome.result;
-    if (failure === undefined || failure.doubt !== undefined || this.interrupted) return outcome;
-    if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
-    // A saved scenario would stop at an earlier line.
-    if (isOnlyOfSuite(outcome.result)) return outcome;
-    progress.hide();
-    return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
-  }
-
-  private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
-    const { engine, host, secondRun, known } = this.tools;
-    const signal = host.interrupted;
-    const { reporter, traceFile } = this.tools;
-    const tracing = new Tracing(test, this.options, reporter, traceFile);
-    let result: TestResult;
-    let difference;
-    try {
-      result = await this.execute(test, this.listenerOf(test, tracing));
-      if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
-        const check = { engine, secondRun, settings: this.settings, signal };
-        difference = await checkDeterminism(test, result, check);
-      }
-      // The search for a cause learns from the lines that fail in changed tests.
-      const searched = isOnlyOfSuite(result) ? test : { ...test, suite: undefined };
-      if (known?.match(result).isAccepted !== true)
-        result = await explainTest(engine, searched, result, signal, this.tools.progress);
-    } catch (error) {
-      // A report that cannot be written is no mistake of ours.
-      if (error instanceof UsageError) throw error;
-      result = internalMistake(test, this.settings.seed, error, host);
-    }
-    const replay = {
-      ...replayOf(result, test, parsed.tests, this.options),
-      ...(isOnlyOfSuite(result) && { suite: placeOf(test, host.folder).scenario }),
-    };
-    tracing.end(result, replay, engine);
-    return {
-      result,
-      replay,
-      sources: parsed.sources,
-      path: tracing.path,
-      difference,
-      known: known?.match(result),
-    };
-  }
-
-  /** Runs a test, and again if that changes which known findings count. */
-  private async execute(test: TestCase, listener: RunListener): Promise<TestResult> {
-    const { engine, host, known } = this.tools;
-    const { settings } = this;
-    const signal = host.interrupted;
-    const run = (): Promise<TestResult> => executeTest(engine, test, settings, signal, listener);
-    if (known === undefined) return run();
-    if (this.options.updateKnown) {
-      let result;
-      // Once a rule is known, the run goes further, and may find more.
-      do result = await run();
-      while (known.add(test, result));
-      if (this.options.isSuite) known.prune(test, result);
-      return result;
-    }
-    if (!settings.trace) return known.settled(run, signal);
-    // A trace cannot be taken back.
-    const start = () => engine.start(test, { ...settings, trace: false });
-    await known.settled(() => runToEnd(start(), signal, {}), signal);
-    return run();
-  }
-
-  /** With `--strict`, examines a pass. */
-  private async strictly(
-    outcome: TestOutcome,
-    test: TestCase,
-    all: readonly TestCase[],
-  ): Promise<TestOutcome> {
-    const { result, replay } = outcome;
-    if (!this.options.strict || result.verdict !== 'passed') return outcome;
-    const { engine, host, progress } = this.tools;
-    const show = (): void =>
-      progress.update(
-        this.done / this.files.length,
-        () => `${printable(test.name)}, leaving out lines`,
-      );
-    const strict = await finishReruns(
-      engine.strictResult(test, all, result),
-      host.interrupted,
-      show,
-    );
-    return {
-      ...outcome,
-      result: strict ?? { ...result, verdict: 'interrupted' },
-      replay: { ...replay, isStrict: true },
-    };
-  }
-
-  /** Hears the events of a running test if they are wanted, and otherwise how far it is. */
-  private listenerOf(test: TestCase, tracing: Tracing): RunListener {
-    const { host, progress } = this.tools;
-    const { seeds } = this.options;
-    if (seeds !== undefined && test.seed === null) {
-      const [done, all] = [Number(this.settings.seed) - seeds.first, seeds.last - seeds.first + 1];
-      const facts = (): string =>
-        `${grouped(done)} of ${counted(all, 'seed')}, ${printable(test.name)}`;
-      return { progress: () => progress.update(done / all, facts) };
-    }
-    if (!this.settings.trace) {
-      const files = counted(this.files.length, 'file');
-      return {
-        progress: (ticks) =>
-          progress.update(this.done / this.files.length, () => {
-            const { failures } = this.tally;
-            const failed = failures === 0 ? '' : `${grouped(failures)} failed, `;
-            return `${this.done} of ${files}, ${failed}${printable(test.name)}, ${counted(ticks, 'tick')}`;
-          }),
-      };
-    }
-    return tracing.listener(host);
   }
 
   private report(outcome: TestOutcome): void {
@@ -476,20 +270,11 @@ class Run {
         for (const outcome of outcomes) this.report(withUnshown(outcome));
         return;
       }
-      this.rewrite(loaded, updates);
+      for (const file of rewriteGolden(loaded, updates, this.tools.host.folder))
+        this.tally.updated.add(file);
       const again = this.load(loaded.file);
       if (again === undefined) return;
       loaded = again;
-    }
-  }
-
-  private rewrite({ parsed }: LoadedFile, updates: readonly GoldenUpdate[]): void {
-    for (const file of new Set(updates.map((update) => update.file))) {
-      const text = parsed.sources.get(file);
-      if (text === undefined) continue;
-      const own = updates.filter((update) => update.file === file);
-      replaceFile(resolve(this.tools.host.folder, file), applyGolden(file, text, own), file);
-      this.tally.updated.add(file);
     }
   }
 
@@ -511,13 +296,4 @@ class Run {
     }
     return noTests(this.files.map(({ shown }) => shown));
   }
-}
-
-/** Says which golden lines were not rewritten, since the test ended before them. */
-function withUnshown(outcome: TestOutcome): TestOutcome {
-  const { result } = outcome;
-  if (result.unshown.length === 0) return outcome;
-  const lines = `${result.unshown.length === 1 ? 'line' : 'lines'} ${result.unshown.join(', ')}`;
-  const note = `golden lines below ${lines} not rewritten: the test failed before them`;
-  return { ...outcome, result: { ...result, notes: [...result.notes, note] } };
 }

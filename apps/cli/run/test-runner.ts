@@ -1,0 +1,196 @@
+// One test of `run` or `suite`, from its first run to its outcome: with its seeds, known bugs, reruns and cause.
+
+import { resolve } from 'node:path';
+import { isOnlyOfSuite, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
+import type { RunSettings } from '../../system/engine-loader.ts';
+import {
+  executeTest,
+  explainTest,
+  isSilent,
+  type RunListener,
+  runToEnd,
+} from '../../system/execute.ts';
+import { UsageError } from '../../system/exit.ts';
+import { internalMistake } from '../mistakes.ts';
+import { isAccepted, type TestOutcome } from '../report/reporter.ts';
+import { placeOf } from '../suite/score.ts';
+import { checkDeterminism } from './determinism.ts';
+import type { LoadedFile } from './load.ts';
+import type { RunOptions } from './options.ts';
+import { finishReruns } from './strict.ts';
+import { sweep } from './sweep.ts';
+import type { Tally } from './tally.ts';
+import type { RunTools } from './tools.ts';
+import { Tracing } from './tracing.ts';
+
+export class TestRunner {
+  /** With the seed of the last run. */
+  settings: RunSettings;
+  /** With `--seeds`: all runs so far, and the tests that ran once. */
+  readonly swept = { runs: 0, pinned: 0 };
+  /** For the progress bar. */
+  filesDone = 0;
+  private readonly files: number;
+  private readonly options: RunOptions;
+  private readonly tools: RunTools;
+  private readonly tally: Tally;
+
+  constructor(options: RunOptions, tools: RunTools, tally: Tally, files: number) {
+    this.options = options;
+    this.tools = tools;
+    this.tally = tally;
+    this.files = files;
+    const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
+    const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
+    const folder = bug && resolve(tools.host.folder, bug);
+    const tested = {
+      patterns: tools.known?.patterns,
+      cause: false,
+      bug: folder,
+      adapter,
+      adapterTimeout,
+      failOn: options.failOn,
+      waive: options.waive,
+    };
+    this.settings = { seed, trace: isTraced, staysInModel: options.isSuite, tested };
+  }
+
+  /** Runs a test with every seed that was asked for. */
+  async run(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
+    const { seeds } = this.options;
+    const { progress, shrink } = this.tools;
+    const { tests } = loaded.parsed;
+    if (seeds === undefined) return this.strictly(await this.runTest(test, loaded), test, tests);
+    const runWith = async (seed: number): Promise<TestOutcome> => {
+      this.settings = { ...this.settings, seed: String(seed) };
+      const outcome = await this.runTest(test, loaded);
+      this.tally.countRun(outcome);
+      if (outcome.result.skipped !== undefined) return outcome;
+      this.swept.runs += 1;
+      if (test.seed !== null) this.swept.pinned += 1;
+      // The reruns try other seeds themselves, so once is enough.
+      const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
+      return isExamined ? this.strictly(outcome, test, tests) : outcome;
+    };
+    if (test.seed !== null) return runWith(seeds.first);
+    const outcome = await sweep(seeds, runWith);
+    const { failure, seed } = outcome.result;
+    if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
+      return outcome;
+    if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
+    // A saved scenario would stop at an earlier line.
+    if (isOnlyOfSuite(outcome.result)) return outcome;
+    progress.hide();
+    return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
+  }
+
+  private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
+    const { engine, host, secondRun, known } = this.tools;
+    const signal = host.interrupted;
+    const { reporter, traceFile } = this.tools;
+    const tracing = new Tracing(test, this.options, reporter, traceFile);
+    let result: TestResult;
+    let difference;
+    try {
+      result = await this.execute(test, this.listenerOf(test, tracing));
+      if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
+        const check = { engine, secondRun, settings: this.settings, signal };
+        difference = await checkDeterminism(test, result, check);
+      }
+      // The search for a cause learns from the lines that fail in changed tests.
+      const searched = isOnlyOfSuite(result) ? test : { ...test, suite: undefined };
+      if (known?.match(result).isAccepted !== true)
+        result = await explainTest(engine, searched, result, signal, this.tools.progress);
+    } catch (error) {
+      // A report that cannot be written is no mistake of ours.
+      if (error instanceof UsageError) throw error;
+      result = internalMistake(test, this.settings.seed, error, host);
+    }
+    const replay = {
+      ...replayOf(result, test, parsed.tests, this.options),
+      ...(isOnlyOfSuite(result) && { suite: placeOf(test, host.folder).scenario }),
+    };
+    tracing.end(result, replay, engine);
+    return {
+      result,
+      replay,
+      sources: parsed.sources,
+      path: tracing.path,
+      difference,
+      known: known?.match(result),
+    };
+  }
+
+  /** Runs a test, and again if that changes which known findings count. */
+  private async execute(test: TestCase, listener: RunListener): Promise<TestResult> {
+    const { engine, host, known } = this.tools;
+    const { settings } = this;
+    const signal = host.interrupted;
+    const run = (): Promise<TestResult> => executeTest(engine, test, settings, signal, listener);
+    if (known === undefined) return run();
+    if (this.options.updateKnown) {
+      let result;
+      // Once a rule is known, the run goes further, and may find more.
+      do result = await run();
+      while (known.add(test, result));
+      if (this.options.isSuite) known.prune(test, result);
+      return result;
+    }
+    if (!settings.trace) return known.settled(run, signal);
+    // A trace cannot be taken back.
+    const start = () => engine.start(test, { ...settings, trace: false });
+    await known.settled(() => runToEnd(start(), signal, {}), signal);
+    return run();
+  }
+
+  /** With `--strict`, examines a pass. */
+  private async strictly(
+    outcome: TestOutcome,
+    test: TestCase,
+    all: readonly TestCase[],
+  ): Promise<TestOutcome> {
+    const { result, replay } = outcome;
+    if (!this.options.strict || result.verdict !== 'passed') return outcome;
+    const { engine, host, progress } = this.tools;
+    const show = (): void =>
+      progress.update(
+        this.filesDone / this.files,
+        () => `${printable(test.name)}, leaving out lines`,
+      );
+    const strict = await finishReruns(
+      engine.strictResult(test, all, result),
+      host.interrupted,
+      show,
+    );
+    return {
+      ...outcome,
+      result: strict ?? { ...result, verdict: 'interrupted' },
+      replay: { ...replay, isStrict: true },
+    };
+  }
+
+  /** Hears the events of a running test if they are wanted, and otherwise how far it is. */
+  private listenerOf(test: TestCase, tracing: Tracing): RunListener {
+    const { host, progress } = this.tools;
+    const { seeds } = this.options;
+    if (seeds !== undefined && test.seed === null) {
+      const [done, all] = [Number(this.settings.seed) - seeds.first, seeds.last - seeds.first + 1];
+      const facts = (): string =>
+        `${grouped(done)} of ${counted(all, 'seed')}, ${printable(test.name)}`;
+      return { progress: () => progress.update(done / all, facts) };
+    }
+    if (!this.settings.trace) {
+      const files = counted(this.files, 'file');
+      return {
+        progress: (ticks) =>
+          progress.update(this.filesDone / this.files, () => {
+            const { failures } = this.tally;
+            const failed = failures === 0 ? '' : `${grouped(failures)} failed, `;
+            return `${this.filesDone} of ${files}, ${failed}${printable(test.name)}, ${counted(ticks, 'tick')}`;
+          }),
+      };
+    }
+    return tracing.listener(host);
+  }
+}
