@@ -189,8 +189,10 @@ function writeLab(user: Workspace): void {
     const words = ['test/lab/lay-out.ts', user.path('course'), '2025', ...bugs];
     execFileSync(process.execPath, ['--import', 'tsx', ...words], { cwd: user.project });
   };
-  layOut('vote-not-saved', 'panic');
-  user.whitewater(LAB);
+  for (const bugs of [['panic'], ['vote-not-saved', 'panic']]) {
+    layOut(...bugs);
+    user.whitewater(LAB);
+  }
   layOut('panic');
   execFileSync('tar', ['czf', 'course.tar.gz', '--numeric-owner', 'course'], { cwd: user.folder });
   // The adapter is built again, and `.gitignore` would keep the folder out of the repository.
