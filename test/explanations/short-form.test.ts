@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { signatureOf } from '../../apps/cli/fuzz/signature.ts';
+import { signatureOf } from '../../apps/system/failures/signature.ts';
 import { type Failure, runTest, type RunOptions, withCause } from '../../dsl/index.ts';
 import { RULES } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { brokenBy, signatureOf } from '../../apps/cli/fuzz/signature.ts';
+import { brokenBy, signatureOf } from '../../apps/system/failures/signature.ts';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { findingName, NEWEST_EDITION } from '../../sim/index.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { statementsIn } from '../../apps/cli/fuzz/tasks.ts';
+import { statementsIn } from '../../apps/system/failures/statements.ts';
 import { findProperty, type PropertyId } from '../../sim/index.ts';
 import { systemReason, UsageError } from '../../apps/system/exit.ts';
 import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/index.ts';

@@ -1,6 +1,6 @@
 // One hunt for one bug with one seed, and what was shrunk of what it caught.
 
-import { statementsIn } from '../../apps/cli/fuzz/tasks.ts';
+import { statementsIn } from '../../apps/system/failures/statements.ts';
 import { type RunFailure, type Find, isViolationOf } from '../../fuzz/index.ts';
 import type { Answered } from '../../apps/system/workers/index.ts';
 import { counted } from '../../sim/view/index.ts';

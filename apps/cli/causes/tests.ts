@@ -4,7 +4,7 @@ import { type Failure, printStatements, type TestCase, withValues } from '../../
 import { findingName } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
-import { signatureOf } from '../fuzz/signature.ts';
+import { signatureOf } from '../../system/failures/signature.ts';
 import { bySize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';

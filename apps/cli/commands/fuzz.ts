@@ -99,7 +99,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .addOption(stderrOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (typed) => {
-      const { fuzzCommand } = await import('../fuzz/fuzz.ts');
+      const { fuzzCommand } = await import('../fuzz-command.ts');
       onStatus(await fuzzCommand(typed, host));
     });
 }

@@ -10,7 +10,7 @@ import type { Tools } from '../fuzz/run-session.ts';
 import { identityOf, identityText, portable, type Subject } from '../fuzz/subject.ts';
 import { FleetRunner } from './fleet-runner.ts';
 import { portablePatterns, queueOf, VERSION } from './jobs.ts';
-import { patienceOf } from './options.ts';
+import { patienceOf } from '../fuzz/queue-options.ts';
 
 export interface Fleet {
   readonly runner: FleetRunner;

@@ -12,7 +12,7 @@ import { identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
 import { ThreadRunner } from '../fuzz/thread-runner.ts';
 import { type Asked, threadsFor, workersOn } from '../fuzz/workers.ts';
 import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
-import { patienceOf, type TypedQueueOptions } from './options.ts';
+import { patienceOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
 
 export interface TypedWorkerOptions extends TypedQueueOptions, EngineOptions {
   readonly jobs?: number | undefined;

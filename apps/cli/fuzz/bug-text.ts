@@ -15,7 +15,7 @@ import {
 } from '../../../sim/view/index.ts';
 import type { ReportLook } from '../report/failure.ts';
 import type { FailedRun } from './schemas.ts';
-import { isStatement } from './tasks.ts';
+import { isStatement } from '../../system/failures/statements.ts';
 
 /** Lines for the headline, the story and the facts. With those of a short summary, a bug then has 15 beside its scenario. */
 const PROSE_MAX = 6;

@@ -11,7 +11,7 @@ import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
 import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
 import type { Bug, FuzzSession, Totals } from './schemas.ts';
-import { signatureIn } from './signature.ts';
+import { signatureIn } from '../../system/failures/signature.ts';
 import type { Subject } from './subject.ts';
 import { updateKnown } from './update-known.ts';
 import type { Workers } from './workers.ts';

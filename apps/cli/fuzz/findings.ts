@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { type Progress, secondsText, whileShowing } from '../../system/progress.ts';
-import { commonCauseOfRuns } from '../causes/runs.ts';
+import { commonCauseOfRuns } from './common-cause.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import type { Bug, Small, Totals } from './schemas.ts';
 import { filesOf } from './session.ts';
@@ -11,7 +11,7 @@ import type { Tools } from './run-session.ts';
 import { signaturesOf } from './examiner.ts';
 import type { BugReport } from './report.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
-import { statementLines, statementsIn } from './tasks.ts';
+import { statementLines, statementsIn } from '../../system/failures/statements.ts';
 
 /** An earlier file shows the bug, so it gets none of its own. */
 const UNSAVED = { plan: null, shrunk: null, text: null } as const;

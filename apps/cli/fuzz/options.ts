@@ -17,10 +17,10 @@ import {
 import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Address } from '../../system/queue/address.ts';
-import { readQueue, type TypedQueueOptions } from '../fleet/options.ts';
+import { readQueue, type TypedQueueOptions } from './queue-options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
-import { rangeOf, readShard, type Shard } from '../shards/share.ts';
+import { rangeOf, readShard, type Shard } from './shard.ts';
 import type { FuzzSession, Range, Search } from './schemas.ts';
 
 /** Options as they come from the command line. */

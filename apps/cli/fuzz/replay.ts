@@ -37,7 +37,7 @@ import { openReplayId } from '../replay-id.ts';
 import { shapeOf, type TypedShape } from './options.ts';
 import { replayIdOf, specOfSeed } from './run-seed.ts';
 import { savedRun } from './saved-run.ts';
-import { statementsIn } from './tasks.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 
 /** Options as they come from the command line. */
 export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedShape {

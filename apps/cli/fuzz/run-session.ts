@@ -98,7 +98,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   let overview: string | undefined;
   try {
     if (options.html !== undefined) {
-      const { writeSessionOverview } = await import('../overview/of-session.ts');
+      const { writeSessionOverview } = await import('./overview.ts');
       overview = writeSessionOverview(options.html, ending, findings, tools);
     }
   } finally {

@@ -10,7 +10,7 @@ import { makeFolder } from '../../system/files/make-folder.ts';
 import { decoded } from '../../system/files/read.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { sealed } from '../../system/files/seal.ts';
-import type { Shard } from '../shards/share.ts';
+import type { Shard } from './shard.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
 import { checksumOf, progressText } from './progress-file.ts';

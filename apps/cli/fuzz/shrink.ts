@@ -27,7 +27,7 @@ import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { bugLines } from './bug-text.ts';
-import { statementsIn } from './tasks.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 
 /** Options as they come from the command line. */
 export interface TypedShrinkOptions extends Tested {

@@ -15,7 +15,7 @@ import { secondsText, speedText } from '../../system/progress.ts';
 import { accountLines, type CountedGap, isWholeTest, nextStepLine } from '../report/account.ts';
 import { commonCauseReminder } from '../report/common-cause.ts';
 import { warningLines } from '../report/warnings.ts';
-import { shardText } from '../shards/share.ts';
+import { shardText } from './shard.ts';
 import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import type { FuzzSession } from './schemas.ts';
 import { hashText, heldIn } from './totals.ts';

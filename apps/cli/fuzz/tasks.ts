@@ -4,13 +4,14 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type Finding, nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import { findingsOf, type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
-import { brokenBy, signatureIn } from './signature.ts';
+import { brokenBy, signatureIn } from '../../system/failures/signature.ts';
 import { digestOf, NOTHING, sumOf } from './totals.ts';
 
 export type BatchOrder = Search & Range;
@@ -212,17 +213,4 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
     statements,
     plan,
   };
-}
-
-/** Whether a line is neither comment nor blank, nor says how its scenario is run: as a plan, in which edition, and what fails. */
-export function isStatement(line: string): boolean {
-  return !/^\s*(#|$|plan$|edition \d+\.|fail on |waive )/.test(line);
-}
-
-export function statementLines(text: string): string[] {
-  return text.split('\n').filter(isStatement);
-}
-
-export function statementsIn(text: string): number {
-  return statementLines(text).length;
 }

@@ -25,7 +25,7 @@ import { type CommonCause, commonCauseLines, waivableRuleOf } from '../report/co
 import { reporterOn } from '../report/create.ts';
 import { type ReportLook, reportLook } from '../report/failure.ts';
 import type { Reporter } from '../report/reporter.ts';
-import { shardText } from '../shards/share.ts';
+import { shardText } from './shard.ts';
 import { bugLines } from './bug-text.ts';
 import { isMissing, type MissingCoverage } from './coverage.ts';
 import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
@@ -33,7 +33,7 @@ import { seedReplayLine } from './run-seed.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import type { DifferentRun, FailedRun, Totals } from './schemas.ts';
 import { isRecordedRun, specOf } from './session.ts';
-import { signatureIn } from './signature.ts';
+import { signatureIn } from '../../system/failures/signature.ts';
 import { type SavedCounts, subjectName, summaryLines } from './summary-text.ts';
 
 export function textReporter(engine: Engine, host: Host): FuzzReporter {

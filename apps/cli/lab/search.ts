@@ -19,7 +19,7 @@ import { collectFiles } from '../../system/files/collect.ts';
 import { breathe, type Host } from '../../system/host.ts';
 import type { Progress } from '../../system/progress.ts';
 import { packageRoot } from '../../system/version.ts';
-import { statementsIn } from '../fuzz/tasks.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
 import { DRILLS } from './drills.ts';

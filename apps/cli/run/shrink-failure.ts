@@ -11,7 +11,7 @@ import type { Host } from '../../system/host.ts';
 import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { shrinkTest } from '../fuzz/shrink.ts';
-import { statementsIn } from '../fuzz/tasks.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
 
 /** Hidden, so that a search for tests does not find these files and shrink them again. */

@@ -20,7 +20,7 @@ import {
   optional,
   Text,
 } from '../schema.ts';
-import { rangeOf, SHARDS_MAX } from './share.ts';
+import { rangeOf, SHARDS_MAX } from '../fuzz/shard.ts';
 
 const FORMAT = { format: 'whitewater shard', version: 1 } as const;
 

@@ -17,7 +17,7 @@ import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/sub
 import { type Setup, spareWorker, THREADS } from '../fuzz/workers.ts';
 import type { ShardFile, Whole } from './format.ts';
 import { type Gathered, gatherShards, optionsOf, placeholdersOf } from './gather.ts';
-import { rangeOf } from './share.ts';
+import { rangeOf } from '../fuzz/shard.ts';
 
 export type TypedMergeOptions = EngineOptions &
   Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;

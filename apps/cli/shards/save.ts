@@ -6,7 +6,7 @@ import type { Tools } from '../fuzz/run-session.ts';
 import type { Ending } from '../fuzz/schemas.ts';
 import { identityOf, portable, type Subject } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
-import type { Shard } from './share.ts';
+import type { Shard } from '../fuzz/shard.ts';
 
 /** The function that saves a shard. An older file of it is removed now, so that it cannot stand in for this one. */
 export async function shardSaver(

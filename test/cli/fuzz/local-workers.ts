@@ -2,7 +2,7 @@
 // a bug is compiled only once. Everything else is as in a real campaign.
 
 import { onTestFinished, vi } from 'vitest';
-import { fuzzCommand } from '../../../apps/cli/fuzz/fuzz.ts';
+import { fuzzCommand } from '../../../apps/cli/fuzz-command.ts';
 import {
   type AnswerOf,
   type Asked,

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bugLines } from '../../../apps/cli/fuzz/bug-text.ts';
-import { statementLines } from '../../../apps/cli/fuzz/tasks.ts';
+import { statementLines } from '../../../apps/system/failures/statements.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { parseFile } from '../../../dsl/index.ts';

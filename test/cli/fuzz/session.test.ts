@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { missingIn } from '../../../apps/cli/fuzz/coverage.ts';
-import { signatureOf } from '../../../apps/cli/fuzz/signature.ts';
+import { signatureOf } from '../../../apps/system/failures/signature.ts';
 import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, SITUATIONS } from '../../../sim/index.ts';

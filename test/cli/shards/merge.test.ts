@@ -3,7 +3,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { rangeOf } from '../../../apps/cli/shards/share.ts';
+import { rangeOf } from '../../../apps/cli/fuzz/shard.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';

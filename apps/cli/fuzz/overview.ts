@@ -4,15 +4,15 @@ import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../sim/index.ts';
 import { counted, grouped, reproduceLine, testedName } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
-import type { Findings } from '../fuzz/findings.ts';
-import type { BugReport, FuzzSessionSummary } from '../fuzz/report.ts';
-import type { Tools } from '../fuzz/run-session.ts';
-import { failingIn, type SavedOutcome } from '../fuzz/saved.ts';
-import { heldIn } from '../fuzz/totals.ts';
-import { shardText } from '../shards/share.ts';
-import type { Bug, Count, Overview } from './model.ts';
-import { bugOf, rowOf, statementsOf } from './outcome.ts';
-import { writeOverview } from './page.ts';
+import type { Findings } from './findings.ts';
+import type { BugReport, FuzzSessionSummary } from './report.ts';
+import type { Tools } from './run-session.ts';
+import { failingIn, type SavedOutcome } from './saved.ts';
+import { heldIn } from './totals.ts';
+import { shardText } from './shard.ts';
+import type { Bug, Count, Overview } from '../overview/model.ts';
+import { bugOf, rowOf, statementsOf } from '../overview/outcome.ts';
+import { writeOverview } from '../overview/page.ts';
 
 /** `pages`: the folder of `--html`. Returns the path of the file, if a name was free. Errors: a `UsageError`. */
 export function writeSessionOverview(

@@ -1,10 +1,10 @@
-// Which failures are taken for one bug: what broke, in the same words, whatever nodes, values and numbers they name.
+// The `signature` of a failure: what broke, in the same words, whatever nodes, values and numbers they name. Programs read
+// it, and fuzz sessions before edition 0.8 are grouped by it. All else uses `bugKeyOf`.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';
-import { isSpecific } from '../../system/known/match.ts';
+import { isSpecific } from '../known/match.ts';
 import { inFormerWords } from './former-words.ts';
-import type { FuzzSession } from './schemas.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {
@@ -13,7 +13,7 @@ export function brokenBy({ failure, verdict }: TestResult): string {
 }
 
 /** With a list of known findings, failures are told apart as the list does it, so that each group is one case. */
-export function signatureIn({ known }: FuzzSession, result: TestResult): string {
+export function signatureIn({ known }: { readonly known?: string }, result: TestResult): string {
   const { finding, message = result.verdict } = result.failure ?? {};
   if (known !== undefined && finding !== undefined && isSpecific(finding))
     return findingName(finding);

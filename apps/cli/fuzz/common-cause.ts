@@ -2,10 +2,10 @@
 
 import { testedIn } from '../../../sim/view/index.ts';
 import { runToEnd } from '../../system/execute.ts';
-import type { Tools } from '../fuzz/run-session.ts';
-import type { Totals } from '../fuzz/schemas.ts';
+import type { Tools } from './run-session.ts';
+import type { Totals } from './schemas.ts';
 import { waivableRuleOf } from '../report/common-cause.ts';
-import { type Case, findCommonCause } from './common-cause.ts';
+import { type Case, findCommonCause } from '../causes/common-cause.ts';
 
 /** Each case is the shortest failed run of a bug, and stands for all of its runs. */
 export function commonCauseOfRuns(totals: Totals, tools: Tools) {

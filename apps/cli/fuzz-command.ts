@@ -1,32 +1,32 @@
 // `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
 
 import { randomUUID } from 'node:crypto';
-import { joinedStrictness } from '../../../dsl/index.ts';
-import { engineOf } from '../../system/engine-loader.ts';
-import { type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { packageVersion } from '../../system/version.ts';
-import { commandName, counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import type { Fleet } from '../fleet/attach.ts';
-import type { FuzzSession, Progress } from './schemas.ts';
-import { FuzzSessionFolder } from './session.ts';
-import { runSession } from './run-session.ts';
-import { localExaminer } from './examiner.ts';
+import { joinedStrictness } from '../../dsl/index.ts';
+import { engineOf } from '../system/engine-loader.ts';
+import { type ExitStatus, UsageError } from '../system/exit.ts';
+import type { Host } from '../system/host.ts';
+import { packageVersion } from '../system/version.ts';
+import { commandName, counted, grouped, printable, type Tested } from '../../sim/view/index.ts';
+import { typedLine } from './command-line.ts';
+import type { Fleet } from './fleet/attach.ts';
+import type { FuzzSession, Progress } from './fuzz/schemas.ts';
+import { FuzzSessionFolder } from './fuzz/session.ts';
+import { runSession } from './fuzz/run-session.ts';
+import { localExaminer } from './fuzz/examiner.ts';
 import {
   DEFAULT_PROFILE,
   type FuzzOptions,
   readFuzzOptions,
   searchOf,
   type TypedFuzzOptions,
-} from './options.ts';
-import { fuzzReporter } from './reporters.ts';
-import { isRunSeed, seedReplayLine } from './run-seed.ts';
-import { givenIn, loadSubject, type Subject } from './subject.ts';
-import { ThreadRunner } from './thread-runner.ts';
-import { isBrief } from './useful-jobs.ts';
-import { verifying } from './verifying.ts';
-import { type Setup, spareWorker, THREADS, type Workers } from './workers.ts';
+} from './fuzz/options.ts';
+import { fuzzReporter } from './fuzz/reporters.ts';
+import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
+import { givenIn, loadSubject, type Subject } from './fuzz/subject.ts';
+import { ThreadRunner } from './fuzz/thread-runner.ts';
+import { isBrief } from './fuzz/useful-jobs.ts';
+import { verifying } from './fuzz/verifying.ts';
+import { type Setup, spareWorker, THREADS, type Workers } from './fuzz/workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
@@ -128,9 +128,9 @@ async function fuzzOn(
     };
     // Loaded only now, so that a plain fuzz session starts without them.
     fleet =
-      queue && (await (await import('../fleet/attach.ts')).attach(queue, instance, subject, tools));
+      queue && (await (await import('./fleet/attach.ts')).attach(queue, instance, subject, tools));
     const saveShard =
-      shard && (await (await import('../shards/save.ts')).shardSaver(shard, subject, tools));
+      shard && (await (await import('./shards/save.ts')).shardSaver(shard, subject, tools));
     const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
     const runner = fleet?.runner ?? new ThreadRunner(searchOf(session, options), threads);
     reporter.begin({ session, ...options, resumed: before.totals.runs, warnings });

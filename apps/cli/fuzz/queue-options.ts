@@ -3,7 +3,7 @@
 import { UsageError } from '../../system/exit.ts';
 import { Address } from '../../system/queue/address.ts';
 import { commandName } from '../../../sim/view/index.ts';
-import type { TypedFuzzOptions } from '../fuzz/options.ts';
+import type { TypedFuzzOptions } from './options.ts';
 
 export interface TypedQueueOptions {
   /** True for `--queue` without a URL. */

@@ -2,8 +2,8 @@
 
 import { UsageError } from '../../system/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';
-import type { TypedFuzzOptions } from '../fuzz/options.ts';
-import type { Range } from '../fuzz/schemas.ts';
+import type { TypedFuzzOptions } from './options.ts';
+import type { Range } from './schemas.ts';
 
 export const SHARDS_MAX = 10_000;
 
