@@ -72,6 +72,7 @@ export { chunksOf, describesTest } from './session/pieces.ts';
 export { complete, type Completion, type Surroundings } from './syntax/completion.ts';
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { clusterSetup } from './run/setup.ts';
+export { Meter } from './run/meter.ts';
 export { runTest, TestRun } from './run/test-run.ts';
 export { strictResult } from './warnings/strict.ts';
 export { holds } from './conditions/evaluate.ts';

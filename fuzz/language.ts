@@ -3,6 +3,7 @@
 
 import type * as Dsl from '../dsl/index.ts';
 import type { ClusterAction, Statement } from '../dsl/index.ts';
+import { DEFAULT_EDITION, type EditionName } from '../sim/index.ts';
 
 /** A statement and its text; a block has several lines of text. */
 export interface Line {
@@ -23,21 +24,29 @@ const REMEMBERED_MAX = 50_000;
 /** The place of a statement that is in no text. */
 export const NOWHERE: Statement['span'] = { line: 1, column: 1, endLine: 1, endColumn: 1 };
 
-/** Reads and writes statements. */
+/** Reads and writes the statements of one edition. */
 export class Language {
   private readonly engine: Pick<typeof Dsl, 'parseFile' | 'printStatements'>;
+  /** The first line of every text. */
+  private readonly header: string;
   private readonly lines = new Map<string, Line | null>();
   private readonly clusters = new Map<string, ClusterLine | null>();
 
-  constructor(engine: Language['engine']) {
+  constructor(engine: Language['engine'], edition: EditionName = DEFAULT_EDITION) {
     this.engine = engine;
+    this.header = `edition ${edition}\n`;
+  }
+
+  /** Whether a text is one valid test. Lines that are valid alone may name a node that its cluster lacks. */
+  isTest(text: string): boolean {
+    return this.engine.parseFile('test.raft', this.header + text).tests.length === 1;
   }
 
   /** The statement that a text means; null when it is not exactly one valid statement. */
   line(text: string): Line | null {
     let line = this.lines.get(text);
     if (line === undefined) {
-      const { tests } = this.engine.parseFile('line.raft', CLUSTER + text);
+      const { tests } = this.engine.parseFile('line.raft', this.header + CLUSTER + text);
       const [statement, ...others] = tests[0]?.statements ?? [];
       const isOne = tests.length === 1 && others.length === 0;
       line = statement === undefined || !isOne ? null : { text, statement };
@@ -66,7 +75,7 @@ export class Language {
   cluster(text: string): ClusterLine | null {
     let cluster = this.clusters.get(text);
     if (cluster === undefined) {
-      const [test] = this.engine.parseFile('cluster.raft', text).tests;
+      const [test] = this.engine.parseFile('cluster.raft', this.header + text).tests;
       cluster = test === undefined ? null : { text, action: test.cluster };
       if (this.clusters.size > REMEMBERED_MAX) this.clusters.clear();
       this.clusters.set(text, cluster);

@@ -1,22 +1,24 @@
 // A draft is a test as the shrinker changes it. Each line has its text and the statement it means,
 // so that lines can be edited as text without parsing the others again.
 
-import { seedText, traitsOf } from '../../dsl/index.ts';
+import { traitsOf } from '../../dsl/index.ts';
 import type { ClusterLine, Line } from '../language.ts';
+
+/** The seed of a file without a `seed` line. */
+export const DEFAULT_SEED = '1';
 
 /** A test, or a candidate for a smaller one. */
 export interface Draft {
-  /** The value of the `seed` line; null when there is none. */
-  readonly seed: string | null;
+  /** The seed with which it is known to fail. Its text and its size leave that out. */
+  readonly seed: string;
   readonly convergence: boolean;
   readonly cluster: ClusterLine;
   readonly lines: readonly Line[];
 }
 
-/** The text of a draft, without comments. */
-export function draftText({ seed, convergence, cluster, lines }: Draft): string {
+/** The text of a draft, without comments and its seed. */
+export function draftText({ convergence, cluster, lines }: Draft): string {
   const texts = [cluster.text, ...lines.map(({ text }) => text)];
-  if (seed !== null) texts.unshift(`seed ${seedText(seed)}`);
   if (!convergence) texts.push('no convergence');
   return texts.join('\n');
 }
@@ -51,7 +53,7 @@ export interface Size {
 
 /** What a statement costs. */
 export const STATEMENT = 10;
-/** What a random statement or a `seed` line costs in addition. */
+/** What a random statement costs in addition. */
 const RANDOMNESS = 3 * STATEMENT;
 /**
  * What a header line or an option of the cluster weighs, because a reader has to think about it.
@@ -66,15 +68,15 @@ const sizes = new WeakMap<Draft, Size>();
 export function sizeOf(draft: Draft): Size {
   let size = sizes.get(draft);
   if (size === undefined) {
-    const { seed, convergence, cluster, lines } = draft;
+    const { convergence, cluster, lines } = draft;
     const options = cluster.action.options.length;
-    const headers = (seed === null ? 0 : 1) + (convergence ? 0 : 1);
+    const headers = convergence ? 0 : 1;
     const all = [cluster, ...lines];
     const statements = headers + all.reduce((sum, { text }) => sum + text.split('\n').length, 0);
     const isRandom = [cluster.action, ...lines.map(({ statement }) => statement.action)].map(
       (action) => traitsOf(action).isRandom,
     );
-    const random = isRandom.filter(Boolean).length + (seed === null ? 0 : 1);
+    const random = isRandom.filter(Boolean).length;
     const texts = all.reduce((sum, { text }) => sum + weightOf(text), 0);
     size = {
       statements,

@@ -10,12 +10,12 @@ type Variables = TestCase['variables'];
 /** How deep calls may be nested; deeper ones are left out. */
 const DEPTH_MAX = 64;
 
-/** The draft of a test; null when its `cluster of` line cannot be printed. */
-export function flatten(test: TestCase, language: Language): Draft | null {
+/** The draft of a test; null when its `cluster of` line cannot be printed. `usualSeed` is for one without a `seed` line. */
+export function flatten(test: TestCase, language: Language, usualSeed: string): Draft | null {
   const statements = inlined(test.statements, test, test.variables, 0);
   const lines = statements.flatMap((statement) => language.printed(statement) ?? []);
   const value = test.seed === null ? null : substituted(test.seed, test.variables);
-  const seed = value !== null && 'text' in value ? value.text : null;
+  const seed = value !== null && 'text' in value ? value.text : usualSeed;
   const cluster = language.printedCluster(substituted(test.cluster, test.variables));
   return cluster === null ? null : { seed, convergence: test.convergence, lines, cluster };
 }

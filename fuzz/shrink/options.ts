@@ -12,7 +12,7 @@ export type Engine = Pick<typeof Dsl, 'parseFile' | 'printStatements' | 'TestRun
 export interface ShrinkOptions extends Strictness {
   /**
    * The property that the test violates, itself or by violating a related one. The result may
-   * violate either of the two. Without this option, the result fails in the same way as the test.
+   * violate either of the two. Without this option, the result shows the same bug as the test.
    */
   readonly property?: PropertyId;
   /** The seed of a test without a `seed` line. Default '1'. */
@@ -25,12 +25,17 @@ export interface ShrinkOptions extends Strictness {
   readonly test?: number;
   /** The implementation that runs the test, if not the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
-  /** Known findings to go on past. With them, the result also keeps the rule and facts of its violation. */
+  /** Known findings to go on past. */
   readonly known?: readonly FindingPattern[] | undefined;
   /** An engine without the planted bug. A candidate counts only if it passes there. */
   readonly clean?: Engine;
   /** How many runs to spend at most. If they do not suffice, the result may not be minimal. */
   readonly budgetRuns?: number;
+  /**
+   * How much work to spend at most, as `progress.work` counts it. The search is then frugal: it tries no random changes,
+   * and gives up early on a candidate that takes longer than the smallest test so far. Default: no bound.
+   */
+  readonly budgetWork?: number | undefined;
   /** Add `expect violation of …` to the result, so that it passes while the bug exists. */
   readonly expect?: boolean;
 }

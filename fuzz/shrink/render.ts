@@ -1,69 +1,111 @@
-// Writes the result as a file: a comment that says what fails, the header lines that it needs, and
-// the test.
+// Writes the result as a file: comments that say what fails and where, the header lines that it needs, and the test.
 
-import { strictnessLines, type TestResult } from '../../dsl/index.ts';
-import type { EditionName, Strictness } from '../../sim/index.ts';
-import { type Draft, draftText, sizeOf } from './draft.ts';
+import { type Failure, quoted, seedText, strictnessLines } from '../../dsl/index.ts';
+import {
+  type EditionName,
+  findRule,
+  type Implementation,
+  nameOf,
+  type Strictness,
+} from '../../sim/index.ts';
+import { draftText, sizeOf } from './draft.ts';
+import type { Best } from './search.ts';
+import type { Shrunk } from './shrinker.ts';
+import type { Ending } from './target.ts';
 
-/** What the file says besides the test itself. */
-export interface Rendering {
-  readonly result: TestResult;
-  /** The line that failed; empty when the test failed after the last one. */
-  readonly failedLine: string;
-  /** Whether the test fails only as a plan. */
-  readonly isPlan: boolean;
+/** What is the same for all drafts of a test. */
+export interface Header {
+  readonly edition: EditionName;
+  readonly strictness: Strictness;
+  /** Undefined for the built-in Raft. */
+  readonly library: Pick<Implementation, 'name' | 'version'> | undefined;
   /** Whether the test should expect its violation. */
   readonly expect: boolean;
 }
 
 const WIDTH = 96;
+/** The most characters of foreign text in the comment at the top, and in any other line. */
+const SENTENCE_MAX = 600;
+const PHRASE_MAX = 200;
+const FAILED_ON = '# Failed on ';
+const BUILT_IN = 'the built-in Raft';
+const NEEDS_SEED = '# It needs this seed: with some others, the bug did not show.';
+const MAY_NEED_SEED = '# It may need this seed: shrinking ended before it had tried others.';
 
-/** The text of the file. */
-export function render(
-  draft: Draft,
-  rendering: Rendering,
-  edition: EditionName,
-  strictness: Strictness,
-): string {
+/** The file of a draft, which has failed as `ending` says. */
+export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header): Shrunk {
+  const { draft, isFile, sample } = best;
+  const { failure } = ending.result;
+  const needsSeed = sample?.isReliable !== true;
+  const violated = header.expect ? failure?.property?.name.toLowerCase() : undefined;
+  const before = isFile ? [] : ['plan'];
+  const seed = [sample === null ? MAY_NEED_SEED : NEEDS_SEED, `seed ${seedText(draft.seed)}`];
+  const after = violated === undefined ? [] : [`expect violation of ${violated}`];
   const lines = [
-    ...comment(sentenceOf(rendering)),
-    `edition ${edition}`,
-    ...strictnessLines(strictness),
+    ...comment(oneLine(sentenceOf(ending), SENTENCE_MAX)),
+    `${FAILED_ON}${libraryName(header.library)}`,
+    `edition ${header.edition}`,
+    `test ${quoted(oneLine(titleOf(failure, ending.failedLine), PHRASE_MAX) || 'Failure')}`,
+    ...strictnessLines(header.strictness),
+    ...before,
+    ...(needsSeed ? seed : []),
     draftText(draft),
+    ...after,
   ];
-  if (rendering.isPlan) lines.splice(-1, 0, 'plan');
-  const expected = expectedLine(rendering);
-  if (expected !== null) lines.push(expected);
-  return `${lines.join('\n')}\n`;
+  return {
+    text: `${lines.join('\n')}\n`,
+    statements: sizeOf(draft).statements + before.length + Number(needsSeed) + after.length,
+    needsSeed,
+    failure: failure && { ...failure, events: [] },
+  };
 }
 
-/** How many lines of the file are neither comments nor blank, without its edition, `fail on` and `waive`. */
-export function statementsIn(draft: Draft, rendering: Rendering): number {
-  const extra = (rendering.isPlan ? 1 : 0) + (expectedLine(rendering) === null ? 0 : 1);
-  return sizeOf(draft).statements + extra;
+/**
+ * The library that a shrunk file says it has failed on: `NAME VERSION`, as `nameOf` writes it, or `the built-in Raft`.
+ * Undefined if the file does not say.
+ */
+export function failedOn(text: string): string | undefined {
+  const lines = text.split(/\r\n|\n|\r/);
+  const end = lines.findIndex((line) => !/^\s*(#|$)/.test(line));
+  // The sentence above it can quote anything.
+  const line = lines
+    .slice(0, end < 0 ? undefined : end)
+    .findLast((each) => each.startsWith(FAILED_ON));
+  return line?.slice(FAILED_ON.length).trim();
 }
 
-function expectedLine({ result, expect }: Rendering): string | null {
-  const property = result.failure?.property;
-  if (!expect || property === undefined) return null;
-  return `expect violation of ${property.name.toLowerCase()}`;
+function libraryName(library: Header['library']): string {
+  return library === undefined ? BUILT_IN : oneLine(nameOf(library), PHRASE_MAX);
 }
 
-function sentenceOf({ result, failedLine }: Rendering): string {
+function titleOf(failure: Failure | undefined, failedLine: string): string {
+  if (failure === undefined) return '';
+  const { headline, finding, property } = failure;
+  if (headline !== undefined) return headline;
+  if (property === undefined) return `Statement failed: ${failedLine.split('\n', 1)[0]}`;
+  return findRule(finding?.rule)?.headline ?? `Violation of ${property.name}`;
+}
+
+function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
   const { failure, verdict } = result;
   if (failure === undefined) return 'This fails.';
   // That time ran out says less than what is still missing.
   if (verdict === 'stalled') return `The cluster does not recover: ${failure.observed}.`;
-  const message = failure.message.replaceAll(/\s+/g, ' ').replace(/\.$/, '');
+  const message = failure.message.trimEnd().replace(/\.$/, '');
   const name = failure.property?.name;
-  if (name !== undefined)
-    return `${name.slice(0, 1).toUpperCase()}${name.slice(1)} breaks: ${message}.`;
+  if (name !== undefined) return `Violation of ${name}: ${message}.`;
   // `this is false` becomes `one leader is false: there is no leader`.
   const condition = failedLine
     .replace(/^(check|eventually|tick until) /, '')
     .replace(/ within .*$/, '');
   const sentence = message.startsWith('this ') ? `${condition}${message.slice(4)}` : message;
-  return `${sentence}: ${failure.observed}`.replaceAll(/\s+/g, ' ');
+  return `${sentence}: ${failure.observed}`;
+}
+
+/** Foreign text without line breaks and characters that a terminal would obey, cut to `most` characters. */
+function oneLine(text: string, most: number): string {
+  const letters = [...text.replace(/[\s\p{Cc}\p{Cf}\p{Cs}]+/gu, ' ').trim()];
+  return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : letters.join('');
 }
 
 /** Comment lines of limited width. */
@@ -71,7 +113,8 @@ function comment(sentence: string): readonly string[] {
   const lines = ['#'];
   for (const word of sentence.split(' ')) {
     const last = lines.at(-1) ?? '';
-    if (last.length + word.length < WIDTH) lines[lines.length - 1] = `${last} ${word}`;
+    if (last === '#' || last.length + word.length < WIDTH)
+      lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(`# ${word}`);
   }
   return lines;

@@ -1,58 +1,68 @@
-// Runs drafts, and decides whether they fail in the same way as the original test.
+// Runs drafts within a budget, and decides whether they fail in the same way as the original test.
 
-import type { Operand, Statement, TestCase, TestResult, TestRun } from '../../dsl/index.ts';
 import {
-  answersTo,
-  type Finding,
-  findProperty,
-  matchesFinding,
-  type PropertyId,
-  type RaftFactory,
-  type World,
-} from '../../sim/index.ts';
+  Meter,
+  type Operand,
+  type RunOptions,
+  type Statement,
+  type TestCase,
+} from '../../dsl/index.ts';
+import type { RaftFactory, World } from '../../sim/index.ts';
 import { type Draft, draftText } from './draft.ts';
-import { type FailedCheck, failedCheckOf, hasSameReason } from './failed-check.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
+import { type Ending, type Target, targetOf } from './target.ts';
 
-/** How a run of a draft ended. */
-export interface Ending {
-  readonly result: TestResult;
-  /** The place of the line that failed; the number of lines when it failed after the last one. */
-  readonly at: number;
-  /** How the run left the library's model. */
-  readonly departures: World['departures'];
+/** How a run has shown the bug. */
+export interface Hit extends Cost {
+  /** Whether it can stand for the original run. */
+  readonly isFaithful: boolean;
 }
 
-/** What must fail: a property, or a statement with this message. */
-type Failure =
-  | { readonly kind: 'property'; readonly ids: readonly PropertyId[] }
-  | { readonly kind: 'statement'; readonly message: string; readonly check: FailedCheck | null };
+/** What a run took, without a restart of the adapter. */
+interface Cost {
+  readonly ticks: number;
+  readonly work: number;
+  /** The part of that work after the last line. */
+  readonly recovery: number;
+}
+
+export interface Finished extends Ending {
+  readonly world: World;
+  /** By place: the tick in which a line began, if the run came to it. */
+  readonly starts: readonly (number | undefined)[];
+  /** Null if it was ended at its bounds. */
+  readonly cost: Cost | null;
+}
 
 /** Ticks that a candidate may take beyond those of the original test, so that it can converge. */
 const EXTRA_TICKS = 600;
-/** The same for a clean engine, which may pass where the other one fails early. */
-const CLEAN_TICKS_MAX = 100_000;
+/** A candidate may take so many times the work of the smallest test, and some more. */
+const THOROUGH = { times: 10, more: 200_000, recovery: Infinity };
+/** The same with `budgetWork`. Most candidates pass, and would spend most of their time in the final recovery. */
+const FRUGAL = { times: 2, more: 4_000, recovery: 600 };
+const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
+/** A clean engine may pass where the other one fails early. */
+const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
 const STATEMENTS_MAX = 20_000;
 const EVENTS_PER_TICK_MAX = 20_000;
-/** The seed of a file without a `seed` line. */
-export const DEFAULT_SEED = '1';
 
 /** Runs drafts and counts the runs. It runs no draft twice to answer the same question. */
 export class Reproducer {
-  /** Runs so far. */
+  /** Runs and work so far. */
   runs = 0;
+  work = 0;
   /** Whether drafts run as recorded plans, in which an action that finds no node is skipped. */
   isPlan = true;
+  /** How many of the last runs, in a row, the adapter has ended with another failure than the wanted one. */
+  breakdowns = 0;
   private readonly engine: Engine;
   private readonly original: TestCase;
   private readonly options: ShrinkOptions;
-  private readonly known = new Map<string, boolean>();
-  private failure: Failure | null = null;
-  /** With known findings: what must stay, so that a new finding does not shrink into a known one. */
-  private finding: Finding | undefined;
-  /** A candidate may leave the library's model only as the original test does. */
-  private departures: World['departures'] = [];
-  private ticksMax = Infinity;
+  private readonly known = new Map<string, Hit | null>();
+  private target: Target | null = null;
+  /** What the original test took, and what a candidate may take. */
+  private first = UNBOUNDED;
+  private bounds = UNBOUNDED;
   /** The implementation, which may answer from memory. */
   private raft: RaftFactory | undefined;
 
@@ -63,140 +73,156 @@ export class Reproducer {
     this.raft = options.raft?.remembering?.() ?? options.raft;
   }
 
-  /** Whether the implementation itself fails with a draft, and not only its remembered answers. */
-  confirms(draft: Draft, asPlan: boolean): boolean {
-    const { raft, runs, isPlan } = this;
-    if (raft === this.options.raft) return true;
-    this.raft = this.options.raft;
-    this.isPlan = asPlan;
-    const ending = this.run(draft, this.isFailedCheck);
-    Object.assign(this, { raft, runs, isPlan });
-    return this.isSameFailure(draft, ending);
+  /** Whether the original test fails in a statement such as `check`, which must stay as it is. */
+  get isFailedCheck(): boolean {
+    return this.target?.isStatement ?? false;
+  }
+
+  get isFrugal(): boolean {
+    return this.options.budgetWork !== undefined;
+  }
+
+  get isRemembering(): boolean {
+    return this.raft !== this.options.raft;
+  }
+
+  /** Whether a share of the runs or of the work is spent. */
+  hasSpent(percent: number): boolean {
+    const { budgetRuns = BUDGET_RUNS, budgetWork = Infinity } = this.options;
+    return this.runs * 100 >= budgetRuns * percent || this.work * 100 >= budgetWork * percent;
+  }
+
+  get isSpent(): boolean {
+    return this.hasSpent(100);
+  }
+
+  /** Runs the original test and remembers how it fails. Null when it does not fail as it should. */
+  learn(draft: Draft): Ending | null {
+    this.bounds = UNBOUNDED;
+    let ending = this.run(draft);
+    this.target = targetOf(ending, this.options);
+    // The reason of a failed check is in the trace.
+    if (this.isFailedCheck) this.target = targetOf((ending = this.run(draft, true)), this.options);
+    if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
+    this.first = ending.cost;
+    this.boundBy(ending.cost);
+    return ending;
+  }
+
+  /** Limits candidates by what the smallest test takes. */
+  boundBy({ ticks, work, recovery }: Cost): void {
+    const { first } = this;
+    const allowed = this.isFrugal ? FRUGAL : THOROUGH;
+    this.bounds = {
+      ticks: Math.max(ticks, first.ticks + EXTRA_TICKS),
+      work: Math.max(work, allowed.times * Math.min(work, first.work)) + allowed.more,
+      recovery: allowed.times * recovery + allowed.recovery,
+    };
+  }
+
+  /** Null unless a draft shows the bug and, if there is a clean engine, passes there. */
+  hit(draft: Draft): Hit | null {
+    const key = `${this.isPlan ? 'plan' : 'file'} ${draft.seed}\n${draftText(draft)}`;
+    let hit = this.known.get(key);
+    if (hit === undefined) {
+      if (this.isSpent) return null;
+      hit = this.hitIn(this.run(draft, this.isFailedCheck));
+      if (hit !== null && !this.passesWhenClean(draft)) hit = null;
+      this.known.set(key, hit);
+    }
+    return hit;
+  }
+
+  /** Whether a run ended with the failure of the original test. */
+  isSameFailure(ending: Finished): boolean {
+    return this.hitIn(ending)?.isFaithful ?? false;
+  }
+
+  /** Runs a draft without remembered answers. That is work, but no run of the search. */
+  verify(draft: Draft, asPlan: boolean): Finished {
+    const { raft, runs, isPlan, bounds } = this;
+    Object.assign(this, { raft: this.options.raft, isPlan: asPlan, bounds: this.widest });
+    try {
+      return this.run(draft, this.isFailedCheck);
+    } finally {
+      Object.assign(this, { raft, runs, isPlan, bounds });
+    }
   }
 
   /** Forgets what drafts came to, and remembers no answers from now on. */
   forget(): void {
     this.raft = this.options.raft;
     this.known.clear();
-    this.ticksMax = Infinity;
-  }
-
-  /**
-   * Runs the original test and remembers how it fails. False when it does not fail as it should.
-   */
-  learn(draft: Draft): boolean {
-    const ending = this.run(draft);
-    this.failure = this.failureOf(draft, ending);
-    this.departures = ending.departures;
-    const { failure } = ending.result;
-    if (this.options.known && failure?.property) this.finding = failure.finding;
-    // The reason of a failed check is in the trace.
-    if (this.isFailedCheck) this.failure = this.failureOf(draft, this.run(draft, true));
-    this.ticksMax = ending.result.ticks + EXTRA_TICKS;
-    return this.failure !== null && this.passesWhenClean(draft);
-  }
-
-  /** Whether a draft fails like the original test and, if there is a clean engine, passes there. */
-  reproduces(draft: Draft, seed: string | null = draft.seed): boolean {
-    const key = `${this.isPlan ? 'plan' : 'file'} ${seed ?? ''}\n${draftText(draft)}`;
-    let known = this.known.get(key);
-    if (known === undefined) {
-      if (this.isSpent) return false;
-      const candidate = seed === draft.seed ? draft : { ...draft, seed };
-      const ending = this.run(candidate, this.isFailedCheck);
-      known = this.isSameFailure(candidate, ending) && this.passesWhenClean(candidate);
-      this.known.set(key, known);
-    }
-    return known;
-  }
-
-  /** Whether the original test fails in a statement such as `check`, which must stay as it is. */
-  get isFailedCheck(): boolean {
-    return this.failure?.kind === 'statement';
-  }
-
-  /** Whether all runs of the budget have been made. */
-  get isSpent(): boolean {
-    return this.runs >= (this.options.budgetRuns ?? BUDGET_RUNS);
-  }
-
-  /** Limits candidates to the ticks of this run, and a few more. */
-  limitTicks({ result }: Ending): void {
-    this.ticksMax = Math.min(this.ticksMax, result.ticks + EXTRA_TICKS);
-  }
-
-  /** Whether a run ended with the failure of the original test. */
-  isSameFailure(draft: Draft, ending: Ending): boolean {
-    const { failure } = this;
-    const { result, at } = ending;
-    if (failure === null || result.failure === undefined) return false;
-    if (ending.departures.some((one) => !this.departures.includes(one))) return false;
-    const { finding } = result.failure;
-    if (this.finding && !(finding && matchesFinding(finding, this.finding))) return false;
-    if (failure.kind === 'property') {
-      const violated = propertyOf(result);
-      return violated !== undefined && failure.ids.includes(violated);
-    }
-    if (messageOf(result) !== failure.message) return false;
-    if (failure.check === null) return true;
-    const check = failedCheckOf(result, draft.lines[at]?.text ?? '');
-    return check !== null && hasSameReason(check, failure.check);
+    this.boundBy(this.first);
   }
 
   /** Runs a draft once. */
-  run(draft: Draft, trace = false): Ending {
+  run(draft: Draft, trace = false): Finished {
     const { lenient = false } = this.options;
-    const run = this.finish(this.engine, draft, this.ticksMax, { lenient, trace });
-    const result = run.result();
-    const { departures } = run.scope.world;
-    const line = result.failure?.span.line ?? 0;
-    return { result, at: line === 0 ? draft.lines.length : line - 1, departures };
+    const ending = this.finish(this.engine, draft, this.bounds, { lenient, trace });
+    const { verdict, failure } = ending.result;
+    const isBreakdown =
+      ending.cost !== null &&
+      this.options.raft !== undefined &&
+      (failure?.finding === undefined ? verdict !== 'passed' : failure.finding.rule === 'crash');
+    this.breakdowns = isBreakdown && !this.target?.shows(ending) ? this.breakdowns + 1 : 0;
+    return ending;
   }
 
   /** The world after the last line of a draft; null when a line fails. */
   worldAfter(draft: Draft): World | null {
     if (this.isSpent) return null;
-    const { lenient = false } = this.options;
-    const open = { ...draft, convergence: false };
-    const run = this.finish(this.engine, open, this.ticksMax, { lenient });
-    return run.result().failure === undefined ? run.scope.world : null;
+    const { result, world, cost } = this.run({ ...draft, convergence: false });
+    return cost !== null && result.failure === undefined ? world : null;
+  }
+
+  /** Bounds that no accepted draft comes near. */
+  private get widest(): Cost {
+    const work = THOROUGH.times * Math.max(this.first.work, this.bounds.work);
+    return { ...UNBOUNDED, work };
+  }
+
+  private hitIn(ending: Finished): Hit | null {
+    const { target } = this;
+    if (ending.cost === null || target?.shows(ending) !== true) return null;
+    return { ...ending.cost, isFaithful: target.standsFor(ending) };
   }
 
   private passesWhenClean(draft: Draft): boolean {
     const { clean } = this.options;
-    if (clean === undefined) return true;
-    return this.finish(clean, draft, CLEAN_TICKS_MAX, {}).result().verdict === 'passed';
+    return clean === undefined || this.finish(clean, draft, CLEAN, {}).result.verdict === 'passed';
   }
 
-  private finish(
-    engine: Engine,
-    draft: Draft,
-    ticksMax: number,
-    options: { readonly lenient?: boolean; readonly trace?: boolean },
-  ): TestRun {
+  private finish(engine: Engine, draft: Draft, bounds: Cost, options: RunOptions): Finished {
     this.runs += 1;
-    const seed = draft.seed ?? DEFAULT_SEED;
-    const test = this.testOf(draft, ticksMax);
-    const { raft } = this;
-    const { known } = this.options;
-    const run = new engine.TestRun(test, { ...options, raft, known, plan: this.isPlan, seed });
+    let recoveryFrom: number | undefined;
+    const onLastStatement = (): void => {
+      recoveryFrom = meter.work;
+      meter.most = Math.min(meter.most, meter.work + bounds.recovery);
+    };
+    const starts: (number | undefined)[] = [];
+    const onStatement: RunOptions['onStatement'] = ({ statement }) => {
+      starts[statement.span.line - 1] ??= world.now;
+    };
+    const { raft, isPlan: plan } = this;
+    const given = { ...options, raft, known: this.options.known, plan, seed: draft.seed };
+    const run = new engine.TestRun(this.testOf(draft, bounds.ticks), {
+      ...given,
+      onStatement,
+      onLastStatement,
+    });
+    const { world } = run.scope;
+    const meter = Meter.of(world, bounds.work);
     while (!run.advance(1_000)) continue;
-    return run;
-  }
-
-  private failureOf(draft: Draft, { result, at }: Ending): Failure | null {
-    const { property } = this.options;
-    const violated = propertyOf(result);
-    if (property !== undefined) {
-      const isRelated = violated !== undefined && answersTo(violated, property);
-      return isRelated ? { kind: 'property', ids: [violated, property] } : null;
-    }
-    // Implementations crash for many reasons, which only the message tells apart.
-    const isCrash = violated === 'assertion' && this.options.raft !== undefined;
-    if (violated !== undefined && !isCrash) return { kind: 'property', ids: [violated] };
-    if (result.failure === undefined) return null;
-    const check = failedCheckOf(result, draft.lines[at]?.text ?? '');
-    return { kind: 'statement', message: messageOf(result), check };
+    const result = run.result();
+    const work = meter.work + meter.aftermathOf(result);
+    this.work += work;
+    const line = result.failure?.span.line ?? 0;
+    const at = line === 0 ? draft.lines.length : line - 1;
+    const recovery = meter.work - (recoveryFrom ?? meter.work);
+    const cost = meter.isExhausted ? null : { ticks: result.ticks, work: meter.work, recovery };
+    const failedLine = draft.lines[at]?.text ?? '';
+    return { result, at, failedLine, departures: world.departures, work, world, starts, cost };
   }
 
   private testOf(draft: Draft, ticksMax: number): TestCase {
@@ -232,15 +258,4 @@ function atLine({ action }: Statement, line: number): Statement {
 /** A span that has only a line, to find out in which one a run failed. */
 function spanOf(line: number): Statement['span'] {
   return { line, column: 1, endLine: line, endColumn: 1 };
-}
-
-function propertyOf({ failure }: TestResult): PropertyId | undefined {
-  return failure?.property === undefined ? undefined : findProperty(failure.property.name)?.id;
-}
-
-/**
- * The verdict and the message, without numbers, because these may change when a test gets smaller.
- */
-function messageOf({ verdict, failure }: TestResult): string {
-  return `${verdict}: ${(failure?.message ?? '').replace(/\d+/g, 'N')}`;
 }

@@ -1,33 +1,34 @@
-// The shrinker turns a failing test into one that is as small as a person would write it. This file
-// has the order of its passes. It uses neither the clock nor promises: the caller advances it, may
-// stop at any time, and then has the smallest test so far.
+// The shrinker turns a failing test into one that is as small as a person would write it, and that fails with nearly any
+// seed. It uses neither the clock nor promises: the caller advances it, may stop at any time, and then has the best test
+// that the implementation has confirmed so far.
 
-import { joinedStrictness, recordedStrictness, type TestCase } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
+import {
+  type Failure,
+  joinedStrictness,
+  recordedStrictness,
+  type TestCase,
+} from '../../dsl/index.ts';
+import { DEFAULT_EDITION } from '../../sim/index.ts';
 import { Language } from '../language.ts';
-import { type Draft, isSmaller } from './draft.ts';
+import { DEFAULT_SEED, type Draft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
 import type { Engine, ShrinkOptions } from './options.ts';
-import { removeChunks, removeTail } from './passes/remove-lines.ts';
-import { makeElectionsExplicit } from './passes/make-elections-explicit.ts';
-import { makeDeterministic } from './passes/make-deterministic.ts';
-import { nameLeader } from './passes/name-leader.ts';
-import { mutateRandomly } from './passes/mutate-randomly.ts';
-import { removeSeed } from './passes/remove-seed.ts';
-import { simplifyLines } from './passes/simplify-lines.ts';
-import { makeTimesRelative, shortenTimes } from './passes/shorten-times.ts';
-import { shrinkCluster } from './passes/shrink-cluster.ts';
-import { startFromLogs } from './passes/start-from-logs.ts';
-import { render, type Rendering, statementsIn } from './render.ts';
-import { DEFAULT_SEED, Reproducer } from './reproducer.ts';
-import { type Pass, Search } from './search.ts';
+import { type Header, render } from './render.ts';
+import { Reproducer } from './reproducer.ts';
+import { type Best, Search, type Steps } from './search.ts';
+import { allPasses, type Stage } from './stages.ts';
+import type { Ending } from './target.ts';
 
 /** The smallest test so far. */
 export interface Shrunk {
   /** The text of a file that fails in the same way. */
   readonly text: string;
-  /** How many of its lines are neither comments nor blank, without its edition. */
+  /** How many of its lines are neither comments nor blank, without its edition and its title. */
   readonly statements: number;
+  /** Whether it has a `seed` line, because it passed with other seeds, or because they were not tried. */
+  readonly needsSeed: boolean;
+  /** How it fails; undefined if the test does not fail. It has no events, and its span is no place in `text`. */
+  readonly failure?: Failure | undefined;
 }
 
 export interface ShrinkProgress {
@@ -37,10 +38,14 @@ export interface ShrinkProgress {
   readonly runs: number;
   /** Statements of the smallest test so far. */
   readonly statements: number;
+  /** The cost of all runs so far. It grows with ticks, messages and restarts of the adapter, and is the same on any machine. */
+  readonly work: number;
 }
 
-/** The most random mutations. Many need no run, so the budget does not bound them. */
-const MUTATIONS_MAX = 20_000;
+/** A better draft is confirmed once the search has done so many times the work of the last confirmation. */
+const CONFIRMATION_INTERVAL = 16;
+/** After so many runs in a row that the adapter has ended, it must show that it still works. */
+const BREAKDOWNS_MAX = 8;
 
 /**
  * Makes a failing test smaller. Call `advance` until it returns true; `best` is available at any
@@ -48,195 +53,155 @@ const MUTATIONS_MAX = 20_000;
  * if the text has errors or no such test.
  */
 export class Shrinker {
-  private readonly original: string;
-  private readonly edition: EditionName;
-  private readonly strictness: Strictness;
+  private readonly engine: Engine;
+  private readonly header: Header;
   private readonly options: ShrinkOptions;
+  private readonly language: Language;
   private readonly reproducer: Reproducer;
-  private search: Search | null;
-  private passes: Pass;
-  private phase = 'remove statements';
-  private isDone: boolean;
-  private isAccepted = false;
-  private rendered: { readonly draft: Draft; readonly rendering: Rendering } | null = null;
+  private readonly stage: Stage = { phase: 'remove statements' };
+  private readonly steps: Steps<void> | null;
+  private shrunk: Shrunk;
+  /** What `shrunk` is made from. */
+  private confirmed: Best | null = null;
+  /** The last draft that ran without remembered answers, what that cost, and all work up to then. */
+  private verified = { best: null as Best | null, cost: 0, work: 0 };
+  private isOver = false;
+  private isDone = false;
+  private breakdown: Failure | undefined;
 
   constructor(engine: Engine, text: string, options: ShrinkOptions = {}) {
-    this.original = text;
+    this.engine = engine;
     this.options = options;
     const { diagnostics, tests } = engine.parseFile('test.raft', text, options.files);
     const test = tests[options.test ?? 0];
     if (test === undefined) {
       throw new RangeError(diagnostics[0]?.message ?? 'there is no such test in the text');
     }
-    this.edition = test.edition ?? DEFAULT_EDITION;
-    this.strictness = recordedStrictness(joinedStrictness(options, test), options.raft?.about);
-    const language = new Language(engine);
-    const { failOn, waive } = this.strictness;
+    const edition = test.edition ?? DEFAULT_EDITION;
+    const library = options.raft?.about;
+    const strictness = recordedStrictness(joinedStrictness(options, test), library);
+    this.header = { edition, strictness, library, expect: options.expect ?? false };
+    this.language = new Language(engine, edition);
+    const { failOn, waive } = strictness;
     this.reproducer = new Reproducer(engine, { ...test, failOn, waive }, options);
-    const draft = flatten(test, language);
-    this.search = draft === null ? null : this.start(draft, language, test);
-    this.isDone = this.search === null;
-    this.passes = this.search === null ? nothing() : this.allPasses(this.search);
+    this.shrunk = { text, statements: 0, needsSeed: false };
+    const draft = flatten(test, this.language, options.seed ?? DEFAULT_SEED);
+    const first = draft && this.start(draft, test);
+    this.steps = first && this.searches(first);
+    this.isDone = first === null;
   }
 
   /** Whether the test fails at all. If not, there is nothing to do. */
   get fails(): boolean {
-    return this.search !== null;
+    return this.steps !== null;
   }
 
   /** Makes about so many more runs. Returns whether everything is done. */
   advance(runs: number): boolean {
-    const { reproducer, search } = this;
+    const { reproducer } = this;
     const until = reproducer.runs + runs;
-    while (!this.isDone && !reproducer.isSpent && reproducer.runs < until) {
-      const { done, value } = this.passes.next(this.isAccepted);
-      if (done === true) this.isDone = true;
-      else this.isAccepted = search?.attempt(value) ?? false;
-    }
-    if (!this.isDone && !reproducer.isSpent) return false;
-    if (search === null || reproducer.confirms(search.best, !search.isFile)) return true;
-    // The implementation is not deterministic, so only its own answers count.
-    reproducer.forget();
-    reproducer.isPlan = !search.first.isFile;
-    this.search = new Search(reproducer, search.language, search.first.best, this.options);
-    this.passes = this.allPasses(this.search);
-    this.isDone = false;
-    return reproducer.isSpent;
+    while (!this.isOver && (reproducer.runs < until || reproducer.isSpent))
+      this.isOver = this.steps?.next().done ?? true;
+    return this.isOver;
   }
 
-  /** Whether the budget ended before the result was known to be minimal. */
+  /** Whether the budget or the adapter ended before the result was known to be minimal. */
   get isCut(): boolean {
-    return !this.isDone && this.reproducer.isSpent;
+    return this.isOver && !this.isDone;
+  }
+
+  /** What the adapter did instead of failing as before, if that has ended the search. */
+  get obstacle(): Failure | undefined {
+    return this.breakdown;
   }
 
   get progress(): ShrinkProgress {
-    const { runs } = this.reproducer;
-    const phase = this.isDone ? 'done' : this.phase;
-    const { search } = this;
-    const statements = search === null ? 0 : statementsIn(search.best, this.renderingOf(search));
-    return { phase, runs, statements };
+    const { runs, work } = this.reproducer;
+    const phase = this.isDone ? 'done' : this.stage.phase;
+    return { phase, runs, statements: this.shrunk.statements, work };
   }
 
-  /** The smallest test so far, as a file. */
+  /** The smallest test that has failed without remembered answers, as a file. It makes no run. */
   get best(): Shrunk {
-    if (this.search === null) return { text: this.original, statements: 0 };
-    const { search, reproducer } = this;
-    const result = reproducer.confirms(search.best, !search.isFile) ? search : search.first;
-    const { best } = result;
-    const rendering = this.renderingOf(result);
-    return {
-      text: render(best, rendering, this.edition, this.strictness),
-      statements: statementsIn(best, rendering),
-    };
+    return this.shrunk;
   }
 
-  /** How the best draft fails. The run it takes is not counted, so that looking changes nothing. */
-  private renderingOf({ best, isFile }: Search['first']): Rendering {
-    if (this.rendered?.draft === best && this.rendered.rendering.isPlan === !isFile) {
-      return this.rendered.rendering;
-    }
+  /** The original test, as a plan if it fails as one; null if it does not fail. */
+  private start(draft: Draft, test: TestCase): Best | null {
     const { reproducer } = this;
-    const { isPlan, runs } = reproducer;
-    reproducer.isPlan = !isFile;
-    const { result, at } = reproducer.run(best);
-    reproducer.isPlan = isPlan;
-    reproducer.runs = runs;
-    const failedLine = best.lines[at]?.text ?? '';
-    const rendering = { result, failedLine, isPlan: !isFile, expect: this.options.expect ?? false };
-    this.rendered = { draft: best, rendering };
-    return rendering;
-  }
-
-  /** A search from the original test, as a plan if it fails as one; null if it does not fail. */
-  private start(original: Draft, language: Language, test: TestCase): Search | null {
-    const { reproducer, options } = this;
-    const seed = original.seed ?? options.seed ?? DEFAULT_SEED;
-    const draft = { ...original, seed: seed === DEFAULT_SEED ? null : seed };
     // A plan skips a statement that cannot be carried out, and may then fail in another way.
     reproducer.isPlan = false;
-    const failsAsFile = !test.plan && reproducer.learn(draft);
+    const failsAsFile = !test.plan && reproducer.learn(draft) !== null;
     reproducer.isPlan = true;
     const isDifferent =
-      failsAsFile &&
-      !reproducer.isSameFailure(draft, reproducer.run(draft, reproducer.isFailedCheck));
+      failsAsFile && !reproducer.isSameFailure(reproducer.run(draft, reproducer.isFailedCheck));
     for (const isPlan of isDifferent ? [false] : [true, false]) {
       reproducer.isPlan = isPlan;
-      if (!reproducer.learn(draft)) continue;
+      const ending = reproducer.learn(draft);
+      if (ending === null) continue;
       reproducer.runs = 0;
-      return new Search(reproducer, language, draft, options);
+      const best = { draft, isFile: !isPlan, sample: null };
+      this.keep(best, ending);
+      return best;
     }
     return null;
   }
 
-  private *allPasses(search: Search): Pass {
-    const { isFailedCheck } = search.reproducer;
-    yield* removeTail(search);
-    yield* removeChunks(search);
-    this.phase = 'shrink the cluster';
-    yield* shrinkCluster(search);
-    yield* removeChunks(search);
-    this.phase = 'remove randomness';
-    yield* makeDeterministic(search);
-    this.phase = 'shorten times';
-    yield* makeTimesRelative(search);
-    if (!isFailedCheck) yield* startFromLogs(search);
-    yield* removeTail(search);
-    yield* removeChunks(search);
-    this.phase = 'simplify';
-    yield* minimize(search);
-    if (!isFailedCheck) {
-      this.phase = 'make elections explicit';
-      const before = search.current;
-      yield* makeElectionsExplicit(search);
-      if (search.current !== before) {
-        yield* minimize(search);
-        search.preferShorter();
-      }
-    }
-    search.becomeFile();
-    this.phase = 'try random changes';
-    for (let number = 0; number < MUTATIONS_MAX && search.isPromising; number += 1) {
-      const before = search.current;
-      yield* mutateRandomly(search, number);
-      if (isSmaller(search.current, before)) yield* minimize(search);
-      search.becomeFile();
-    }
-    search.current = search.best;
-    this.phase = 'make it minimal';
-    if (search.isLong) yield* removeSeed(search);
-    yield* minimize(search);
-    if (!search.isFile) {
-      search.becomeFile();
-      if (search.isFile) yield* minimize(search);
-    }
+  /** Searches again without remembered answers if they turn out to be wrong. */
+  private *searches(first: Best): Steps<void> {
+    if (yield* this.search(first)) return;
+    this.reproducer.forget();
+    yield* this.search(this.confirmed ?? first);
   }
-}
 
-/** Repeats the passes of `round` until none of them finds anything smaller. */
-function* minimize(search: Search): Pass {
-  let before;
-  do {
-    before = search.current;
-    yield* round(search);
-  } while (search.current !== before);
-}
+  /** Returns false if the implementation does not confirm what its remembered answers have shown. */
+  private *search(from: Best): Steps<boolean> {
+    const { reproducer } = this;
+    const search = new Search(reproducer, this.language, from, this.options);
+    const passes = allPasses(search, this.stage);
+    let step = passes.next(false);
+    while (step.done !== true && !reproducer.isSpent) {
+      const isAccepted = step.value !== null && (yield* search.attempt(step.value));
+      yield null;
+      if (reproducer.breakdowns >= BREAKDOWNS_MAX && this.hasBrokenDown(from)) return true;
+      if (this.isDue(search.best) && !this.confirm(search.best)) return false;
+      if (!reproducer.isSpent) step = passes.next(isAccepted);
+    }
+    if (search.best !== this.confirmed && !this.confirm(search.best)) return false;
+    this.isDone = step.done === true && !reproducer.isSpent;
+    return true;
+  }
 
-function* round(search: Search): Pass {
-  const before = search.current;
-  const { isFailedCheck } = search.reproducer;
-  yield* shortenTimes(search);
-  yield* removeChunks(search);
-  yield* simplifyLines(search);
-  // A violated property does not depend on how the logs came about, but the reason of a failed
-  // check may.
-  if (!isFailedCheck) yield* startFromLogs(search);
-  yield* shrinkCluster(search);
-  // It tries dozens of candidates for each line, and a long draft seldom fails without its seed.
-  if (!search.isLong) yield* removeSeed(search);
-  if (isFailedCheck) yield* nameLeader(search);
-  if (search.current === before) yield* makeDeterministic(search);
-}
+  private isDue(best: Best): boolean {
+    const { best: last, cost, work } = this.verified;
+    if (last === null || best === last) return last === null;
+    const isHalved = 2 * sizeOf(best.draft).cost <= sizeOf(last.draft).cost;
+    return isHalved || this.reproducer.work - work >= CONFIRMATION_INTERVAL * cost;
+  }
 
-function* nothing(): Pass {
-  // A test that does not fail has no smaller candidates.
+  /** Returns false if a draft has failed only with remembered answers. */
+  private confirm(best: Best): boolean {
+    const { reproducer } = this;
+    const seed = best.sample?.isReliable === true ? DEFAULT_SEED : best.draft.seed;
+    const ending = reproducer.verify({ ...best.draft, seed }, !best.isFile);
+    this.verified = { best, cost: ending.work, work: reproducer.work };
+    if (!reproducer.isSameFailure(ending)) return !reproducer.isRemembering;
+    this.keep(best, ending);
+    return true;
+  }
+
+  /** Whether the adapter no longer gets through a test that it has run before. */
+  private hasBrokenDown(first: Best): boolean {
+    const { reproducer } = this;
+    const { draft, isFile } = this.confirmed ?? first;
+    const { failure } = reproducer.verify(draft, !isFile).result;
+    if (reproducer.breakdowns > 0) this.breakdown = failure;
+    return this.breakdown !== undefined;
+  }
+
+  private keep(best: Best, ending: Ending): void {
+    this.confirmed = best;
+    const shrunk = render(best, ending, this.header);
+    if (this.engine.parseFile('test.raft', shrunk.text).tests.length === 1) this.shrunk = shrunk;
+  }
 }

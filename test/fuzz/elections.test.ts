@@ -7,7 +7,7 @@ import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-e
 import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
 import { Language } from '../../fuzz/language.ts';
-import { Search } from '../../fuzz/shrink/search.ts';
+import { Search, type Steps } from '../../fuzz/shrink/search.ts';
 
 const engine = await plantBug(CANARY);
 
@@ -18,13 +18,21 @@ function withExplicitElections(text: string): readonly string[] | null {
   const language = new Language(engine);
   const reproducer = new Reproducer(engine, test, { lenient: true });
   reproducer.isPlan = false;
-  const draft = flatten(test, language);
+  const draft = flatten(test, language, '1');
   if (draft === null || !reproducer.learn(draft)) throw new Error('it does not fail');
-  const search = new Search(reproducer, language, draft, {});
+  const search = new Search(reproducer, language, { draft, isFile: true, sample: null }, {});
   const pass = makeElectionsExplicit(search);
-  for (let next = pass.next(); next.done !== true;) next = pass.next(search.attempt(next.value));
-  expect(reproducer.reproduces(search.current)).toBe(true);
+  for (let next = pass.next(); next.done !== true;)
+    next = pass.next(next.value !== null && finished(search.attempt(next.value)));
+  expect(search.fails(search.current)).toBe(true);
   return search.current === draft ? null : search.current.lines.map((line) => line.text);
+}
+
+function finished(steps: Steps<boolean>): boolean {
+  for (;;) {
+    const { done, value } = steps.next();
+    if (done === true) return value;
+  }
 }
 
 describe('explicit elections', () => {

@@ -34,7 +34,7 @@ function firstFailure(engine: PlantedEngine, property: PropertyId): string {
 }
 
 function count(text: string): number {
-  return text.split('\n').filter((line) => !/^(#|edition |\s*$)/.test(line)).length;
+  return text.split('\n').filter((line) => !/^(#|edition |test |\s*$)/.test(line)).length;
 }
 
 describe.each(sampleOf(['quorum-too-small', 'commit-index-regress'], 1))('%s', (id) => {

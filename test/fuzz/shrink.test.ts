@@ -64,7 +64,7 @@ function brokenBy(engine: ShrinkEngine, text: string): PropertyId | undefined {
 }
 
 function statementsOf(text: string): readonly string[] {
-  return text.split('\n').filter((line) => line.trim() !== '' && !/^(#|edition )/.test(line));
+  return text.split('\n').filter((line) => line.trim() !== '' && !/^(#|edition |test )/.test(line));
 }
 
 async function planted(id: string): Promise<{ engine: ShrinkEngine; property: PropertyId }> {
@@ -92,7 +92,7 @@ describe('a random run', async () => {
   });
 
   it('gets a comment that says what is violated', () => {
-    expect(best.text).toMatch(/^# [A-Z].* breaks: /);
+    expect(best.text).toMatch(/^# Violation of .*: /);
   });
 
   it('violates the same property', () => {
@@ -110,7 +110,7 @@ describe('a random run', async () => {
   it('needs every line', () => {
     const lines = best.text
       .split('\n')
-      .filter((line) => !/^(edition|expect|cluster|#|$)/.test(line));
+      .filter((line) => !/^(edition|test|expect|cluster|#|$)/.test(line));
     expect(lines.length).toBeGreaterThan(0);
     for (const line of lines) {
       const shorter = best.text.replace(`\n${line}\n`, '\n');
@@ -250,7 +250,9 @@ check one leader
 `;
     const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
     expect(best.text).toBe(`# one leader is false: there is no leader
+# Failed on the built-in Raft
 edition 0.5
+test "Statement failed: check one leader"
 cluster of 3
 tick until one leader
 crash leader

@@ -121,14 +121,17 @@ test('a shrunk test fails with the adapter itself, not only with an answer that 
   expect(run(adapter, text).failure?.message).toBe('n0 panics: no');
 });
 
-test('a shrinker that is stopped early has no result that rests on such an answer', () => {
-  let isChanged = false;
-  const { adapter } = distant(panicking((ticks) => ticks >= 40 || !isChanged));
-  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter });
-  shrinker.advance(10);
-  expect(shrinker.best.text).not.toContain('tick 20');
-  isChanged = true;
-  expect(shrinker.best.text).toContain('tick 20\ntick 20\n');
+test('a shrinker that is stopped at any time has no result that rests on such an answer', () => {
+  let isFirst = true;
+  const once = (): boolean => isFirst && !(isFirst = false);
+  const { adapter, callsIn } = distant(panicking((ticks) => ticks >= 7 || (ticks === 0 && once())));
+  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter, budgetRuns: 30 });
+  const texts = new Set<string>();
+  while (!shrinker.advance(1)) expect(callsIn(() => texts.add(shrinker.best.text))).toBe(0);
+  texts.add(shrinker.best.text);
+  expect(isFirst).toBe(false);
+  expect(texts.size).toBeGreaterThan(1);
+  for (const text of texts) expect(run(adapter, text).failure?.message).toBe('n0 panics: no');
 });
 
 /** Its candidates have another term in each process. */

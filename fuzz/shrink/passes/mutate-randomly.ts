@@ -27,7 +27,8 @@ export function* mutateRandomly(search: Search, number: number): Pass {
   }
   if (!isChanged) return;
   yield* removeChunks(search);
-  if (sizeOf(search.current).cost > sizeOf(search.best).cost) search.current = search.best;
+  const { draft } = search.best;
+  if (sizeOf(search.current).cost > sizeOf(draft).cost) search.current = draft;
 }
 
 function mutated({ current, language }: Search, dice: Dice): Draft | null {

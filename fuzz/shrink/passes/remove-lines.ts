@@ -7,9 +7,8 @@ import type { Pass, Search } from '../search.ts';
 export function* removeTail(search: Search): Pass {
   const { reproducer, current } = search;
   const ending = reproducer.run(current, reproducer.isFailedCheck);
-  if (reproducer.isSameFailure(current, ending)) reproducer.limitTicks(ending);
-  if (ending.at + 1 < current.lines.length)
-    yield withLines(current, current.lines.slice(0, ending.at + 1));
+  const isEarly = ending.at + 1 < current.lines.length;
+  yield isEarly ? withLines(current, current.lines.slice(0, ending.at + 1)) : null;
 }
 
 /** Delta debugging: removes half of the lines, a quarter, and so on, down to single lines. */

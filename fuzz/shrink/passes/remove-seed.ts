@@ -1,47 +1,40 @@
-// Removes the `seed` line. The seed mostly decides which node is elected and when, so an explicit
-// election can often replace it. Deleting the line is mostly enough, but without this pass one of
-// 44 failed checks kept its seed, and 12 statements instead of 11.
+// Makes a test fail with nearly any seed. The seed mostly decides which node is elected and when, so this says in a line what
+// luck has done. The test may get longer.
 
-import { type Draft, spliced, ticksOf } from '../draft.ts';
+import { DEFAULT_SEED, type Draft } from '../draft.ts';
+import { explicitDrafts } from '../explicit-drafts.ts';
+import type { Sample } from '../other-seeds.ts';
 import type { Pass, Search } from '../search.ts';
-import { sizesOf } from '../cluster.ts';
-import { exchangeNodes } from '../renumber.ts';
 
-/** Waits in which some node is elected, whatever the seed. */
-const ELECTION_WAITS = ['tick 20', 'tick 40', 'tick 60'];
+/** A change gets a try with one seed for so many that the draft has missed, because it may need a second change to suit all. */
+const MISSES_PER_TRY = 5;
 
-/** Removes the seed and makes one other change, so that the test fails without it. */
+/** Climbs from change to change, while each lets more seeds show the bug. */
 export function* removeSeed(search: Search): Pass {
-  if (search.current.seed === null) return;
-  for (const draft of seedlessDrafts({ ...search.current, seed: null }, search)) {
-    if (yield draft) return;
-  }
+  const { draft } = search.best;
+  const first = search.best.sample ?? (yield* search.seeds.sample(draft));
+  if (first === null) return;
+  search.adopt(draft, first);
+  let reached: Sampled | null = { draft, sample: first };
+  while (reached !== null && !reached.sample.isReliable) reached = yield* improved(search, reached);
+  if (reached !== null) search.adopt(reached.draft, reached.sample);
 }
 
-function* seedlessDrafts(draft: Draft, { language }: Search): Generator<Draft> {
-  yield draft;
-  const { lines } = draft;
-  const { voters } = sizesOf(draft.cluster.action);
-  for (let one = 0; one < voters; one += 1) {
-    for (let other = one + 1; other < voters; other += 1)
-      yield exchangeNodes(draft, one, other, language);
+interface Sampled {
+  readonly draft: Draft;
+  readonly sample: Sample;
+}
+
+function* improved(search: Search, { draft, sample }: Sampled): Pass<Sampled | null> {
+  const { length } = sample.misses;
+  const tries = Math.ceil(length / MISSES_PER_TRY);
+  const run = search.reproducer.run(draft, true);
+  for (const candidate of explicitDrafts(draft, run, search.language)) {
+    const better = yield* search.seeds.sample(candidate, Math.max(0, length - 1), tries);
+    if (better === null || (length === 0 && !better.isReliable)) continue;
+    const seed = better.isReliable ? DEFAULT_SEED : better.faithful;
+    if (seed !== undefined && search.fails({ ...candidate, seed }))
+      return { draft: { ...candidate, seed }, sample: better };
   }
-  const [settle] = language.valid(['settle']);
-  for (let node = 0; node < voters; node += 1) {
-    for (const campaign of language.valid([`campaign ${node}`, `campaign ${node} by force`])) {
-      if (settle === undefined) continue;
-      for (let at = 0; at <= lines.length; at += 1) {
-        yield spliced(draft, at, 0, campaign);
-        yield spliced(draft, at, 0, campaign, settle);
-        const line = lines[at];
-        if (line === undefined || ticksOf(line) === undefined) continue;
-        yield spliced(draft, at, 1, campaign);
-        yield spliced(draft, at, 1, campaign, settle);
-      }
-    }
-  }
-  for (const [at, line] of lines.entries()) {
-    if (ticksOf(line) === undefined) continue;
-    for (const wait of language.valid(ELECTION_WAITS)) yield spliced(draft, at, 1, wait);
-  }
+  return null;
 }

@@ -10,8 +10,6 @@ import { removeNode } from '../renumber.ts';
 const LONG_WAITS = ['tick 20', 'tick 40', 'tick 60', 'tick 100'];
 
 export function* shrinkCluster(search: Search): Pass {
-  yield { ...search.current, seed: null, convergence: true };
-  yield { ...search.current, seed: null };
   yield { ...search.current, convergence: true };
   yield* removeOptions(search);
   yield* shortenLogs(search);

@@ -21,6 +21,7 @@ export function* startFromLogs(search: Search): Pass {
   const stride = Math.max(1, Math.ceil(length / PLACES_MAX));
   for (let count = length - 1; count > 0; count -= stride) {
     const world = reproducer.worldAfter(withLines(draft, draft.lines.slice(0, count)));
+    yield null;
     if (world === null) continue;
     for (const start of startsIn(world)) {
       for (const started of draftsFrom(search, draft, start, world.leader()?.id ?? null, count)) {

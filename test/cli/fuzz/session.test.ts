@@ -64,8 +64,9 @@ describe('a campaign that finds bugs', () => {
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
       ✗ Leader elected without a quorum · 3 runs
-      ✗ Commit before a quorum has acknowledged · 1 run
+      ✗ Commit without a quorum · 1 run
       ✗ Leader takes over before its votes arrive · 1 run
+      ✗ Commit before a quorum has acknowledged · saved before
       ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash 3143c0a24246bfbd, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);

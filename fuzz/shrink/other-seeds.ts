@@ -1,0 +1,61 @@
+// Runs a draft with other seeds. A regression test must not depend on lucky draws, because any change of the library moves them.
+
+import { DEFAULT_SEED, type Draft } from './draft.ts';
+import type { Hit, Reproducer } from './reproducer.ts';
+import type { Steps } from './search.ts';
+
+/** What the seeds make of a draft. */
+export interface Sample {
+  /** Those with which it does not show the bug. */
+  readonly misses: readonly string[];
+  /** Whether the file needs no `seed` line. */
+  readonly isReliable: boolean;
+  /** One with which it can stand for the original run. */
+  readonly faithful: string | undefined;
+  /** The hit that took the most work. */
+  readonly costliest: Hit | undefined;
+}
+
+/** Nobody types these, so the seeds that a user tries are new to the scenario. */
+const SEEDS = [DEFAULT_SEED, ...Array.from({ length: 15 }, (_, at) => `shrink.${at + 1}`)];
+/** With one miss in 16, a scenario most likely fails with 17 or more of 20 new seeds. */
+const MISSES_MAX = 1;
+
+export class OtherSeeds {
+  private readonly reproducer: Reproducer;
+  /** The last to have missed come first, so that an unreliable draft mostly costs one run. */
+  private order = SEEDS;
+
+  constructor(reproducer: Reproducer) {
+    this.reproducer = reproducer;
+  }
+
+  /** Null if more than `most` seeds miss, if the first `patience` all do, or if the budget ends. */
+  *sample(draft: Draft, most = Infinity, patience = Infinity): Steps<Sample | null> {
+    const misses: string[] = [];
+    let costliest: Hit | undefined;
+    const faithful: string[] = [];
+    for (const seed of this.order) {
+      yield null;
+      const hit = this.reproducer.hit({ ...draft, seed });
+      if (hit === null && this.reproducer.isSpent) return null;
+      if (hit?.isFaithful === true) faithful.push(seed);
+      if (hit !== null) {
+        if (hit.work > (costliest?.work ?? 0)) costliest = hit;
+        continue;
+      }
+      misses.push(seed);
+      this.order = [seed, ...this.order.filter((other) => other !== seed)];
+      if (misses.length > most || (costliest === undefined && misses.length >= patience))
+        return null;
+    }
+    const isReliable = faithful.includes(DEFAULT_SEED) && misses.length <= MISSES_MAX;
+    return { misses, isReliable, faithful: faithful.at(0), costliest };
+  }
+
+  /** Null unless a draft is reliable, and misses no more seeds than another one did. */
+  *asReliable(draft: Draft, other: Sample | null): Steps<Sample | null> {
+    const sample = yield* this.sample(draft, other?.misses.length ?? MISSES_MAX);
+    return sample?.isReliable === true ? sample : null;
+  }
+}

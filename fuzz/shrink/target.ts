@@ -1,0 +1,98 @@
+// The failure that must stay while a test gets smaller.
+
+import type { TestResult } from '../../dsl/index.ts';
+import {
+  answersTo,
+  bugKeyOf,
+  type Finding,
+  findProperty,
+  type PropertyId,
+  type World,
+} from '../../sim/index.ts';
+import { failedCheckOf, hasSameReason } from './failed-check.ts';
+import type { ShrinkOptions } from './options.ts';
+
+/** How a run of a draft ended. */
+export interface Ending {
+  readonly result: TestResult;
+  /** The place of the line that failed; the number of lines when it failed after the last one. */
+  readonly at: number;
+  /** Its text; empty after the last line. */
+  readonly failedLine: string;
+  /** How the run left the library's model. */
+  readonly departures: World['departures'];
+  /** What it cost. */
+  readonly work: number;
+}
+
+export interface Target {
+  /** Whether a statement such as `check` fails, which must stay as it is. Runs then need a trace. */
+  readonly isStatement: boolean;
+  /** Whether a run shows the same bug. */
+  shows(ending: Ending): boolean;
+  /** Whether such a run can also stand for the original one. */
+  standsFor(ending: Ending): boolean;
+}
+
+/** The target of the original test; null if that does not fail as it should. */
+export function targetOf(original: Ending, { property, known }: ShrinkOptions): Target | null {
+  const { failure } = original.result;
+  if (failure === undefined) return null;
+  const finding = failure.property && failure.finding;
+  const staysInModel = ({ departures }: Ending): boolean =>
+    departures.every((one) => original.departures.includes(one));
+  if (finding === undefined) {
+    if (property !== undefined) return null;
+    return { isStatement: true, shows: sameStatementAs(original), standsFor: staysInModel };
+  }
+  if (property !== undefined) {
+    const violated = propertyOf(original.result);
+    if (violated === undefined || !answersTo(violated, property)) return null;
+    const shows = ({ result }: Ending): boolean =>
+      [violated, property].some((id) => id === propertyOf(result));
+    if (known === undefined) return { isStatement: false, shows, standsFor: staysInModel };
+  }
+  const key = bugKeyOf(finding);
+  return {
+    isStatement: false,
+    shows: ({ result }) => {
+      const other = result.failure?.finding;
+      return other !== undefined && bugKeyOf(other) === key;
+    },
+    standsFor: (ending) => staysInModel(ending) && needsNoMore(ending.result, finding),
+  };
+}
+
+/**
+ * Whether a run has no detail and no earlier finding that the original lacks. Otherwise a new bug could shrink into a known
+ * one, and a list that is made from the scenario would not accept the original run.
+ */
+function needsNoMore({ failure }: TestResult, original: Finding): boolean {
+  const { details = [], after = [] } = failure?.finding ?? {};
+  return (
+    details.every((detail) => original.details?.includes(detail)) &&
+    after.every((name) => original.after.includes(name))
+  );
+}
+
+function sameStatementAs(original: Ending): Target['shows'] {
+  const message = messageOf(original.result);
+  const reason = failedCheckOf(original.result, original.failedLine);
+  return ({ result, failedLine }) => {
+    if (result.failure === undefined || messageOf(result) !== message) return false;
+    if (reason === null) return true;
+    const check = failedCheckOf(result, failedLine);
+    return check !== null && hasSameReason(check, reason);
+  };
+}
+
+function propertyOf({ failure }: TestResult): PropertyId | undefined {
+  return failure?.property === undefined ? undefined : findProperty(failure.property.name)?.id;
+}
+
+/**
+ * The verdict and the message, without numbers, because these may change when a test gets smaller.
+ */
+function messageOf({ verdict, failure }: TestResult): string {
+  return `${verdict}: ${(failure?.message ?? '').replace(/\d+/g, 'N')}`;
+}
