@@ -153,6 +153,7 @@ export {
 } from './common/gaps.ts';
 export { situationsOn } from './coverage/needs.ts';
 export { grouped } from './common/grouped.ts';
+export { followsInvalidRequest } from './common/invalid-requests.ts';
 export { hasMajority, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
