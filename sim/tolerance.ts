@@ -29,6 +29,8 @@ function warns(world: World, violation: Violation): boolean {
   const { property, tick, message } = violation;
   const { expected } = world.setup;
   if (expected !== undefined && answersTo(property, expected)) return false;
+  // A known user-visible failure ends its run as it did when it was listed, so that nothing behind it comes up.
+  if (levelOf(property, rule) === 'harm' && isListed(world, violation)) return false;
   const hasLeases = world.nodes.some(({ options }) => options.leaseReads);
   const warning = {
     property,
@@ -40,6 +42,12 @@ function warns(world: World, violation: Violation): boolean {
   };
   if (addWarning(world, warning)) world.remark('note', `warning (${rule}): ${message}`);
   return true;
+}
+
+function isListed({ setup, tolerated }: World, violation: Violation): boolean {
+  if (setup.known === undefined) return false;
+  const findings = [...tolerated, findingOf(violation, tolerated)];
+  return acceptorsOf(setup.known, findings)[tolerated.length].length > 0;
 }
 
 /** Keeps the first warning of each rule, or a later one with stronger evidence. Returns whether it is kept. */

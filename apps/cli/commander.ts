@@ -3,7 +3,7 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { EditionName } from '../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import { breathe, type Host } from '../system/host.ts';
 import { groupedFlags } from './help-groups.ts';
 import { explain } from './mistakes.ts';
 
@@ -55,6 +55,10 @@ export async function runProgram(
     // The help was printed, since nothing was typed.
     if (error instanceof CommanderError && error.code === 'commander.help') return EXIT.usage;
     const name = (await nameAsStarted(host)) ?? program.name();
+    // Ctrl-C also ends an adapter that is starting. The first turn may end before signals are read.
+    await breathe();
+    await breathe();
+    if (error instanceof UsageError && host.interrupted.aborted) return EXIT.interrupted;
     const mistake =
       error instanceof CommanderError ? mistakeOf(error, program, name, words) : error;
     return await explain(mistake, (text) => host.err.write(text));

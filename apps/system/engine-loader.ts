@@ -21,7 +21,7 @@ import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
-import { isSpecific, type KnownPattern, patternsIn } from './known/match.ts';
+import { type KnownPattern, patternsIn, rulesAmong } from './known/match.ts';
 import { withOptions } from './with-options.ts';
 
 /** What is tested, and how. Plain data. */
@@ -135,17 +135,19 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
 
 /**
  * The real modules, with an adapter or a planted bug if there is one. A bug needs the sources. Errors: a `UsageError` if
- * the adapter or the bug does not work. `isStopped` is asked while the adapter is late.
+ * the adapter or the bug does not work. `isStopped` is asked while the adapter is late. `signal` ends the verification
+ * of a list.
  */
 export async function loadModules(
   options: EngineOptions = {},
   folder = '.',
   isStopped?: () => boolean,
+  signal?: AbortSignal,
 ): Promise<Modules> {
   const { failOn, waive } = options;
   let modules = await modulesOf(options, folder, isStopped);
   if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
-  modules = await knowing(modules, options, folder);
+  modules = await knowing(modules, options, folder, signal);
   // Only now, because a known finding is not fixed by a waiver.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
@@ -157,7 +159,12 @@ export async function loadModules(
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }
 
-async function knowing(modules: Modules, options: EngineOptions, folder: string): Promise<Modules> {
+async function knowing(
+  modules: Modules,
+  options: EngineOptions,
+  folder: string,
+  signal?: AbortSignal,
+): Promise<Modules> {
   const { known: file, updateKnown = false, verifiesLater = false, patterns } = options;
   if (patterns !== undefined) return withKnown(modules, patterns, folder);
   if (file === undefined && !updateKnown) return modules;
@@ -165,9 +172,9 @@ async function knowing(modules: Modules, options: EngineOptions, folder: string)
     if (file === undefined)
       throw new UsageError('--update-known needs the file to write', 'add --known known.json');
     const { KnownFindings } = await import('./known/list.ts');
-    const known = new KnownFindings(file, updateKnown, modules, folder);
-    if (updateKnown) await known.beginUpdate();
-    else if (!verifiesLater) await known.verify();
+    const known = new KnownFindings(file, options, modules, folder);
+    if (updateKnown) await known.beginUpdate(signal);
+    else if (!verifiesLater) await known.verify(signal);
     return { ...withKnown(modules, known.patterns, folder), known };
   } catch (error) {
     modules.raft?.end();
@@ -179,7 +186,7 @@ async function knowing(modules: Modules, options: EngineOptions, folder: string)
 function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: string): Modules {
   const knownIn = (test?: TestCase): KnownPattern[] => {
     const place = test && { path: resolve(folder, test.file), test: test.name };
-    return patternsIn(patterns, place).filter(isSpecific);
+    return rulesAmong(patternsIn(patterns, place));
   };
   return { ...withOptions(modules, (test) => ({ known: knownIn(test) })), patterns };
 }

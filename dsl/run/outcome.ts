@@ -228,6 +228,10 @@ export class Outcome {
     const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', problem);
+    if (!failure.isKilled || this.failure === null) return;
+    // That says nothing about the library, so no list of known findings takes it.
+    const { finding: _finding, ...rest } = this.failure;
+    this.failure = rest;
   }
 
   /** Keeps what a `show` prints. If its golden lines differ, that is reported, but the test continues. */

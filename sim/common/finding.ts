@@ -64,11 +64,18 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
   const covers = ({ facts }: Finding, other: Finding): boolean =>
     other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
   return (
-    covers(pattern, finding) &&
-    covers(finding, pattern) &&
+    ((covers(pattern, finding) && covers(finding, pattern)) || isSamePanic(pattern, finding)) &&
     (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
     pattern.after.every((name) => finding.after.includes(name))
   );
+}
+
+/** A panic's message can have random words. One function can also have several panics, so half of the words must stay. */
+function isSamePanic(one: Finding, other: Finding): boolean {
+  if (one.site === undefined || one.site !== other.site) return false;
+  const [ours, theirs] = [one, other].map(({ facts }) => facts.join(' ').split(' '));
+  const changed = ours.filter((word) => !theirs.includes(word)).length;
+  return changed <= Math.max(1, ours.length / 2);
 }
 
 /** `durable-promises/vote-not-durable`. */

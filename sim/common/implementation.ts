@@ -160,6 +160,8 @@ export class ImplementationFailure extends Error {
   ownWords = '';
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
+  /** Whether its process was ended from outside, as when memory runs out. */
+  isKilled = false;
 
   constructor(message: string, isSilent: boolean) {
     super(message);

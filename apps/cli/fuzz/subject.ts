@@ -39,12 +39,15 @@ export async function loadSubject(
   const modules = await setup.loadModules(
     { ...given, updateKnown: options.updateKnown, verifiesLater: true },
     host.folder,
+    undefined,
+    host.interrupted,
   );
   const { known, patterns, raft } = modules;
   // Stored sessions with a list of version 1 are named after the cases that count. Others must not depend on which
   // cases have been verified.
   if (known?.version === 1) await known.verify(host.interrupted);
-  const listed = patterns && checksumOf(patterns.map(({ path: _path, ...rest }) => rest));
+  const listed =
+    patterns && checksumOf(patterns.map(({ path: _path, site: _site, ...rest }) => rest));
   if (options.verifiesLater !== true) await known?.verify(host.interrupted);
   // It was only asked what it is: the threads have their own.
   raft?.end();

@@ -37,7 +37,12 @@ export interface Workers {
 
 /** How a fuzz session gets the engine under test, and workers that use it. */
 export interface Setup {
-  loadModules(tested: EngineOptions, folder: string): Promise<Modules>;
+  loadModules(
+    tested: EngineOptions,
+    folder: string,
+    isStopped?: undefined,
+    signal?: AbortSignal,
+  ): Promise<Modules>;
   /** The workers stop when the signal comes. `isBrief`: they have little to do. */
   openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal, isBrief?: boolean): Workers;
   /** How many of the jobs are to make runs. Without it, all. */

@@ -3,6 +3,7 @@
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { type Account, accountLines, GAP_LABELS, nextStepLine } from '../report/account.ts';
+import { staleIn } from '../report/known-lines.ts';
 import { command, type Markup, markup, type Part, prose, type Section } from './markup.ts';
 import type { Overview } from './model.ts';
 
@@ -36,7 +37,7 @@ export function warningSection({ account: { ruleWarnings = [] }, warnings }: Ove
 
 export function knownSection({ knownFindings: known }: Account): Section {
   const seen = known?.seen.toSorted((one, other) => other.runs - one.runs) ?? [];
-  const stale = known?.stale.filter(({ passes }) => passes !== true) ?? [];
+  const stale = known ? staleIn(known) : [];
   const others = accountLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
   const rows = [
     ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), prose(reason))),
@@ -44,7 +45,8 @@ export function knownSection({ knownFindings: known }: Account): Section {
   ];
   return {
     title: 'Known findings',
-    count: seen.length + stale.length + (known?.fixed?.length ?? 0),
+    count:
+      seen.length + stale.length + (known?.fixed?.length ?? 0) + (known?.undecided?.length ?? 0),
     body: [markup`<p>From <code>${known?.file}</code>.</p>`, card(rows, 'narrow')],
   };
 }

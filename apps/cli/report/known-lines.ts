@@ -1,50 +1,71 @@
 // What reports say about a list of known findings.
 
-import { commandName, counted, quoted } from '../../../sim/view/index.ts';
-import type { FixedEntry, KnownSummary } from '../../system/known/summary.ts';
+import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
+import type { Rise } from '../../system/known/rates.ts';
+import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 export function knownLines(summary: KnownSummary): string[] {
-  const { seen, stale, fixed = [], named = [] } = summary;
+  const { seen, undecided = [], named = [], risen = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
-    ...fixed.map(fixedLine),
-    ...stale
-      .filter(({ passes }) => passes !== true)
-      .map(({ entry, removed, scenario, finding, problem, reason }) => {
-        const why = fixed.some((one) => one.entry === entry) ? '' : `. Its reason was: ${reason}`;
-        return `${removed ? 'removed' : 'stale'}: ${scenario} no longer shows ${finding}: ${problem}${why}`;
-      }),
+    ...fixedIn(summary).map(({ reason }) => `fixed: ${reason}`),
+    ...undecided.map(({ reason, why }) => `cannot tell: ${reason} (${why})`),
+    ...staleIn(summary).map(
+      ({ scenario, finding, problem, reason }) =>
+        `stale: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
+    ),
     ...named.map(({ tests, reason }) => `named ${counted(tests, 'more test')} for: ${reason}`),
+    ...risen.map((rise) => `too frequent: ${riseText(rise)}`),
+    ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${riseText(rise)}`),
     ...nextSteps(summary),
   ];
 }
 
-function fixedLine({ reason, cases, remaining }: FixedEntry): string {
-  if (remaining === 0) return `fixed: ${reason}`;
-  return `partly fixed: ${reason} (${counted(cases, 'case')} gone, ${remaining} left)`;
+/** The cases that accept nothing, although their entry is not fixed: their scenarios cannot be read. */
+export function staleIn(summary: KnownSummary): StaleCase[] {
+  const fixed = fixedIn(summary);
+  return summary.stale.filter(
+    ({ entry, passes, counts }) => !passes && !counts && !fixed.some((one) => one.entry === entry),
+  );
+}
+
+export function riseText({ signature, count, runs, recordedCount, recordedRuns }: Rise): string {
+  const before = `${grouped(recordedCount)} of ${grouped(recordedRuns)}`;
+  return `${signature} in ${grouped(count)} of ${counted(runs, 'run')}, up from ${before}`;
+}
+
+function fixedIn({ fixed = [] }: KnownSummary): NonNullable<KnownSummary['fixed']> {
+  return fixed.filter(({ remaining }) => remaining === 0);
 }
 
 function nextSteps(summary: KnownSummary): string[] {
-  const { version, stale, fixed = [], added, named = [], needsSuite } = summary;
+  const { version, undecided, risen, added, needsSuite, whyUnrecorded, whyUnchanged } = summary;
   const file = quoted(summary.file);
-  const kept = stale.filter(({ removed }) => !removed);
   const update = `run ${commandName()} suite with --update-known`;
-  const lines = [];
-  if (kept.some(({ passes }) => passes !== true)) {
-    const cure =
-      added === undefined ? 'add --update-known' : 'restore its scenario, or delete the case';
-    lines.push(`a stale case accepts nothing; to bring ${file} up to date, ${cure}`);
-  } else if (kept.length > 0)
-    lines.push(`to remove what is fixed from ${file}, add --update-known`);
-  if (added !== undefined) {
-    const gone = fixed.length === 0 ? '' : ', and without what is fixed';
-    const next = added === 0 ? '' : '; give each new entry its reason there';
-    const check = named.length === 0 ? '' : '; check that each newly named test shows that defect';
-    lines.push(`wrote ${file} with ${counted(added, 'new case')}${gone}${next}${check}`);
-  }
-  if (needsSuite)
-    lines.push(`note: ${file} now has version 2, which must name its suite tests; ${update}`);
-  if (version === 1)
-    lines.push(`note: ${file} has version 1, which can hide new bugs; to convert it, ${update}`);
-  return lines;
+  const isRemovable = fixedIn(summary).length > 0 && added === undefined;
+  const accept = `to accept the new rate, add --update-known --runs ${risen?.[0].recordedRuns}`;
+  return [
+    staleIn(summary).length > 0 &&
+      `a stale case accepts nothing; restore its scenario, or delete the case from ${file}`,
+    undecided && `if you know that such a bug is fixed, delete its entry from ${file}`,
+    isRemovable && `to remove what is fixed from ${file}, add --update-known`,
+    risen && `a new bug may hide behind a known signature; if not, ${accept}`,
+    added !== undefined && writtenLine(summary, added),
+    whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
+    whyUnchanged &&
+      `warning: ${file} was not updated, because ${whyUnchanged}; use the adapter that wrote it, or start a new list`,
+    needsSuite &&
+      `note: ${file} now has version ${version}, which must name its suite tests; ${update}`,
+    version === 1 &&
+      `note: ${file} has version 1, which can hide new bugs; to convert it, ${update}`,
+  ].filter((line) => typeof line === 'string');
+}
+
+function writtenLine(summary: KnownSummary, added: number): string {
+  const { file, named = [], recorded } = summary;
+  const rates = recorded === undefined ? '' : ` and the rates of ${counted(recorded.runs, 'run')}`;
+  const gone = fixedIn(summary).length === 0 ? '' : ', and without what is fixed';
+  const next = added === 0 ? '' : '; give each new entry its reason there';
+  const check = named.length === 0 ? '' : '; check that each newly named test shows that defect';
+  return `wrote ${quoted(file)} with ${counted(added, 'new case')}${rates}${gone}${next}${check}`;
 }

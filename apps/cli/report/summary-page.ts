@@ -5,6 +5,7 @@ import type { Host } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
 import { type Account, accountLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
+import { staleIn } from './known-lines.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
 import { warningParts, warningText } from './warnings.ts';
 
@@ -78,7 +79,7 @@ function cutNote(results: number, items: number): string[] {
 /** What was not tested and what is known, so that it takes one line of the page. */
 function folded(account: Account, items: readonly string[]): string[] {
   const { gaps, waivers = [], knownFindings: known } = account;
-  const stale = known?.stale.filter(({ passes }) => passes !== true) ?? [];
+  const stale = known ? staleIn(known) : [];
   const fixed = known?.fixed?.filter(({ remaining }) => remaining === 0) ?? [];
   const parts = [
     ...(waivers.length === 0 ? [] : [`${counted(waivers.length, 'waiver')} used`]),
@@ -87,6 +88,7 @@ function folded(account: Account, items: readonly string[]): string[] {
       ? [counted(known.seen.length, 'known finding'), counted(stale.length, 'stale case')]
       : []),
     ...(fixed.length === 0 ? [] : [`${fixed.length} fixed`]),
+    ...(known?.undecided ? [`${known.undecided.length} undecided`] : []),
   ];
   return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...items, '', '</details>'];
 }

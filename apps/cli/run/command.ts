@@ -41,7 +41,12 @@ export async function runCommand(
     const files = paths.includes('-')
       ? await filesOrInput(paths, host)
       : await collectFiles(paths, host.folder, { picksTests: true });
-    const modules = await loadModules({ ...options, verifiesLater: true }, host.folder);
+    const modules = await loadModules(
+      { ...options, verifiesLater: true },
+      host.folder,
+      undefined,
+      host.interrupted,
+    );
     const engine = engineOf(modules);
     const shrink: RunTools['shrink'] = async (test, seed) => {
       const { shrinkFailure } = await import('./shrink-failure.ts');

@@ -4,7 +4,14 @@ import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { isNewer, REPORTS, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { FixedEntry, KnownSummary, StaleCase } from '../../system/known/summary.ts';
+import { RatesSchema } from '../../system/known/format.ts';
+import type {
+  FixedEntry,
+  KnownSummary,
+  StaleCase,
+  UndecidedEntry,
+  Update,
+} from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { Reach } from '../fuzz/coverage.ts';
 import { checksumOf, sorted } from '../fuzz/progress-file.ts';
@@ -63,6 +70,7 @@ const ShardFileSchema = closed({
           problem: Text,
           passes: Type.Optional(Type.Boolean()),
           removed: Type.Boolean(),
+          counts: Type.Optional(Type.Literal(true)),
         } satisfies FieldsOf<StaleCase>),
       ),
       fixed: Type.Optional(
@@ -75,7 +83,13 @@ const ShardFileSchema = closed({
           } satisfies FieldsOf<FixedEntry>),
         ),
       ),
-    } satisfies FieldsOf<Omit<KnownSummary, 'added' | 'named' | 'needsSuite'>>),
+      undecided: Type.Optional(
+        Type.Array(
+          closed({ entry: Count, reason: Text, why: Text } satisfies FieldsOf<UndecidedEntry>),
+        ),
+      ),
+      rates: Type.Optional(RatesSchema),
+    } satisfies FieldsOf<Omit<KnownSummary, keyof Update | 'risen'>>),
   ),
 });
 

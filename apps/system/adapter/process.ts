@@ -30,6 +30,8 @@ const START_MS = 5000;
 const GRACE_MS = 500;
 /** The same if it has answered every call, because a tool for coverage then writes its files. */
 const CLEAN_GRACE_MS = 3000;
+/** The signals that only come from outside, with their numbers. */
+const KILLS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 const NEWLINE = 10;
 const NUL = 0;
 /** How a line of the guard ends. */
@@ -83,6 +85,8 @@ export class AdapterProcess implements Connection {
   private since = 0;
   private hasAnswered = false;
   private ending: Ending | null = null;
+  /** Whether we have ended it ourselves. */
+  private isGivenUp = false;
 
   /**
    * Starts a program with its arguments. `silenceMs`: how long it may take for an answer.
@@ -252,11 +256,10 @@ export class AdapterProcess implements Connection {
   /** How the adapter has ended, which it has or is about to. */
   private failure(): AdapterFailure {
     const ending = this.waitForEnd(GRACE_MS);
-    return new AdapterFailure(
-      'exited',
-      howItEnded(this.program, ending),
-      crashWordsIn(ending.said),
-    );
+    const how = howItEnded(this.program, ending);
+    const failure = new AdapterFailure('exited', how, crashWordsIn(ending.said));
+    failure.isKilled = !this.isGivenUp && wasKilled(ending);
+    return failure;
   }
 
   /** Waits until the adapter has ended, and ends it if that takes too long. */
@@ -265,6 +268,7 @@ export class AdapterProcess implements Connection {
     while (this.ending === null) {
       const isLate = performance.now() - since >= graceMs || this.filled >= ANSWER_MAX;
       if (isLate) this.pipes.kill();
+      this.isGivenUp ||= isLate;
       this.read();
     }
     return this.ending;
@@ -276,6 +280,12 @@ function howItEnded(program: string, { code, signal, error }: Ending): string {
   if (error !== undefined) return `${program} cannot be started: ${error}`;
   if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
   return `the adapter exited with status ${code ?? '?'}`;
+}
+
+/** A shell reports a signal as 128 plus its number. With neither status nor signal, the guard was ended too. */
+function wasKilled({ code, signal, error }: Ending): boolean {
+  if (typeof signal === 'string') return signal in KILLS;
+  return typeof code === 'number' ? Object.values(KILLS).includes(code - 128) : error === undefined;
 }
 
 /** The number that Linux has for this thread; empty if there is none to be had. */

@@ -56,8 +56,13 @@ export function obstacleIn(result: TestResult, id: RuleId): Obstacle | undefined
   return early === undefined ? undefined : { kind: 'ended-early', reason: early };
 }
 
-/** Whether the adapter's process ended without a word of the library, as it does when it is killed. */
-export function isWordlessCrash({ failure }: TestResult): boolean {
+/** Whether the adapter was ended from outside, which is a crash without a finding. */
+export function isKilled({ verdict, failure }: TestResult): boolean {
+  return verdict === 'violated' && failure?.finding === undefined;
+}
+
+/** Whether the adapter's process ended without a word of the library, so that it may have been killed. */
+function isWordlessCrash({ failure }: TestResult): boolean {
   return failure?.finding?.rule === 'crash' && failure.finding.facts.length === 0;
 }
 

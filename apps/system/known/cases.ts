@@ -1,8 +1,9 @@
 // From the cases of a list to findings, and back.
 
-import type { Finding, FindingPattern } from '../../../sim/index.ts';
+import { type Finding, findingName, type FindingPattern } from '../../../sim/index.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { presentForms } from './former-lines.ts';
+import { isSpecific } from './match.ts';
 import { type Reference, shippedName } from './scenarios.ts';
 
 /** A case, with the place of its entry. */
@@ -21,8 +22,9 @@ export function titleOf({ title, reason }: KnownEntry): string {
 }
 
 export function patternOf(one: KnownCase): FindingPattern {
-  const { property, rule = '', facts = [], details, after = [], ignoring = [] } = one;
-  return { property, rule, facts, after, ignoring, ...(details && { details }) };
+  const { property, rule = '', facts = [], site, details, after = [], ignoring = [] } = one;
+  const more = { ...(details && { details }), ...(site && { site }) };
+  return { property, rule, facts, after, ignoring, ...more };
 }
 
 /**
@@ -36,16 +38,22 @@ export function formsOf(one: KnownCase, version: KnownFile['version']): FindingP
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 
+/** Those that a random run can show. */
+export function signaturesOf({ cases }: KnownEntry): string[] {
+  return cases.map(patternOf).filter(isSpecific).map(findingName);
+}
+
 export function isOfLine({ property }: Pick<Finding, 'property'>): boolean {
   return property === 'statement';
 }
 
 export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
-  const { property, rule, facts, details, after } = finding;
+  const { property, rule, facts, site, details, after } = finding;
   return {
     property,
     ...(rule !== '' && { rule }),
     ...(facts.length > 0 && { facts: [...facts] }),
+    ...(site && { site }),
     ...(details && { details: [...details] }),
     ...(after.length > 0 && { after: [...after] }),
   };

@@ -2,13 +2,14 @@
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
-import { EDITION_NAMES, PROPERTIES } from '../../../sim/index.ts';
+import { EDITION_NAMES, PROPERTIES, REPORTS } from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
 import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';
 
-export const FORMAT = { format: 'whitewater known findings', version: 2 } as const;
+export const FORMAT = { format: 'whitewater known findings', version: 3 } as const;
 
+const RUNS_MAX = 2 ** 32;
 const CLOSED = { additionalProperties: false, description: 'an object' };
 const Text = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
 const Codes = Type.Optional(Type.Array(Text, { description: 'a list of texts' }));
@@ -22,6 +23,8 @@ function oneOf<Word extends string>(words: readonly Word[], description: string)
   );
 }
 
+const Edition = oneOf(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`);
+
 const Case = Type.Object(
   {
     property: oneOf<string>(
@@ -30,6 +33,7 @@ const Case = Type.Object(
     ),
     rule: Type.Optional(Text),
     facts: Codes,
+    site: Type.Optional(Text),
     details: Codes,
     ignoring: Codes,
     after: Codes,
@@ -39,7 +43,7 @@ const Case = Type.Object(
     }),
     test: Type.Optional(Text),
     seed: Type.Optional(Text),
-    edition: Type.Optional(oneOf(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`)),
+    edition: Type.Optional(Edition),
     alsoIn: Type.Optional(
       Type.Array(
         Type.String({
@@ -64,12 +68,32 @@ const Entry = Type.Object(
   CLOSED,
 );
 
+export const RatesSchema = Type.Object(
+  {
+    edition: Edition,
+    options: Text,
+    runs: Type.Integer({ minimum: 1, maximum: RUNS_MAX, description: 'a whole number from 1' }),
+    signatures: Type.Record(
+      Type.String(),
+      Type.Integer({ minimum: 0, description: 'a whole number from 0' }),
+      { description: 'an object' },
+    ),
+  },
+  CLOSED,
+);
+
 const File = Type.Object(
   {
     format: Type.Literal(FORMAT.format),
-    version: Type.Union([Type.Literal(1), Type.Literal(FORMAT.version)], { description: '1 or 2' }),
+    version: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(FORMAT.version)], {
+      description: '1, 2 or 3',
+    }),
     implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED),
+    reports: Type.Optional(
+      Type.Array(oneOf(REPORTS, `"${REPORTS.join('" or "')}"`), { description: 'a list' }),
+    ),
     findings: Type.Array(Entry, { description: 'a list' }),
+    rates: Type.Optional(Type.Array(RatesSchema, { description: 'a list' })),
   },
   CLOSED,
 );
@@ -78,6 +102,8 @@ const File = Type.Object(
 export type KnownCase = Static<typeof Case>;
 /** Something that a team has accepted. */
 export type KnownEntry = Static<typeof Entry>;
+/** In how many of the runs of one fuzz session each signature occurred. */
+export type Rates = Static<typeof RatesSchema>;
 export type KnownFile = Static<typeof File>;
 
 /** How the reasons begin that `--update-known` writes. */
@@ -101,15 +127,34 @@ export function readKnownFile(path: string, shown: string): KnownFile {
     );
   }
   const error = Errors(File, data).First();
-  const problem = error === undefined ? newerFieldIn(data as KnownFile) : problemOf(error);
-  if (problem === undefined) return data as KnownFile;
+  const file = data as KnownFile;
+  const problem = error ? problemOf(error) : (newerFieldIn(file) ?? impossibleRateIn(file));
+  if (problem === undefined) return file;
   throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR);
 }
 
-function newerFieldIn({ version, findings }: KnownFile): string | undefined {
-  const cases = version === 1 ? findings.flatMap((entry) => entry.cases) : [];
-  const field = (['details', 'alsoIn'] as const).find((name) => cases.some((one) => name in one));
-  return field && `${field} is a field of version 2, but the list has version 1`;
+/** The version that brought each later field. */
+const SINCE = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
+
+function newerFieldIn(file: KnownFile): string | undefined {
+  const objects = [file, ...file.findings.flatMap((entry) => entry.cases)];
+  const newer = Object.entries(SINCE).find(
+    ([name, since]) => since > file.version && objects.some((one) => name in one),
+  );
+  return (
+    newer &&
+    `${newer[0]} is a field of version ${newer[1]}, but the list has version ${file.version}`
+  );
+}
+
+function impossibleRateIn({ rates = [] }: KnownFile): string | undefined {
+  for (const [at, { edition, options, runs, signatures }] of rates.entries()) {
+    const high = Object.keys(signatures).find((name) => signatures[name] > runs);
+    if (high !== undefined) return `rates[${at}] counts ${high} more often than it has runs`;
+    if (rates.slice(0, at).some((one) => one.edition === edition && one.options === options))
+      return `rates[${at}] has the same edition and options as earlier rates`;
+  }
+  return undefined;
 }
 
 function parsed(text: string, shown: string): unknown {
@@ -123,7 +168,8 @@ function problemOf({ type, path, schema }: ValueError): string {
   const field = path
     .slice(1)
     .replace(/\/(\d+)/g, '[$1]')
-    .replaceAll('/', '.');
+    .replaceAll('/', '.')
+    .replaceAll('~1', '/');
   if (type === ValueErrorType.ObjectRequiredProperty) return `${field} is missing`;
   if (type === ValueErrorType.ObjectAdditionalProperties)
     return `${field} is not a field of the format`;

@@ -3,18 +3,23 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { detailedName, type Finding, matchesFinding } from '../../../sim/index.ts';
-import type { Modules } from '../engine-loader.ts';
+import { detailedName, type Finding, matchesFinding, type Report } from '../../../sim/index.ts';
+import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
+import { runsToRuleOut } from '../failures/recheck.ts';
 import { shownPath } from '../files/port.ts';
 import { replaceFile } from '../files/replace.ts';
 import { targetPath } from '../files/target.ts';
-import { casesOf, isOfLine, patternOf, referenceOf, titleOf } from './cases.ts';
-import { FORMAT, type KnownFile, readKnownFile } from './format.ts';
+import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
+import { FORMAT, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
+import { ratesFor, type Sample } from './rates.ts';
+import { type Recording, recordRates } from './record-rates.ts';
+import { lostReports, reliesOn, reportsField } from './reports.ts';
 import { Scenarios } from './scenarios.ts';
+import { standingOf } from './standing.ts';
 import { shippedNameOf, type TestPlace } from './suite-tests.ts';
-import type { FixedEntry, KnownSummary } from './summary.ts';
+import type { KnownSummary } from './summary.ts';
 import { Updater } from './updater.ts';
 import { Verifier } from './verifier.ts';
 
@@ -41,22 +46,30 @@ export class KnownFindings {
   private readonly verifier: Verifier;
   private readonly updater: Updater;
   private readonly versionRead: number;
-  private saved: Pick<KnownSummary, 'needsSuite'> | undefined;
+  private readonly ratesRead: KnownFile['rates'];
+  /** The reports that the list may rely on, and the adapter lacks. */
+  private readonly lost: readonly Report[];
+  private readonly whyUnchanged: string | undefined;
+  private readonly met = new Map<string, Finding>();
+  private recording: Recording | undefined;
+  private saved: (Pick<KnownSummary, 'needsSuite'> & Recording) | undefined;
 
   /** Reads a list. Errors: a `UsageError` if it is damaged, or for another implementation. */
-  constructor(shown: string, isUpdated: boolean, modules: Modules, folder: string) {
+  constructor(shown: string, options: EngineOptions, modules: Modules, folder: string) {
+    const { updateKnown: isUpdated = false, failOn } = options;
+    const about = modules.raft?.about;
     this.shown = shown;
     this.folder = resolve(folder);
     this.path = isUpdated
       ? targetPath(shown, { option: '--known', folder, ownOnly: false })
       : resolve(folder, shown);
-    const { name = 'whitewater', version = '' } = modules.raft?.about ?? {};
+    const { name = 'whitewater', version = '' } = about ?? {};
     // What follows a plus, as in `3.7.0+local`, marks a working copy of that version.
     const [release] = version.split('+');
     const tested = { name, ...(release !== '' && { version: release }) };
     const isNew = isUpdated && !existsSync(this.path);
     this.file = isNew
-      ? { ...FORMAT, implementation: tested, findings: [] }
+      ? { ...FORMAT, implementation: tested, ...reportsField(about), findings: [] }
       : readKnownFile(this.path, shown);
     const listed = this.file.implementation;
     if (listed.name !== name || ![version, release].includes(listed.version ?? version)) {
@@ -64,8 +77,18 @@ export class KnownFindings {
       this.file.implementation = tested;
     }
     this.versionRead = this.file.version;
+    this.ratesRead = this.file.rates;
+    this.lost = lostReports(this.file, about);
+    const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
+    const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
+    this.whyUnchanged = isUpdated && reliesOn(this.file, this.lost) ? doubt : undefined;
+    if (isUpdated && this.whyUnchanged === undefined) {
+      delete this.file.reports;
+      Object.assign(this.file, reportsField(about));
+    }
     this.scenarios = new Scenarios(this.path, this.folder, modules);
-    this.verifier = new Verifier(this.file, this.scenarios);
+    const checks = { implementation: about, ...(failOn && { failOn }) };
+    this.verifier = new Verifier(this.file, this.scenarios, checks, doubt);
     this.updater = new Updater(this.file, this.scenarios, this.verifier);
     this.patterns = this.verifier.patterns;
   }
@@ -139,12 +162,14 @@ export class KnownFindings {
   /** The known findings of a test from a file, with their reasons. */
   match(result: TestResult): KnownMatch {
     const match = matchOf(this.patterns, result, resolve(this.folder, result.file));
+    if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
   }
 
   /** Prepares `--update-known`: verifies all cases, converts the list, and accepts how its own scenarios now end. */
-  async beginUpdate(): Promise<void> {
-    await this.verify();
+  async beginUpdate(signal?: AbortSignal): Promise<void> {
+    await this.verify(signal);
+    if (signal?.aborted === true || this.whyUnchanged !== undefined) return;
     this.updater.convert();
     for (const { one, result } of this.verifier.unlistedOutcomes()) {
       if (result.failure?.finding !== undefined) this.updater.add(referenceOf(one), result);
@@ -158,6 +183,7 @@ export class KnownFindings {
   add(test: TestCase, result: TestResult, text?: string): boolean {
     const { finding } = result.failure ?? {};
     if (finding === undefined || this.match(result).isAccepted) return false;
+    if (this.whyUnchanged !== undefined) return false;
     if (text === undefined ? !/\.raft$/i.test(test.file) : !isSpecific(finding)) return false;
     const reference =
       text === undefined
@@ -170,24 +196,58 @@ export class KnownFindings {
   /** Takes a test of the suite out of the cases that its run with the default seed no longer shows. */
   prune(test: TestCase, result: TestResult): void {
     const hasEnded = result.verdict === 'passed' || this.match(result).isAccepted;
+    if (this.whyUnchanged !== undefined) return;
     if (!hasEnded || this.scenarios.referTo(test, result.seed).seed !== undefined) return;
     this.updater.prune({ path: resolve(this.folder, test.file), test: test.name }, result);
   }
 
-  /** Writes the list, without the cases that their scenarios no longer show. Errors: a `UsageError`. */
+  /** Notes findings that no entry has accepted. An entry that has such a signature is not called fixed. */
+  meet(findings: readonly Finding[]): void {
+    for (const finding of findings) this.met.set(detailedName(finding), finding);
+  }
+
+  /** The rates that the list had, when it was read, for the runs of a fuzz session. */
+  ratesFor(runs: Pick<Sample, 'edition' | 'options'>): Rates | undefined {
+    return this.lost.length > 0 ? undefined : ratesFor(this.ratesRead, runs);
+  }
+
+  /** Rechecks the entries that a whole fuzz session has not shown, although their rates make that unlikely. */
+  async searched(sample: Sample, signal: AbortSignal): Promise<void> {
+    const { runs = 0, signatures: counts = {} } = this.ratesFor(sample) ?? {};
+    for (const [entry, listed] of this.file.findings.entries()) {
+      const names = signaturesOf(listed);
+      const rate = { count: Math.max(0, ...names.map((name) => counts[name] ?? 0)), runs };
+      if (rate.count === 0 || names.some((name) => name in sample.signatures)) continue;
+      if (sample.runs >= runsToRuleOut(rate))
+        await this.verifier.verify((one) => one.entry === entry, signal);
+      if (this.verifier.answers.get(entry)?.answer === 'cannot-tell')
+        await this.verifier.searched(entry, { runs: sample.runs, rate }, signal);
+    }
+  }
+
+  /** Takes the rates of a fuzz session for `save`, unless they say less than those that the list has. */
+  record(sample: Sample, goesFurther: boolean): void {
+    this.recording = recordRates(this.file, sample, goesFurther);
+  }
+
+  /** Writes the list, without the entries that are fixed. Errors: a `UsageError`. */
   save(hasRunSuite = false): void {
-    replaceFile(this.path, this.updater.text(), this.shown);
-    this.saved = this.versionRead === this.version || hasRunSuite ? {} : { needsSuite: true };
+    if (this.whyUnchanged !== undefined) return;
+    const fixed = standingOf(this.file, this.verifier, this.met.values(), {}).fixed;
+    replaceFile(this.path, this.updater.text(fixed.map(({ entry }) => entry)), this.shown);
+    const needsSuite = this.versionRead === 1 && !hasRunSuite;
+    this.saved = { ...(needsSuite && { needsSuite }), ...this.recording };
   }
 
   /** `runs`: how many showed each entry, by its place. */
   summary(runs: Readonly<Record<string, number>>): KnownSummary {
-    const { saved, file, updater } = this;
+    const { saved, file, updater, verifier, whyUnchanged } = this;
     const reasonOf = (entry: number): string => titleOf(file.findings[entry]);
     const named = [...updater.named].map(([entry, { size }]) => ({
       reason: reasonOf(entry),
       tests: size,
     }));
+    const { fixed, undecided } = standingOf(file, verifier, this.met.values(), runs);
     return {
       file: this.shown,
       version: saved === undefined ? this.versionRead : file.version,
@@ -195,25 +255,19 @@ export class KnownFindings {
         .map(Number)
         .map((entry) => ({ entry, reason: reasonOf(entry), runs: runs[entry] })),
       stale: casesOf(file).flatMap(({ one, entry }) => {
-        const { problem, hasRun = false, passes = false } = this.verifier.stale.get(one) ?? {};
-        if (problem === undefined) return [];
+        const { problem, passes = false } = verifier.stale.get(one) ?? {};
+        if (problem === undefined || verifier.isPending(entry)) return [];
         const scenario = shownPath(this.scenarios.pathOf(one), this.folder);
         const [{ reason }, finding] = [file.findings[entry], detailedName(patternOf(one))];
-        const removed = hasRun && saved !== undefined;
-        return { entry, reason, finding, scenario, problem, passes, removed };
+        const removed = saved !== undefined && fixed.some((it) => it.entry === entry);
+        const counts = verifier.counts({ one, entry }) && { counts: true as const };
+        return { entry, reason, finding, scenario, problem, passes, removed, ...counts };
       }),
-      fixed: this.fixed(),
+      fixed,
       ...(saved && { added: updater.added, named, ...saved }),
+      ...(undecided.length > 0 && { undecided }),
+      ...(whyUnchanged !== undefined && { whyUnchanged }),
     };
-  }
-
-  private fixed(): FixedEntry[] {
-    return this.file.findings.flatMap((listed, entry) => {
-      const stale = listed.cases.map((one) => this.verifier.stale.get(one));
-      const cases = stale.filter((one) => one?.passes).length;
-      const remaining = stale.filter((one) => one?.hasRun !== true).length;
-      return cases === 0 ? [] : { entry, reason: titleOf(listed), cases, remaining };
-    });
   }
 }
 

@@ -32,6 +32,11 @@ export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPatt
   return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
 }
 
+/** The cases that a world must know of: a line is matched by its test, and a case without a rule only afterwards. */
+export function rulesAmong(patterns: readonly KnownPattern[]): KnownPattern[] {
+  return patterns.filter(({ property, rule }) => property !== 'statement' && rule !== '');
+}
+
 /** All that a run has found: what it went on past, and what ended it. */
 export function findingsOf({ tolerated = [], failure }: TestResult): readonly Finding[] {
   return failure?.finding === undefined ? tolerated : [...tolerated, failure.finding];

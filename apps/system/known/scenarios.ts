@@ -82,18 +82,21 @@ export class Scenarios {
     return { scenario };
   }
 
-  /** Runs the test of a case, as the suite would if it ships. */
+  /** Runs the test of a case, as the suite would if it ships. `otherSeed` also replaces a `seed` line. */
   async run(
     one: KnownCase,
     found: TestCase,
     known: Record<'rules' | 'lines', readonly FindingPattern[]>,
     signal: AbortSignal = new AbortController().signal,
+    otherSeed?: string,
   ): Promise<TestResult> {
     const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
-    const { seed = '1', edition } = one;
+    const { edition } = one;
+    const seed = otherSeed ?? one.seed ?? '1';
+    const test = { ...found, suite, ...(otherSeed !== undefined && { seed: null }) };
     const { raft, TestRun, createRandomPort } = this.modules;
     const options = { seed, edition, known: known.rules, raft, random: createRandomPort() };
-    const result = await runToEnd(new TestRun({ ...found, suite }, options), signal, {});
+    const result = await runToEnd(new TestRun(test, options), signal, {});
     // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
     await breathe();
     await breathe();

@@ -1,6 +1,9 @@
 // What a command has to say about its list of known findings. Plain data.
 
-export interface KnownSummary {
+import type { Rates } from './format.ts';
+import type { Rise } from './rates.ts';
+
+export interface KnownSummary extends Update {
   readonly file: string;
   /** That of the format. Absent in the shards of 0.6.0. */
   readonly version?: number;
@@ -12,13 +15,27 @@ export interface KnownSummary {
   }[];
   /** Cases that their scenarios no longer show, of those that the command has verified. */
   readonly stale: readonly StaleCase[];
-  /** The entries with a scenario that passes now. */
   readonly fixed?: readonly FixedEntry[];
-  /** With `--update-known`: how many cases it has written, and how many more tests of the suite each entry names. */
+  /** The entries that no run has shown, and that are not known to be fixed. Absent if there are none. */
+  readonly undecided?: readonly UndecidedEntry[];
+  /** Of a fuzz session: the rates that the list had for its edition and options. */
+  readonly rates?: Rates;
+  /** The signatures that are so much more frequent than that, that the session fails. Absent if there are none. */
+  readonly risen?: readonly Rise[];
+}
+
+/** What `--update-known` has done. */
+export interface Update {
+  /** How many cases it has written, and how many more tests of the suite each entry names. */
   readonly added?: number;
   readonly named?: readonly { readonly reason: string; readonly tests: number }[];
   /** Whether `--update-known` has converted the list without a run of the whole suite, whose tests it must name. */
   readonly needsSuite?: true;
+  /** In a fuzz session: the runs whose rates it has recorded and the rates that this raised, or why it has not. */
+  readonly recorded?: { readonly runs: number; readonly raised: readonly Rise[] };
+  readonly whyUnrecorded?: string;
+  /** Why `--update-known` has left the list as it was. */
+  readonly whyUnchanged?: string;
 }
 
 export interface StaleCase {
@@ -31,13 +48,23 @@ export interface StaleCase {
   readonly passes?: boolean;
   /** Whether `--update-known` has taken it off the list. */
   readonly removed: boolean;
+  /** Present if it still accepts failures, because its entry does. */
+  readonly counts?: true;
+}
+
+export interface UndecidedEntry {
+  readonly entry: number;
+  /** Its title, or else its reason. */
+  readonly reason: string;
+  /** Why it cannot be called fixed. */
+  readonly why: string;
 }
 
 export interface FixedEntry {
   readonly entry: number;
   /** Its title, or else its reason. */
   readonly reason: string;
-  /** How many of its cases have a scenario that passes, and how many are not known to be gone. */
+  /** How many cases it has, and how many of them remain. Some do only in shards of 0.7.0, where an entry could be partly fixed. */
   readonly cases: number;
   readonly remaining: number;
 }

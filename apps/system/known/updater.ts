@@ -2,7 +2,15 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { acceptorsOf, type Finding, matchesFinding, ruleName } from '../../../sim/index.ts';
-import { casesOf, fieldsOf, isOfLine, patternOf, referenceOf, runKeyOf } from './cases.ts';
+import {
+  casesOf,
+  fieldsOf,
+  isOfLine,
+  patternOf,
+  referenceOf,
+  runKeyOf,
+  signaturesOf,
+} from './cases.ts';
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
 import { findingsOf, isSpecific, type KnownPattern, patternsIn } from './match.ts';
 import type { Reference, Scenarios } from './scenarios.ts';
@@ -20,7 +28,7 @@ interface Sighting {
 type Model = Pick<KnownPattern, 'after' | 'ignoring'>;
 
 const ORDER = [
-  ...['property', 'rule', 'facts', 'details', 'ignoring', 'after'],
+  ...['property', 'rule', 'facts', 'site', 'details', 'ignoring', 'after'],
   ...['scenario', 'test', 'seed', 'edition', 'alsoIn'],
 ];
 
@@ -42,10 +50,22 @@ export class Updater {
     this.verifier = verifier;
   }
 
-  /** Narrows each case to what its scenario shows, and adds what that scenario needs to get there under the new rules. */
+  /** Brings the list to the present version. A panic gets the function that its scenario shows today. */
   convert(): void {
     const { file, verifier } = this;
-    if (file.version === FORMAT.version) return;
+    if (file.version === 1) this.narrow();
+    file.version = FORMAT.version;
+    for (const one of verifier.shown.keys()) {
+      const { finding } = verifier.trialOf(one)?.result.failure ?? {};
+      if (finding?.site !== undefined && matchesFinding(patternOf(one), finding))
+        one.site = finding.site;
+    }
+    verifier.refresh();
+  }
+
+  /** Narrows each case to what its scenario shows, and adds what that scenario needs to get there under the new rules. */
+  private narrow(): void {
+    const { file, verifier } = this;
     const before = [...verifier.patterns];
     const trials = casesOf(file).flatMap((listed) => {
       const trial = verifier.shown.has(listed.one) && verifier.trialOf(listed.one);
@@ -102,15 +122,18 @@ export class Updater {
     this.verifier.refresh();
   }
 
-  /** The list as it is saved: without the cases that their scenarios no longer show. */
-  text(): string {
-    const findings = this.file.findings
-      .map((entry) => ({
-        ...entry,
-        cases: entry.cases.filter((one) => this.verifier.stale.get(one)?.hasRun !== true).map(tidy),
-      }))
-      .filter(({ cases }) => cases.length > 0);
-    return `${JSON.stringify({ ...this.file, findings }, null, 2)}\n`;
+  /** The list as it is saved: without some entries, and without the rates that no case has any more. */
+  text(removed: readonly number[]): string {
+    const { format, version, implementation, reports } = this.file;
+    const kept = this.file.findings.filter((_, entry) => !removed.includes(entry));
+    const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(tidy) }));
+    const names = kept.flatMap(signaturesOf);
+    const rates = this.file.rates?.map((one) => {
+      const counts = Object.entries(one.signatures).filter(([name]) => names.includes(name));
+      return { ...one, signatures: Object.fromEntries(counts) };
+    });
+    const file = { format, version, implementation, reports, findings, rates };
+    return `${JSON.stringify(file, null, 2)}\n`;
   }
 
   /** If a case has accepted a finding before its conversion, it does not need the details that this finding lacks. */
@@ -159,6 +182,7 @@ export class Updater {
       };
       cases.push(one);
       this.verifier.shown.set(one, place.test);
+      this.verifier.answers.delete(entry);
       this.added += 1;
     }
     this.verifier.refresh();
@@ -173,9 +197,8 @@ export class Updater {
 
   /** Once all cases are verified, each that counts has one pattern, in the order of the list. */
   private caseOf(pattern: KnownPattern | undefined): KnownCase | undefined {
-    const { patterns, shown } = this.verifier;
-    const counting = casesOf(this.file).filter(({ one }) => shown.has(one));
-    return pattern && counting[patterns.indexOf(pattern)].one;
+    const counting = casesOf(this.file).filter((listed) => this.verifier.counts(listed));
+    return pattern && counting[this.verifier.patterns.indexOf(pattern)].one;
   }
 
   private sightingOf(reference: Reference, result: TestResult): Sighting {
@@ -183,12 +206,12 @@ export class Updater {
     return { reference, place, findings: findingsOf(result) };
   }
 
-  /** Removes a stale case for the same finding, whose entry the new case can take, so that its reason stays. */
+  /** Removes a case for the same finding that no longer counts, whose entry the new case can take, so that its reason stays. */
   private takeStale(finding: Finding, { scenario }: Reference) {
     const { stale } = this.verifier;
     const old = casesOf(this.file).find(
-      ({ one }) =>
-        stale.has(one) &&
+      ({ one, entry }) =>
+        !this.verifier.counts({ one, entry }) &&
         matchesFinding({ ...patternOf(one), after: [] }, finding) &&
         (isSpecific(finding) || one.scenario === scenario),
     );

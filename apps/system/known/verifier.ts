@@ -1,18 +1,27 @@
-// A case counts only while its own scenario shows it, so the entry of a defect that was fixed cannot hide another one.
-// Scenarios take time, so a case is trusted until a result relies on it. If it then proves stale, that run is repeated.
+// An entry counts until its scenarios show that it is fixed, so that it cannot hide another bug afterwards. Scenarios
+// take time, so an entry is trusted until a result relies on it. If it then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import { acceptorsOf, detailedName, type Finding, matchesFinding } from '../../../sim/index.ts';
+import { type Checks, isKilled } from '../failures/recheck-run.ts';
+import type { Recheck, Suspect } from '../failures/recheck.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
+import { recheckEntry } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
-import { findingsOf, isSpecific, type KnownPattern, matchOf, patternsIn } from './match.ts';
+import {
+  findingsOf,
+  isSpecific,
+  type KnownPattern,
+  matchOf,
+  patternsIn,
+  rulesAmong,
+} from './match.ts';
 import { movedFinding } from './moved.ts';
 import type { Scenarios } from './scenarios.ts';
 
-/** What the scenario of a case does instead. `hasRun`: whether it gave an answer. Without one, the case is not removed. */
+/** What the scenario of a case does instead, on its own seed. */
 export interface Stale {
   readonly problem: string;
-  readonly hasRun: boolean;
   readonly passes?: true;
 }
 
@@ -30,22 +39,47 @@ export class Verifier {
   /** The cases that their scenarios have shown, each with the name of its test. */
   readonly shown = new Map<KnownCase, string>();
   readonly stale = new Map<KnownCase, Stale>();
+  /** By entry, for those whose cases are all stale. An entry that is fixed has expired. */
+  readonly answers = new Map<number, Recheck<KnownCase>>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
+  private readonly checks: Checks;
+  /** Why no run of this command can show that an entry is fixed. */
+  private readonly doubt: string | undefined;
   private readonly trials = new Map<string, Trial>();
+  /** By scenario and seed, because the cases of an entry often share a scenario. */
+  private readonly reruns = new Map<string, TestResult>();
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(file: KnownFile, scenarios: Scenarios) {
+  constructor(file: KnownFile, scenarios: Scenarios, checks: Checks, doubt?: string) {
     this.file = file;
     this.scenarios = scenarios;
+    this.checks = checks;
+    this.doubt = doubt;
     this.refresh();
   }
 
   /** Runs the scenarios of some cases, unless that was done. Calls wait for each other, because they share the adapter. */
   verify(isWanted: (listed: Listed) => boolean, signal?: AbortSignal): Promise<void> {
-    const done = this.queue.then(() => this.verifyNow(isWanted, signal));
-    this.queue = done.catch(() => undefined);
-    return done;
+    return this.inTurn(() => this.verifyNow(isWanted, signal));
+  }
+
+  /** Asks again about an undecided entry, after random runs that have not shown it. */
+  searched(entry: number, search: Suspect<KnownCase>['search'], signal: AbortSignal) {
+    return this.inTurn(() => this.decide(entry, signal, search));
+  }
+
+  /** Whether a case accepts failures. Without a scenario, nothing could ever show that it is fixed. */
+  counts({ one, entry }: Listed): boolean {
+    if (this.answers.get(entry)?.answer === 'fixed') return false;
+    return !this.stale.has(one) || this.trialOf(one) !== undefined;
+  }
+
+  /** Whether some of an entry's scenarios have missed it, and the others have not all had their turn. */
+  isPending(entry: number): boolean {
+    const { cases } = this.file.findings[entry];
+    if (this.answers.has(entry) || cases.some((one) => this.shown.has(one))) return false;
+    return cases.some((one) => this.stale.has(one));
   }
 
   trialOf(one: KnownCase): Trial | undefined {
@@ -68,8 +102,9 @@ export class Verifier {
   /** Brings `patterns` up to date with the list. Only a verified case knows its test, which the others do not need yet. */
   refresh(): void {
     const counting = casesOf(this.file).flatMap((listed) => {
-      const test = this.shown.get(listed.one);
-      if (this.stale.has(listed.one)) return [];
+      if (!this.counts(listed)) return [];
+      const { one } = listed;
+      const test = this.stale.has(one) ? this.trialOf(one)?.test.name : this.shown.get(one);
       const [pattern] = this.patternsOf(listed, test ?? '');
       return test !== undefined || isSpecific(pattern) ? pattern : [];
     });
@@ -79,16 +114,21 @@ export class Verifier {
   patternsOf({ one, entry }: Listed, test: string): KnownPattern[] {
     const { version } = this.file;
     const own = { entry, test, path: this.scenarios.pathOf(one) };
-    const newer = version === 1 ? {} : { version, ...(one.alsoIn && { alsoIn: one.alsoIn }) };
+    const newer =
+      version === 1 ? {} : { version: 2 as const, ...(one.alsoIn && { alsoIn: one.alsoIn }) };
     return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer }));
   }
 
+  private inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.queue.then(work);
+    this.queue = done.catch(() => undefined);
+    return done;
+  }
+
   private async verifyNow(isWanted: (listed: Listed) => boolean, signal?: AbortSignal) {
-    // A report on a stale case speaks for its whole entry. In version 1, it may depend on any case that has moved.
+    // In version 1, a stale case may depend on any case that has moved.
     const isDoubted = (entry: number): boolean =>
-      this.file.version === 1
-        ? this.revision > 0
-        : this.file.findings[entry].cases.some((one) => this.stale.has(one));
+      this.file.version === 1 ? this.revision + this.stale.size > 0 : this.isPending(entry);
     const isOpen = (listed: Listed): boolean =>
       !this.shown.has(listed.one) &&
       !this.stale.has(listed.one) &&
@@ -96,9 +136,48 @@ export class Verifier {
     for (let next; (next = casesOf(this.file).find(isOpen)) !== undefined; this.refresh()) {
       const trial = this.trialOf(next.one) ?? (await this.attempt(next, signal));
       if (signal?.aborted === true) return;
-      if (typeof trial === 'string') this.reject(next.one, { problem: trial, hasRun: false });
-      else this.judge(next, trial);
+      if (typeof trial === 'string') {
+        this.stale.set(next.one, { problem: trial });
+        this.revision += 1;
+      } else this.judge(next, trial);
     }
+    for (const entry of this.file.findings.keys())
+      if (this.isPending(entry)) await this.decide(entry, signal);
+  }
+
+  private async decide(entry: number, signal?: AbortSignal, search?: Suspect<KnownCase>['search']) {
+    const { cases } = this.file.findings[entry];
+    const found = await recheckEntry({
+      cases,
+      checks: this.checks,
+      search,
+      signal,
+      // What other runs meet is no reason to accept it: see `KnownFindings.summary`.
+      isMetElsewhere: false,
+      testOf: (one) => this.scenarios.testOf(one),
+      run: (one, seed) => this.rerun(one, seed, signal),
+      shows: (own, result) =>
+        cases.some(
+          (one) =>
+            (isSpecific(patternOf(one)) || one.scenario === own.scenario) &&
+            this.shownBy({ one, entry }, result) !== undefined,
+        ),
+    });
+    if (signal?.aborted === true) return;
+    const reason = found.answer === 'still-fails' ? undefined : this.doubt;
+    this.answers.set(entry, reason === undefined ? found : { answer: 'cannot-tell', reason });
+    if (found.answer === 'fixed' && reason === undefined) this.revision += 1;
+    this.refresh();
+  }
+
+  private async rerun(one: KnownCase, seed?: string, signal?: AbortSignal) {
+    const test = this.scenarios.testOf(one);
+    if (typeof test === 'string') return test;
+    const key = `${runKeyOf(one)} ${seed}`;
+    const earlier = seed === undefined ? this.trialOf(one)?.result : this.reruns.get(key);
+    const result = earlier ?? (await this.run(one, test, signal, seed));
+    if (signal?.aborted !== true) this.reruns.set(key, result);
+    return result;
   }
 
   /** Returns a sentence if the scenario cannot be run. */
@@ -106,12 +185,20 @@ export class Verifier {
     const { one } = listed;
     const test = this.scenarios.testOf(one);
     if (typeof test === 'string') return test;
-    const place = { path: this.scenarios.pathOf(one), test: test.name };
-    const patterns = patternsIn(this.listedFor(one), place);
-    const known = { rules: patterns.filter(isSpecific), lines: patterns.filter(isOfLine) };
-    const trial = { ...listed, test, result: await this.scenarios.run(one, test, known, signal) };
+    const trial = { ...listed, test, result: await this.run(one, test, signal) };
     if (signal?.aborted !== true) this.trials.set(runKeyOf(one), trial);
     return trial;
+  }
+
+  /** An adapter can end for reasons of its machine, so a crash that is not listed counts only if it repeats. */
+  private async run(one: KnownCase, test: TestCase, signal?: AbortSignal, seed?: string) {
+    const place = { path: this.scenarios.pathOf(one), test: test.name };
+    const patterns = patternsIn(this.listedFor(one), place);
+    const known = { rules: rulesAmong(patterns), lines: patterns.filter(isOfLine) };
+    const result = await this.scenarios.run(one, test, known, signal, seed);
+    const hasCrashed = isKilled(result) || result.failure?.finding?.rule === 'crash';
+    if (!hasCrashed || matchOf(patterns, result, place.path).isAccepted) return result;
+    return this.scenarios.run(one, test, known, signal, seed);
   }
 
   /** A scenario runs with stale cases too, so that its result does not depend on which others have run. */
@@ -133,10 +220,11 @@ export class Verifier {
       return;
     }
     const moved = this.file.version === 1 && movedFinding(patternOf(one), findingsOf(result));
-    if (!moved) return this.reject(one, insteadOf(result));
+    if (!moved) return void this.stale.set(one, insteadOf(result));
     restate(one, moved);
     // Once a case has moved, scenarios run further.
-    for (const known of [this.trials, this.shown, this.stale]) known.clear();
+    for (const known of [this.trials, this.reruns, this.shown, this.stale, this.answers])
+      known.clear();
     this.revision += 1;
   }
 
@@ -155,18 +243,13 @@ export class Verifier {
     const acceptors = acceptorsOf([...own, ...this.listedFor(one)], findings);
     return findings.find((_, at) => acceptors[at].includes(own[0]));
   }
-
-  private reject(one: KnownCase, stale: Stale): void {
-    this.stale.set(one, stale);
-    this.revision += 1;
-  }
 }
 
 function insteadOf({ failure, skipped, unreached }: TestResult): Stale {
-  if (skipped !== undefined) return { problem: `it is skipped: ${skipped.reason}`, hasRun: false };
+  if (skipped !== undefined) return { problem: `it is skipped: ${skipped.reason}` };
   if (failure === undefined && unreached !== undefined)
-    return { problem: `it is inconclusive: ${unreachedText(unreached)}`, hasRun: false };
-  if (failure === undefined) return { problem: 'it passes now', hasRun: true, passes: true };
-  if (failure.finding === undefined) return { problem: failure.message, hasRun: false };
-  return { problem: `it now fails by ${detailedName(failure.finding)}`, hasRun: true };
+    return { problem: `it is inconclusive: ${unreachedText(unreached)}` };
+  if (failure === undefined) return { problem: 'it passes now', passes: true };
+  if (failure.finding === undefined) return { problem: failure.message };
+  return { problem: `it now fails by ${detailedName(failure.finding)}` };
 }

@@ -33,7 +33,12 @@ async function verified(one: KnownCase) {
       breakTimers(this.scope.world);
     }
   }
-  const known = new KnownFindings('known.json', true, { ...modules, TestRun }, folder);
+  const known = new KnownFindings(
+    'known.json',
+    { updateKnown: true },
+    { ...modules, TestRun },
+    folder,
+  );
   await known.verify();
   known.save();
   return {
@@ -51,7 +56,8 @@ test('a case follows its line, whatever broke before it, and is saved with the p
 
 test('it accepts no other line', async () => {
   const { known } = await verified({ ...ALONE, rule: 'tick until one leader' });
-  expect(known.patterns).toEqual([]);
+  expect(known.patterns).toMatchObject([{ rule: 'tick until one leader' }]);
+  expect(known.summary({})).toMatchObject({ fixed: [], undecided: [{ entry: 0 }] });
 });
 
 test('a case goes on counting if the rule before it is no longer reported', async () => {

@@ -75,7 +75,7 @@ describe('in the suite', () => {
     expect(list().findings).toEqual([entry('A', converted)]);
   });
 
-  test('a listed scenario fails by an unlisted outcome, and is stale after any other change', async () => {
+  test('a listed scenario fails by an unlisted outcome, and is undecided after any other change', async () => {
     const { type } = project(2, entry('A', caseOf(VOTE)));
     bySize({ 2: [VOTE, HARM] });
     const red = await type('suite', ALONE, '--reporter', 'tap');
@@ -84,8 +84,8 @@ describe('in the suite', () => {
     bySize({ 2: [LACKS] });
     const stale = await type('suite', ALONE);
     expect(stale.status).toBe(0);
-    expect(stale.out).toMatch(/^stale: two.raft no longer shows/m);
-    expect(stale.out).not.toContain('fixed');
+    expect(stale.out).toMatch(/^cannot tell: A \(two.raft: it now fails by/m);
+    expect(stale.out).not.toContain('fixed:');
   });
 
   test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
@@ -97,10 +97,7 @@ describe('in the suite', () => {
     );
     const { out, status } = await type('suite', ALONE, '--reporter', name);
     expect(status).toBe(0);
-    expect(out.match(/(partly )?fixed: \w+ \w+|stale:/g)).toEqual([
-      'fixed: Torn vote',
-      'partly fixed: Lost write',
-    ]);
+    expect(out.match(/(partly )?fixed: \w+ \w+|stale:/g)).toEqual(['fixed: Torn vote']);
   });
 });
 
@@ -122,7 +119,7 @@ describe('a finding in the reads of the final check, which run in a copy of the 
     inject(({ nodes }) => (nodes.length === 6 ? [VOTE] : []), isReading);
     const { out, status } = await project(2, entry('A', caseOf(VOTE))).type('run', 'six.raft');
     expect(status).toBe(1);
-    expect(out).toContain('fixed: A');
+    expect(out).toContain('cannot tell: A (its scenarios pass, but');
   });
 });
 
@@ -162,7 +159,7 @@ describe('a chain', () => {
     expect((await type('run', 'four.raft')).out).toContain('k.json has version 1');
     expect((await type('run', 'two.raft', '--update-known')).out).toContain('must name its suite');
     expect(list()).toMatchObject({
-      version: 2,
+      version: 3,
       findings: [split[0], entry('B', late, caseOf(VOTE, 'four.raft'))],
     });
     expect((await type('run', 'four.raft')).status).toBe(0);
@@ -201,7 +198,7 @@ describe('a case is verified when a result relies on it', () => {
     for (const more of [[], ['--trace']]) {
       const { out, status } = await type('run', 'six.raft', ...more);
       expect(status).toBe(1);
-      expect(out).toContain('fixed: A');
+      expect(out).toContain('cannot tell: A (its scenarios pass, but');
       expect(out).not.toContain('known violation');
     }
   });
@@ -220,7 +217,10 @@ describe('a case is verified when a result relies on it', () => {
     expect(await fuzz(1, 'a')).toMatchObject({ status: 0, knownFindings: { fixed: [] } });
     inject(({ nodes }) => (nodes.length === 4 ? [] : nodes.length === 2 ? [VOTE] : [LACKS]));
     const one = await fuzz(1, 'b');
-    expect(one).toMatchObject({ status: 1, knownFindings: { seen: [], fixed: [{ entry: 1 }] } });
+    expect(one).toMatchObject({
+      status: 1,
+      knownFindings: { seen: [], undecided: [{ entry: 1 }] },
+    });
     expect(await fuzz(3, 'c')).toEqual(one);
   });
 });

@@ -130,6 +130,8 @@ test('an update keeps reasons: of a renamed test, of one that did not run, and o
   ]);
 });
 
+const RATES = { edition: '0.8', options: '--profile crash', runs: 9, signatures: { 'a/b': 2 } };
+
 const withCase = (fields: object) => ({
   ...LIST,
   findings: [{ reason: 'x', cases: [{ ...CASE, ...fields }] }],
@@ -140,7 +142,15 @@ test.each([
   ['is damaged: it is not JSON', JSON.stringify(LIST).slice(0, -9)],
   ['is not a list of known findings', null],
   ['is not a list of known findings', { name: 'a package' }],
-  ['has version 3 of the format', { ...LIST, version: 3 }],
+  ['has version 4 of the format', { ...LIST, version: 4 }],
+  ['is damaged: rates is a field of version 3', { ...LIST, rates: [], version: 2 }],
+  ['is damaged: rates[0].runs must be', { ...LIST, rates: [{ ...RATES, runs: 0 }] }],
+  [
+    'is damaged: rates[0].signatures.a/b must be',
+    { ...LIST, rates: [{ ...RATES, signatures: { 'a/b': -1 } }] },
+  ],
+  ['is damaged: rates[0] counts a/b more often', { ...LIST, rates: [{ ...RATES, runs: 1 }] }],
+  ['is damaged: rates[1] has the same edition', { ...LIST, rates: [RATES, RATES] }],
   ['is damaged: details is a field of version 2', { ...withCase({ details: ['x'] }), version: 1 }],
   ['is damaged: findings[0].cases[0].alsoIn[0] must be', withCase({ alsoIn: ['figure 8'] })],
   ['is damaged: adapter is not a field', { ...LIST, adapter: './mine' }],
