@@ -17,6 +17,7 @@ import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
+import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
@@ -49,8 +50,13 @@ export function createRandomPort(
       const { about } = world.raft;
       const gap = modelGap(about);
       if (gap !== undefined) world.noteGap(gap);
-      const possible = withinReports(profile, about, order.words);
-      return new Generator(order, seed, profileWithin(about, possible, order.words), onFault);
+      const possible = profileWithin(
+        about,
+        withinReports(profile, about, order.words),
+        order.words,
+      );
+      const avoids = avoidsInvalidRequests(seed, order.words, world);
+      return new Generator(order, seed, { ...possible, avoidsInvalidRequests: avoids }, onFault);
     },
   };
 }
@@ -102,7 +108,10 @@ export class Generator implements RandomStream {
       } else if (typeof step === 'string' || typeof step === 'number') {
         this.statements += 1;
         if (typeof step === 'number') return tickTo(step);
-        const statement = statementOf(aimed(step, world));
+        const drawn = statementOf(aimed(step, world));
+        const statement =
+          this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
+        if (statement === null) continue;
         if (isUnreported(statement, world.raft.about, this.order.words)) continue;
         if (isLeftOut(statement, world.raft.about, this.order.words)) continue;
         return this.profile.keepsOrder ? keepingOrder(statement) : statement;

@@ -44,6 +44,8 @@ export interface Profile {
   readonly unrestricted: boolean;
   /** Whether no message may overtake another on its link. */
   readonly keepsOrder?: boolean;
+  /** Whether requests that a library must reject are left out. */
+  readonly avoidsInvalidRequests?: boolean;
 }
 
 /** Settings that are given instead of drawn. */

@@ -67,7 +67,7 @@ describe('a campaign that finds bugs', () => {
       ✗ Commit without a quorum · 1 run
       ✗ Leader takes over before its votes arrive · 1 run
       ✗ Commit before a quorum has acknowledged · saved before
-      ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash 3143c0a24246bfbd, <time>)"
+      ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash ac95deaf9d2e4d24, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;

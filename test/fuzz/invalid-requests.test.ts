@@ -1,0 +1,83 @@
+// Requests that a library must reject are rare in random runs from edition 0.8 on.
+
+import { describe, expect, test } from 'vitest';
+import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
+import { avoidsInvalidRequests, validPartOf } from '../../fuzz/generate/invalid-requests.ts';
+import { RandomRun } from '../../fuzz/index.ts';
+import { type EditionName, followsInvalidRequest, type World } from '../../sim/index.ts';
+import { parse } from '../dsl/helpers.ts';
+
+function worldAfter(lines: string): World {
+  const run = new TestRun(parse(lines.replaceAll('; ', '\n')).tests[0], { open: true });
+  for (let round = 0; round < 20; round += 1) run.advance(100);
+  return run.scope.world;
+}
+
+test.each([
+  ['cluster of 2 with 1 learners', 'campaign 1 2 by force', 'campaign 1 by force'],
+  ['cluster of 2 with 1 learners', 'campaign 2', null],
+  ['cluster of 3; elect 0; remove 0; tick 10', 'campaign 0', null],
+  // Its removal is not committed, so it may have to finish that itself.
+  [
+    'cluster of 3; elect 0; tick 5; isolate 0; remove 0 through 0; tick 2; step down 0',
+    'campaign 0',
+    'campaign 0',
+  ],
+  ['cluster of 1 with 1 learners; elect 0', 'remove 0', null],
+  ['cluster of 1 with 1 learners; elect 0', 'demote 0 through 1', null],
+  ['cluster of 1 with 1 learners; elect 0', 'remove 1', 'remove 1'],
+  ['cluster of 2; elect 0', 'remove 0', 'remove 0'],
+  ['cluster of 2; elect 0; remove 1', 'remove 0', null],
+  ['cluster of 2; elect 0', 'reconfigure to {}', null],
+])('after %s, `%s` becomes %s', (lines, line, expected) => {
+  const valid = validPartOf(parseStatement(line), worldAfter(lines));
+  expect(valid && printStatements([valid]).join()).toBe(expected);
+});
+
+test('one run in ten keeps them, and so do older editions and runs that ask for them', () => {
+  const keeping = (edition: EditionName, word: string): number => {
+    const world = worldAfter(`edition ${edition}; cluster of 1`);
+    const seeds = Array.from({ length: 1_000 }, (_, number) => `1.${number}`);
+    return seeds.filter((seed) => !avoidsInvalidRequests(seed, [word], world)).length;
+  };
+  expect(Math.abs(keeping('0.8', 'everything') - 100)).toBeLessThan(30);
+  expect([keeping('0.7', 'everything'), keeping('0.8', 'bad-requests')]).toEqual([1_000, 1_000]);
+});
+
+test('a run is as in edition 0.7 up to the first request that is left out', () => {
+  const linesOf = (edition: EditionName, seed: string): string[] => {
+    const run = new RandomRun({
+      seed,
+      profile: 'reconfiguration',
+      overrides: { ticks: 60 },
+      edition,
+    });
+    while (!run.advance(1_000));
+    return run
+      .planText()
+      .split('\n')
+      .filter((line) => !line.startsWith('edition'));
+  };
+  const firstDifferences = Array.from({ length: 30 }, (_, seed) => {
+    const [before, now] = [linesOf('0.7', `${seed}`), linesOf('0.8', `${seed}`)];
+    return before.find((line, at) => line !== now[at])?.split(' ', 1)[0];
+  });
+  expect(firstDifferences).toContain(undefined);
+  expect(firstDifferences).toContain('campaign');
+  const others = [undefined, 'campaign', 'remove', 'demote', 'reconfigure'];
+  expect(firstDifferences.filter((word) => !others.includes(word))).toEqual([]);
+});
+
+describe('a finding follows such a request', () => {
+  test.each([
+    ['only-voters-campaign', 'learner-campaigns', ['candidate', 'told-to-campaign'], [], true],
+    ['only-voters-campaign', 'learner-campaigns', ['candidate'], [], false],
+    ['one-change-at-a-time', 'no-voters-left', ['last-voter'], [], true],
+    ['one-change-at-a-time', 'joint-step-missing', ['no-voters'], [], true],
+    ['assertion', 'crash', ['removed all voters'], ['no-voters-requested'], true],
+    ['assertion', 'crash', ['removed all voters'], ['one-voter-left'], false],
+    ['statement', 'remove 0', ['no-voters'], [], false],
+  ])('%s/%s %j %j: %s', (property, rule, facts, details, expected) => {
+    expect(followsInvalidRequest({ property, rule, facts, details, after: [] })).toBe(expected);
+  });
+});
