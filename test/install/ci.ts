@@ -41,6 +41,8 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
   for (const [at, text] of workflows.entries()) {
     // Those declare Node 20, which the runners no longer have.
     assert.doesNotMatch(text, /actions\/[\w/-]+@v[1-4]\b/);
+    // Nobody would hear of a new bug or a failed build.
+    assert.doesNotMatch(text, /continue-on-error/);
     shell.write(
       `.github/workflows/${at}.yml`,
       text.replace(/uses: \S*whitewater\S*/g, 'uses: ./action'),
@@ -145,8 +147,7 @@ export async function checkRecipe(shell: Shell, packed: string): Promise<void> {
 
   shell.write('raft.mjs', withBug(readFileSync(shell.path('raft.mjs'), 'utf8')));
   await shell.run('sh recipe.sh', 1);
-  // The nightly search reports the bug, and fails only if it cannot search.
-  assert.match(await shell.run('sh recipe.sh nightly'), /^ +replay +whitewater replay /m);
+  assert.match(await shell.run('sh recipe.sh nightly', 1), /^ +replay +whitewater replay /m);
   shell.write('raft-adapter', '#!/bin/sh\nexit 9\n');
   assert.notEqual((await shell.ended('sh recipe.sh nightly')).status, 0);
 }

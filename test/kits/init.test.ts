@@ -52,7 +52,7 @@ test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name,
     minutes: 360,
     cache: false,
   });
-  expect(nightly).toMatchObject({ events: ['schedule', 'workflow_dispatch'], mayFail: true });
+  expect(nightly).toMatchObject({ events: ['schedule', 'workflow_dispatch'], mayFail: false });
   expect(nightly.action.with).toMatchObject({ adapter });
   expect(nightly.action.with).not.toHaveProperty('seed');
 });

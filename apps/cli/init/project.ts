@@ -88,8 +88,8 @@ The project has two workflows for GitHub Actions. Both use the adapter in \`${pr
 
 - [The workflow for pushes and pull requests](${PUSH_WORKFLOW}) has a fixed seed and a fixed
   number of runs, so a commit always gets the same result.
-- [The nightly workflow](${NIGHTLY_WORKFLOW}) searches with a new seed. It reports failures in
-  its summary and artifacts, and blocks no push.
+- [The nightly workflow](${NIGHTLY_WORKFLOW}) searches with a new seed. It fails if it finds a
+  bug, which is then in its summary and artifacts. It blocks no push.
 
 Both install Whitewater from \`${packageFile()}\`, so commit that file. To create it, run
 \`npm pack FOLDER\`, where FOLDER is Whitewater's package.

@@ -21,13 +21,12 @@ ${steps(language, [
   'cache: false # failures that earlier jobs saved do not count',
 ])}
 `;
-  const nightly = `# Searches with a new seed, and reports failures in the job's summary and artifacts.
+  const nightly = `# Searches with a new seed. A bug or a failed build fails this workflow, which blocks no push.
 name: Whitewater nightly
 on: { schedule: [{ cron: '0 3 * * *' }], workflow_dispatch: {} }
 jobs:
   search:
     runs-on: ubuntu-latest
-    continue-on-error: true # remove this line to make a failure fail the workflow
     steps:
 ${steps(language, ['minutes: 30'])}
 `;
@@ -57,7 +56,7 @@ function steps({ programs: [{ build, adapter }], setUp }: Language, search: stri
     setUp ?? [],
     `name: Install Whitewater
   env:
-    # Commit this package, or set the repository variable to its URL or to a Git URL.
+    # Commit this package, or set the repository variable to its URL.
     WHITEWATER: \${{ vars.WHITEWATER || './${packageFile()}' }}
   run: npm install --prefix .whitewater "$WHITEWATER"`,
     ['uses: ./.whitewater/node_modules/whitewater\n  with:', ...inputs].join('\n    '),
