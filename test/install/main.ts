@@ -9,7 +9,7 @@ import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkGuide } from './guide.ts';
 import { checkKit, checkSteps } from './kits.ts';
 import { checkLab } from './lab.ts';
-import { checkClone, checkSize, gitUrl, pack } from './package.ts';
+import { checkClone, checkLinks, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
 import { checkTutorial } from './tutorial.ts';
@@ -45,6 +45,7 @@ type Parts = Readonly<Record<string, () => unknown>>;
 
 const PACKAGE: Parts = {
   size: () => checkSize(packed),
+  links: () => checkLinks(packed),
   clone: () => checkClone(home),
   node24: async () => checkInstall(packed.file, await onNode(24, 'node24')),
   node22: async () => checkInstall(packed.file, await onNode(22, 'node22'), checkMainCommands),

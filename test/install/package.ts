@@ -1,7 +1,8 @@
 // The ways to get the package: packed, from Git, and in a clone.
 
 import assert from 'node:assert/strict';
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
+import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Shell } from './shell.ts';
 
@@ -32,6 +33,20 @@ export async function pack(home: Shell): Promise<Packed> {
 export function checkSize({ bytes, paths }: Packed): void {
   console.log(`the package unpacks to ${(bytes / 1e6).toFixed(2)} MB in ${paths.length} files`);
   assert(bytes <= BYTES_MAX, 'npm pack --dry-run lists them');
+}
+
+/** test/docs checks the links within the repository, which has more files. */
+export function checkLinks({ paths }: Packed): void {
+  const isPacked = (target: string): boolean =>
+    paths.some((path) => path === target || path.startsWith(posix.join(target, '/')));
+  const dead = paths
+    .filter((path) => path.endsWith('.md'))
+    .flatMap((page) =>
+      [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)#\s]+)/g)]
+        .filter(([, link]) => !isPacked(posix.join(posix.dirname(page), link)))
+        .map(([, link]) => `${page}: ${link}`),
+    );
+  assert.deepEqual(dead, [], `add these to "files" in package.json:\n${dead.join('\n')}`);
 }
 
 /** npx runs `prepare` once for each clone, which must not build what is built. */
