@@ -10,7 +10,7 @@ import { hintFor, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapte
 import { AdapterProcess } from '../system/adapter/process.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
-import { printable, quoted, type Style, wrapped } from '../../sim/view/index.ts';
+import { printable, quoted, type Style, type Tested, wrapped } from '../../sim/view/index.ts';
 import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
 import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
@@ -30,16 +30,16 @@ const EXIT_HINT =
 
 /** Runs all conformance checks, and prints how each went. */
 export async function checkAdapterCommand(
-  command: string,
+  tested: Tested & { readonly adapter: string },
   typed: TypedCheckOptions,
   host: Host,
 ): Promise<ExitStatus> {
   const { adapterTimeout = TIMEOUT_SECONDS, grep = '', trace = false, json = false } = typed;
   const { out, interrupted } = host;
-  const adapter = openAdapter({ adapter: command, adapterTimeout });
+  const adapter = openAdapter({ ...tested, adapterTimeout });
   const { name, version } = adapter.about;
   adapter.end();
-  const words = wordsOf(command);
+  const words = wordsOf(tested.adapter);
   const open = (): Connection => new AdapterProcess(words, adapterTimeout * 1000);
   const style = paintFor(out);
   const width = sentenceWidth(out);
@@ -74,7 +74,7 @@ export async function checkAdapterCommand(
   if (json) {
     writeJson(out, { type: 'summary', ...counts, status });
   } else {
-    const next = nextStep(command, adapter.about, results, grep === '', style);
+    const next = nextStep(tested, adapter.about, results, grep === '', style);
     out.write(`\n${summaryOf(results, style)}\n\n${next}\n`);
   }
   return status;

@@ -4,7 +4,7 @@ import { Command, CommanderError, InvalidArgumentError, Option } from '@commande
 import type { EditionName } from '../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host } from '../system/host.ts';
-import { groupedFlags } from './help-groups.ts';
+import { groupedCommands, groupedFlags } from './help-groups.ts';
 import { explain } from './mistakes.ts';
 
 /** What a command needs to add itself to the program. */
@@ -28,7 +28,7 @@ export function newProgram(name: string, host: Host): Command {
           .replace(/[a-z]$/, '$&.'),
       subcommandTerm: (command) => command.name(),
       groupItems: (_all, items) =>
-        items.at(0) instanceof Option ? groupedFlags(items) : new Map([['Commands:', items]]),
+        items.at(0) instanceof Option ? groupedFlags(items) : groupedCommands(items),
     })
     .configureOutput({
       writeOut: (text) => host.out.write(text),
@@ -117,8 +117,14 @@ export function nonEmpty(typed: string): string {
 
 /** The option that tests another implementation, which all commands that run tests have. */
 export function adapterOption() {
-  const help = 'test the library behind this adapter (default: the built-in Raft)';
+  const help =
+    'test the library behind this adapter (default: the one in whitewater.config.json, or else the built-in Raft)';
   return new Option('--adapter <command>', help).argParser(nonEmpty);
+}
+
+export function builtInOption() {
+  const help = 'test the built-in Raft, and ignore whitewater.config.json';
+  return new Option('--built-in', help).conflicts('adapter');
 }
 
 export function adapterTimeoutOption() {

@@ -2,7 +2,15 @@
 
 import { type Implementation, isReported, REPORTS } from '../../sim/index.ts';
 import type { ConformanceResult } from '../../sim/protocol/index.ts';
-import { commandName, grouped, quoted, type Style } from '../../sim/view/index.ts';
+import {
+  checkAdapterLine,
+  commandName,
+  grouped,
+  quoted,
+  type Style,
+  type Tested,
+  testedOptions,
+} from '../../sim/view/index.ts';
 
 /** Each reason for a skip, with the words before the names that it gives. */
 const REASONS = [
@@ -34,15 +42,17 @@ export function summaryOf(results: readonly ConformanceResult[], style: Style): 
 
 /** The command to type next, below a sentence that says why. `isComplete`: there was no `--grep`. */
 export function nextStep(
-  command: string,
+  tested: Tested,
   about: Implementation,
   results: readonly ConformanceResult[],
   isComplete: boolean,
   style: Style,
 ): string {
-  const step = (why: string, words: string): string =>
-    `${why}\n  ${style.strong(`${commandName()} ${words}`)}`;
-  const check = `check-adapter ${quoted(command)}`;
+  const step = (why: string, command: string): string => `${why}\n  ${style.strong(command)}`;
+  const check = checkAdapterLine(tested);
+  const [fuzz, suite] = ['fuzz', 'suite'].map(
+    (name) => `${commandName()} ${name}${testedOptions(tested)}`,
+  );
   const failed = results.find(({ outcome }) => outcome === 'failed');
   if (failed !== undefined) {
     const why =
@@ -59,15 +69,14 @@ export function nextStep(
     if (failed.failure !== undefined || isOfAdapter) return calls;
     const defect =
       'If the adapter reports what the library really does, the library may have a defect. Leave that in, and go on with:';
-    return `${calls}\n${step(defect, `fuzz --adapter ${quoted(command)}`)}`;
+    return `${calls}\n${step(defect, fuzz)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = REPORTS.find((report) => !isReported(about, report));
-  if (missing === undefined)
-    return step('Now the adapter can run scenarios:', `suite --adapter ${quoted(command)}`);
+  if (missing === undefined) return step('Now the adapter can run scenarios:', suite);
   // Most tests of the suite need more than such an adapter reports.
   return step(
     `Later, report \`${missing}\` to have more checked (docs/testing-your-library.md). Now test the library with random runs:`,
-    `fuzz --adapter ${quoted(command)}`,
+    fuzz,
   );
 }

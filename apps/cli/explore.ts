@@ -19,9 +19,11 @@ import {
   hanging,
   printable,
   quoted,
+  raftName,
   replayOf,
   type Tested,
   testedIn,
+  testedOptions,
 } from '../../sim/view/index.ts';
 import { typedLine } from './command-line.ts';
 import { paintFor } from './paint.ts';
@@ -84,7 +86,11 @@ export async function exploreCommand(
     const status = await exploreFrom(withScope(test, job), job);
     if (status !== EXIT.ok) return status;
   }
-  say(job, ...(tests.length > 1 ? [''] : []), `${COVERAGE}: ${commandName()} fuzz`);
+  say(
+    job,
+    ...(tests.length > 1 ? [''] : []),
+    `${COVERAGE}: ${commandName()} fuzz${testedOptions({ ...typed, edition: undefined })}`,
+  );
   return EXIT.ok;
 }
 
@@ -205,7 +211,8 @@ function costOf({ states, bytes }: Exploration, milliseconds: number): string {
 function report(search: Exploration, since: number, job: Job, more: object = {}): void {
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
-  say(job, `${search.summary} (${costOf(search, milliseconds)})`, ...search.caveats);
+  const raft = raftName(job.typed, job.modules.raft?.about);
+  say(job, `${search.summary} (on ${raft}, ${costOf(search, milliseconds)})`, ...search.caveats);
   if (job.typed.json !== true) return;
   writeJson(job.host.out, {
     type: 'exploration',
@@ -222,6 +229,7 @@ function report(search: Exploration, since: number, job: Job, more: object = {})
     bytes,
     megabytes,
     ...more,
+    raft,
   });
 }
 

@@ -1,6 +1,9 @@
-// The groups in which `--help` lists flags. A flag is in the same group for every command.
+// The groups in which `--help` lists commands and flags. A flag is in the same group for every command.
 
 import type { Command, Option } from '@commander-js/extra-typings';
+
+/** The commands that most people need. */
+const MAIN_COMMANDS = ['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab'];
 
 /** Flags that no group names are common, and come first. */
 const COMMON = 'Common options:';
@@ -15,6 +18,17 @@ const GROUPS: Readonly<Record<string, string>> = {
 };
 /** A list of at most so many flags is read at a glance. */
 const UNGROUPED_MAX = 8;
+
+export function groupedCommands<Item extends Command | Option>(
+  commands: readonly Item[],
+): Map<string, Item[]> {
+  const main = MAIN_COMMANDS.flatMap((name) => commands.filter((one) => one.name() === name));
+  const others = commands.filter((command) => !main.includes(command));
+  return new Map([
+    ['Commands:', main],
+    ['Other commands:', others],
+  ]);
+}
 
 /** Flags by their heading, in the order of the help. A flag that would be alone in its group counts as common. */
 export function groupedFlags<Flag extends Command | Option>(

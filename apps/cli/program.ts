@@ -20,15 +20,15 @@ import { currentWords } from './deprecated.ts';
 
 /** In the order of the help. */
 const COMMANDS = [
+  addInit,
   addRun,
   addFuzz,
   addReplay,
-  addShrink,
   addView,
-  addInit,
   addSuite,
   addCheckAdapter,
   addLab,
+  addShrink,
   addPlay,
   addRepl,
   addCheck,
@@ -103,6 +103,11 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .hook('preAction', async () => void (await nameAsStarted(host)))
     .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
     .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
+    .hook('preAction', async (_, command) => {
+      if (!command.options.some(({ long }) => long === '--adapter')) return;
+      const { useProjectFile } = await import('./project-options.ts');
+      useProjectFile(command, host.folder);
+    })
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
   for (const add of COMMANDS) add({ program, host, onStatus });

@@ -44,7 +44,7 @@ export function openReplayId(
     const replay = `${commandName()} replay ${quoted(replayId.trim())}`;
     throw new UsageError(
       `this run needs --adapter for ${made}`,
-      `add --adapter and the command that starts the adapter for ${made}`,
+      `add --adapter and the command that starts the adapter for ${made}${tested.builtIn === true ? ', instead of --built-in' : ''}`,
       `to compare, run the same seed on the built-in Raft: ${replay} --anyway`,
     );
   }

@@ -204,7 +204,7 @@ async function modulesOf(
       ...(await import('../../fuzz/index.ts')),
     };
     if (adapter === undefined) return real;
-    const options = { adapter, adapterTimeout, stderrPath, sharesCore };
+    const options = { adapter, adapterTimeout, stderrPath, sharesCore, project: tested.project };
     return { ...real, raft: await ADAPTERS.open(options, isStopped) };
   }
   const bug = resolve(folder, typedBug);

@@ -5,14 +5,20 @@
 #
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND [KNOWN-FINDINGS]]]
 #
+# An empty ADAPTER stands for the one in whitewater.config.json.
 # WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_SEED, WHITEWATER_FAIL_ON and WHITEWATER_WAIVE are the
 # other inputs of action.yml. Without a seed, one is drawn.
 set -uo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-adapter=${1:?name the adapter} minutes=${2:-10} build=${3:-true} known=${4:-}
-test -n "$known" || ! grep -qs 'whitewater known findings' known.json || known=known.json
+adapter=${1:-} minutes=${2:-10} build=${3:-true} known=${4:-}
+accept="--known ${known:-known.json} --update-known"
+if [[ -z $adapter$known ]] && grep -qs '"known"[[:space:]]*:' whitewater.config.json; then
+  accept=--update-known
+elif [[ -z $known ]] && grep -qs 'whitewater known findings' known.json; then
+  known=known.json
+fi
 read -rd '' -a tests <<<"${WHITEWATER_TESTS:-}"
-options=(--adapter "$adapter" ${known:+--known "$known"} --html whitewater-pages --reporter markdown)
+options=(${adapter:+--adapter "$adapter"} ${known:+--known "$known"} --html whitewater-pages --reporter markdown)
 test -z "${WHITEWATER_FAIL_ON:-}" || options+=(--fail-on "$WHITEWATER_FAIL_ON")
 read -rd '' -a rules <<<"${WHITEWATER_WAIVE:-}"
 for rule in ${rules[@]+"${rules[@]}"}; do options+=(--waive "$rule"); done
@@ -37,7 +43,8 @@ if [[ -z ${tests[*]:-} && -d scenarios && $(whitewater check scenarios 2>&1) != 
   tests=(scenarios)
 fi
 
-whitewater check-adapter "$adapter"
+# Without an adapter and a project file, this ends the job before it could test the built-in Raft.
+whitewater check-adapter ${adapter:+"$adapter"}
 status=$?
 if ((status > 1)); then
   echo '### ✗ The adapter does not work, so nothing ran. The log says why.' | say
@@ -86,7 +93,7 @@ part 'Random runs' fuzz --fresh --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "
   --seed "${WHITEWATER_SEED:-random}"
 test ! -f "$scratch/annotations" || cat "$scratch/annotations" >&2
 if ((failed == 1)); then
-  echo "To accept a failure until it is fixed, repeat it with \`--known ${known:-known.json} --update-known\`." \
+  echo "To accept a failure until it is fixed, repeat it with \`$accept\`." \
     >>"$scratch/summary.md"
 fi
 say <"$scratch/summary.md"

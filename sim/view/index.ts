@@ -18,7 +18,10 @@ export {
 export { logsBeside, logText } from './text/library-lines.ts';
 export { commandName, nameCommand, quoteFor, type Shell } from './text/command-name.ts';
 export {
+  checkAdapterLine,
+  type Project,
   quoted,
+  raftName,
   type Replay,
   nextCommands,
   replayLine,
@@ -31,6 +34,7 @@ export {
   testedName,
   testedOptions,
   updateLine,
+  withoutImplied,
 } from './text/replay-line.ts';
 export { brokenAt, printable } from './text/printable.ts';
 export { openingOf } from './text/opening.ts';

@@ -96,6 +96,16 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect([job.log.includes('ran scenarios'), job.status]).toEqual([isRun, isRun ? 2 : 0]);
   });
 
+  test.each([
+    [{ adapter: '' }, '{ "adapter": "./b", "known": "list.json" }', 'suite --html'],
+    [{ adapter: '' }, '{ "adapter": "./b" }', 'suite --known known.json --html'],
+    [{}, '{ "adapter": "./b", "known": "list.json" }', 'suite --adapter ./a --known known.json'],
+  ])('with %j and the project file %s, runs `%s`', async (inputs, project, words) => {
+    const files = { 'whitewater.config.json': project, 'known.json': 'whitewater known findings' };
+    const { log } = await ran(repository(files, { suite: 'echo "$@"' }), inputs);
+    expect(log).toContain(` ${words} `);
+  });
+
   test('annotates the suite last, and keeps its status and its other output', async () => {
     const { log, status } = await ran(
       repository(

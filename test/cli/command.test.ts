@@ -108,6 +108,16 @@ describe('help', () => {
   });
 });
 
+test('the help starts with the eight commands that most people need', async () => {
+  const { out } = await whitewater(folderWith({}), ['--help']);
+  const [main, others] = out
+    .split(/^(?:Other c|C)ommands:$/m)
+    .slice(1)
+    .map((group) => group.match(/(?<=^ {2})[a-z-]+/gm));
+  expect(main).toEqual(['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab']);
+  expect(others).toEqual(expect.arrayContaining(['shrink', 'worker', 'help']));
+});
+
 test.each(['run', 'fuzz', 'replay'])('the help of %s has common flags first', async (name) => {
   const { out } = await whitewater(folderWith({}), [name, '--help']);
   const [common, ...others] = out.match(/^\S.*:\n {2}-[^]*?\n\n/gm) ?? [];
@@ -131,7 +141,7 @@ describe('repeating a run', () => {
       "✓     11 ticks  seed 7   6e81146c25a68bda  good.raft  one leader
       ✓     19 ticks  seed 7   7fc9f91f48bb206c  uses.raft  test at line 2
 
-      2 passed, each run twice with the same hash  (2 files, default seed 7, <time>)
+      2 passed, each run twice with the same hash on the built-in Raft  (2 files, default seed 7, <time>)
       "
     `);
     expect(checked.status).toBe(0);
@@ -146,7 +156,7 @@ describe('repeating a run', () => {
     const again = await whitewater(folder, typed.split(' '));
     expect(again.status).toBe(1);
     expect(lastLines(again.out)).toMatchInlineSnapshot(
-      `"0 passed, 1 failed  (1 file, default seed 1, <time>)"`,
+      `"0 passed, 1 failed on the built-in Raft  (1 file, default seed 1, <time>)"`,
     );
     expect(again.out).toMatch(/node +state/);
     expect(again.out).toMatch(/#0 +tick +\d+/);
@@ -241,7 +251,7 @@ describe('signals and pipes', () => {
       "✓     11 ticks  seed 1   6e81146c25a68bda  a.raft  one leader
       - b.raft  interrupted: long
 
-      1 passed, 1 file not reached, interrupted  (3 files, default seed 1, <time>)
+      1 passed, 1 file not reached, interrupted on the built-in Raft  (3 files, default seed 1, <time>)
       "
     `);
   });
@@ -357,8 +367,8 @@ describe('watching and completing', () => {
       return lines.map((line) => line.split('\t')[0] ?? '');
     };
     expect(await proposals('')).toEqual([
-      ...['run', 'fuzz', 'replay', 'shrink', 'view', 'init', 'suite', 'check-adapter'],
-      ...['lab', 'play', 'repl', 'check', 'fmt', 'lsp', 'explore', 'diagram', 'history'],
+      ...['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab'],
+      ...['shrink', 'play', 'repl', 'check', 'fmt', 'lsp', 'explore', 'diagram', 'history'],
       ...['merge', 'worker', 'complete', 'help'],
     ]);
     expect(await proposals('fuzz', '--profile', 'c')).toEqual(['clients', 'crash', 'clock']);

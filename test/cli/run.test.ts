@@ -64,7 +64,7 @@ describe('a run', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed  (1 file, default seed 1, <time>)
+      2 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -89,7 +89,7 @@ describe('a run', () => {
     expect(picked.out).toMatchInlineSnapshot(`
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
 
-      1 passed  (1 file, default seed 1, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     const none = await run({ 'a.raft': TWO }, passes, { grep: 'nope' });
@@ -202,7 +202,7 @@ describe('a comparison of two runs', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed, each run twice with the same hash  (1 file, default seed 1, <time>)
+      2 passed, each run twice with the same hash on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -286,10 +286,10 @@ describe('reports for programs', () => {
     const { out } = await run({ 'a.raft': text }, secondFails, { reporter: 'markdown' });
     const lines = out.trimEnd().split('\n');
     expect(lines.length).toBeLessThanOrEqual(15);
-    expect(lines[0]).toBe('### ✗ 7 tests failed, 1 passed');
+    expect(lines[0]).toBe('### ✗ 7 tests failed, 1 passed on the built-in Raft');
     expect(lines).toMatchInlineSnapshot(`
       [
-        "### ✗ 7 tests failed, 1 passed",
+        "### ✗ 7 tests failed, 1 passed on the built-in Raft",
         "",
         "**second "one"** n0 is not leader (\`a.raft:5\`)",
         "- observed: n0.state is follower",
@@ -302,7 +302,7 @@ describe('reports for programs', () => {
       `"- also failed: \`a.raft:8\`, \`a.raft:12\`, \`a.raft:16\`, 3 more"`,
     );
     const { out: good } = await run({ 'a.raft': TWO }, passes, { reporter: 'markdown' });
-    expect(good).toBe('### ✓ 2 tests passed\n');
+    expect(good).toBe('### ✓ 2 tests passed on the built-in Raft\n');
   });
 
   test('--output writes the report to a file, and the text report is still printed', async () => {
@@ -314,7 +314,7 @@ describe('reports for programs', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed  (1 file, default seed 1, <time>)
+      2 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -338,7 +338,7 @@ describe('--update', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  test at line 2
 
       rewrote the golden lines of a.raft
-      1 passed  (1 file, default seed 1, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     expect(readFileSync(join(host.folder, 'a.raft'), 'utf8')).toBe(

@@ -191,7 +191,7 @@ describe('the command', () => {
       "explore 3 terms, 2 commands, partitions, 1 interruption
       Searching the built-in Raft’s nodes and disks, with a memory limit of 4,000 MB.
       The search stopped after 854 states. Nothing breaks in up to 4 lines; longer scenarios are not
-        covered. (<time>)
+        covered. (on the built-in Raft, <time>)
       "
     `);
   });

@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
+import { PROJECT_FILE, projectFileText } from '../../apps/system/project-file.ts';
 import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';
 import { type Action, Job, type Step, workflowIn } from './runner.ts';
@@ -56,7 +57,8 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
 /** Runs the workflows that `init` writes, which use the action. */
 export async function checkAction(shell: Shell): Promise<void> {
   const project = shell.in('project');
-  const said = await project.run('whitewater init javascript .');
+  const said = await project.run('whitewater init javascript . --config');
+  project.write(PROJECT_FILE, projectFileText(ADAPTER));
   await project.run(/npm pack .*/.exec(said)?.[0] ?? 'false');
   const [push, nightly] = WORKFLOWS.map((file) =>
     workflowIn(readFileSync(project.path(file), 'utf8')),
@@ -64,14 +66,14 @@ export async function checkAction(shell: Shell): Promise<void> {
   let count = 0;
   const newJob = (matrix = {}): Job => new Job(project, shell.in(`job-${++count}`), matrix);
   const using = (inputs: object, { action } = push): Step[] => [
-    { ...action, with: { ...action.with, build: 'true', adapter: ADAPTER, runs: RUNS, ...inputs } },
+    { ...action, with: { ...action.with, build: 'true', runs: RUNS, ...inputs } },
   ];
 
   // The first day.
   const first = await newJob({ node: '22' }).run([...push.install, ...using({})]);
   assert.equal(first.status, 0, first.log);
   assert.match(first.log, /✓ a planted fault/);
-  assert.match(first.summary, /^### The suite: ✓ \d\d+ tests passed/m);
+  assert.match(first.summary, /^### The suite: ✓ \d\d+ tests passed.* on raft\.mjs/m);
   assert.match(first.summary, /^### Your tests: ✓ 1 test passed/m);
   assert.match(first.summary, /^### Random runs: ✓ 3 random runs/m);
   assert.doesNotMatch(first.log, /^::error/m);
@@ -88,7 +90,7 @@ export async function checkAction(shell: Shell): Promise<void> {
   const raft = readFileSync(project.path('raft.mjs'), 'utf8');
   project.write('raft.mjs', raft.replace('isFree && isUpToDate', 'isFree'));
   const later = await new Job(shell, shell.in('job-later'), { node: '24' }).run(
-    using({ 'working-directory': 'project' }, nightly).map((step) => ({
+    using({ 'working-directory': 'project', adapter: ADAPTER }, nightly).map((step) => ({
       ...step,
       uses: `./project/${String(step.uses)}`,
     })),

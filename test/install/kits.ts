@@ -66,5 +66,5 @@ async function checkAdapter(project: Shell, program: Program): Promise<void> {
 }
 
 async function checkFirstTest(project: Shell, program: Program): Promise<void> {
-  assert.match(await project.run(`whitewater ${checksOf(program)[1]}`), /^1 passed {2}/m);
+  assert.match(await project.run(`whitewater ${checksOf(program)[1]}`), /^1 passed on /m);
 }

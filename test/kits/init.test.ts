@@ -64,7 +64,7 @@ test('without a language, it writes a first test that passes, and never replaces
   expect(readdirSync(folder, { recursive: true })).toEqual(['scenarios', 'scenarios/first.raft']);
   const words = /^ {2}whitewater (run .*)/m.exec(out)![1].split(' ');
   expect(lastLines((await whitewater(folder, [...words, '--strict'])).out)).toMatchInlineSnapshot(
-    `"1 passed  (1 file, default seed 1, <time>)"`,
+    `"1 passed on the built-in Raft  (1 file, default seed 1, <time>)"`,
   );
 
   const mine = folderWith({ 'scenarios/first.raft': 'mine' });
@@ -93,6 +93,26 @@ test('it says what to type next', async () => {
   expect(out).toContain(
     '\n  cd "my raft" && go build -o bin/adapter && whitewater check-adapter bin/adapter\n',
   );
+});
+
+test('only --config writes the project file, which then names the adapter for all', async () => {
+  install(GO);
+  const folder = folderWith({});
+  const textOf = (file: string) => readFileSync(join(folder, file), 'utf8');
+  expect((await whitewater(folder, ['init', 'go', 'plain'])).out).toContain('With --config');
+  expect(existsSync(join(folder, 'plain/whitewater.config.json'))).toBe(false);
+
+  const { out } = await whitewater(folder, ['init', 'go', 'new', '--config']);
+  expect(out).toContain(' && whitewater check-adapter\n');
+  expect(textOf('new/whitewater.config.json')).toBe('{\n  "adapter": "bin/adapter"\n}\n');
+  expect(textOf('new/WHITEWATER.md')).toContain('$ whitewater suite\n');
+  for (const file of [PUSH_WORKFLOW, NIGHTLY_WORKFLOW])
+    expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
+
+  // The flag can be added afterwards, but it needs a language.
+  expect((await whitewater(folder, ['init', 'go', 'plain', '--config'])).status).toBe(0);
+  expect(textOf('plain/whitewater.config.json')).toBe(textOf('new/whitewater.config.json'));
+  expect((await whitewater(folder, ['init', '--config'])).status).toBe(2);
 });
 
 test('if a file is in the way, nothing is written', async () => {

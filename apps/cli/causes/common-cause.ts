@@ -2,7 +2,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type EvidenceKind, type Finding, findRule, type RaftFactory } from '../../../sim/index.ts';
-import { commandName, quoted, type Tested } from '../../../sim/view/index.ts';
+import { checkAdapterLine, type Tested } from '../../../sim/view/index.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
 /** Fewer failures are no pattern. */
@@ -79,7 +79,7 @@ function remedyFor(
   const rule = waivableRuleOf(finding);
   if (rule === undefined)
     return {
-      command: tested.adapter && `${commandName()} check-adapter ${quoted(tested.adapter)}`,
+      command: tested.adapter && checkAdapterLine(tested),
     };
   const command = commandWith({ ...tested, waive: [...(tested.waive ?? []), rule] });
   if (protocol === undefined) return { command };

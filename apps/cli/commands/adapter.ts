@@ -9,8 +9,8 @@ that the project needs is missing or too old.
 
 Examples:
   whitewater init
-  whitewater init go
-  whitewater init python test/raft-adapter`;
+  whitewater init go --config
+  whitewater init python test/raft-adapter --config`;
 
 export function addInit({ program, host, onStatus }: Setting): void {
   program
@@ -22,6 +22,7 @@ export function addInit({ program, host, onStatus }: Setting): void {
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python or typescript')
     .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
+    .option('--config', 'also write whitewater.config.json, so that commands need no --adapter')
     .option('--json', 'print one JSON object')
     .addHelpText('after', INIT_HELP)
     .action(async (language, folder, typed) => {
@@ -36,7 +37,7 @@ const CHECK_ADAPTER_HELP = `
 The last digit of a node's number in a call is its id, so node 342 is n2.
 
 Examples:
-  whitewater check-adapter ./my-adapter
+  whitewater check-adapter
   whitewater check-adapter "python3 my_adapter.py --verbose"
   whitewater check-adapter ./my-adapter --grep "a vote" --trace`;
 
@@ -48,7 +49,10 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
         'to Whitewater. Each failed check shows what it requires, and what the adapter answered instead',
     )
     .summary('check the adapter of your Raft implementation')
-    .argument('<command>', 'the adapter with its arguments, in quotes')
+    .argument(
+      '[command]',
+      'the adapter with its arguments, in quotes (default: the one in whitewater.config.json)',
+    )
     .option('-g, --grep <text>', 'run only checks whose name contains this text', nonEmpty)
     .option('--trace', 'print every call and answer')
     .addOption(adapterTimeoutOption())
@@ -56,6 +60,8 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
     .addHelpText('after', CHECK_ADAPTER_HELP)
     .action(async (command, typed) => {
       const { checkAdapterCommand } = await import('../check-adapter.ts');
-      onStatus(await checkAdapterCommand(command, typed, host));
+      const { projectAdapter } = await import('../project-options.ts');
+      const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
+      onStatus(await checkAdapterCommand(tested, typed, host));
     });
 }

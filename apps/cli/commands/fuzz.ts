@@ -5,6 +5,7 @@ import { bugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  builtInOption,
   editionOption,
   nonEmpty,
   type Setting,
@@ -45,6 +46,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
   withShapeOptions(program.command('fuzz'))
     .description('search for bugs with random faults, and shrink what fails')
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .option(
       '-n, --runs <count>',
       'number of runs (default: 1000, or as many as fit the time limit)',
@@ -107,7 +109,8 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
 const MERGE_HELP = `
 The totals, hash, bugs and exit status are those of the same fuzz session on one
 machine. If the shards had --adapter, --bug or --known, pass the same flags to
-see what happened in each bug.
+see what happened in each bug. whitewater.config.json counts as those flags;
+to merge where its adapter is not built, add --built-in.
 
 Examples:
   whitewater merge shard-1 shard-2 --out merged
@@ -119,6 +122,7 @@ export function addMerge({ program, host, onStatus }: Setting): void {
     .description('combine the shards of a fuzz session')
     .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
     .addOption(htmlOption())
     .addOption(verboseOption())
@@ -155,6 +159,7 @@ export function addWorker({ program, host, onStatus }: Setting): void {
     .addOption(queueTimeoutOption('as for `fuzz`; a job’s lock lasts a sixth of this time'))
     .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')

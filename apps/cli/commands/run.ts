@@ -5,6 +5,7 @@ import { bugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  builtInOption,
   editionOption,
   nonEmpty,
   type Setting,
@@ -53,7 +54,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
 }
 
 const SUITE_HELP = `
-Without --adapter, it tests the built-in Raft.
+Without --adapter or whitewater.config.json, it tests the built-in Raft.
 
 Examples:
   whitewater suite --adapter ./my-adapter
@@ -81,6 +82,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
 function withRunOptions(command: Command<[string[]]>) {
   return command
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .option(
       '-s, --seed <seed>',
       'a number, a word, or `random` to generate one; a `seed` line in a file overrides it',

@@ -5,6 +5,7 @@ import { bugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  builtInOption,
   decimal,
   editionOption,
   nonEmpty,
@@ -41,6 +42,7 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .description('repeat one run of `fuzz`, from its seed or replay id')
     .argument('<seed>', 'the seed of a run, such as 1.47, or its replay id')
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .option('--trace', 'print every event')
     .option('--save <file>', 'save the recorded run as a scenario')
     .addOption(htmlOption('if the run fails, write its viewer into this folder'))
@@ -93,6 +95,7 @@ export function addShrink({ program, host, onStatus }: Setting): void {
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
@@ -131,6 +134,7 @@ export function addExplore({ program, host, onStatus }: Setting): void {
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')

@@ -5,6 +5,7 @@ import { bugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
+  builtInOption,
   editionOption,
   nonEmpty,
   type Setting,
@@ -47,6 +48,7 @@ export function addView({ program, host, onStatus }: Setting): void {
     .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
     .addOption(editionOption())
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .option('--json', 'print one JSON object per line')
@@ -138,6 +140,7 @@ export function addDiagram({ program, host, onStatus }: Setting): void {
     .option('-s, --seed <seed>', 'a number or a word; a `seed` line in the file overrides it', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(failOnOption())

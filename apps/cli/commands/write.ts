@@ -1,7 +1,13 @@
 // The commands that help to write tests.
 
 import { bugOption } from '../../system/clone.ts';
-import { adapterOption, adapterTimeoutOption, editionOption, type Setting } from '../commander.ts';
+import {
+  adapterOption,
+  adapterTimeoutOption,
+  builtInOption,
+  editionOption,
+  type Setting,
+} from '../commander.ts';
 import { failOnOption, knownOption, waiveOption } from '../shared-options.ts';
 
 const REPL_HELP = `
@@ -24,6 +30,7 @@ export function addRepl({ program, host, onStatus }: Setting): void {
     .option('--no-history', 'keep no history')
     .addOption(editionOption())
     .addOption(adapterOption())
+    .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
     .addOption(failOnOption())

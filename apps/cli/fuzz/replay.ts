@@ -23,6 +23,7 @@ import {
   grouped,
   printable,
   quoted,
+  raftName,
   type Tested,
   testedIn,
   testedOptions,
@@ -135,9 +136,9 @@ export async function replayCommand(
     const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
   }
-  if (replayId !== given && typed.json !== true) {
-    const on = (typed.adapter ?? typed.bug) === undefined ? 'Ran on the built-in Raft. ' : '';
-    host.out.write(`${on}Replay id, for bug reports: ${replayId}\n`);
+  if (typed.json !== true) {
+    const id = replayId === given ? '' : ` Replay id, for bug reports: ${replayId}`;
+    host.out.write(`Ran on ${printable(raftName(typed, implementation))}.${id}\n`);
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();

@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
+import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { quoted } from '../../../sim/view/index.ts';
 import { type Language, languageOn, type Program } from './languages.ts';
@@ -14,15 +15,22 @@ const LEFT_OUT =
 export const FIRST_TEST = 'scenarios/first.raft';
 
 /** The text of each file, by its path in the project. The workflows are for Linux on every platform. */
-export function projectFiles(language: Language, platform = process.platform): Map<string, string> {
+export function projectFiles(
+  language: Language,
+  platform = process.platform,
+  hasConfig = false,
+): Map<string, string> {
+  const here = languageOn(platform, language);
+  const { adapter } = here.programs[0];
   const adapters = join(packageRoot(), 'adapters');
   const ignored = [...language.ignored, 'whitewater-out/', 'whitewater-pages/'];
   return new Map([
     ...copies(join(adapters, language.folder), ''),
     ['.gitignore', `${ignored.join('\n')}\n`],
-    ...workflows(language),
+    ...workflows(language, !hasConfig || adapter !== language.programs[0].adapter),
     ...firstFiles(),
-    ['WHITEWATER.md', guide(languageOn(platform, language))],
+    ['WHITEWATER.md', guide(here, hasConfig)],
+    ...(hasConfig ? [[PROJECT_FILE, projectFileText(adapter)] as const] : []),
   ]);
 }
 
@@ -54,7 +62,8 @@ function withoutLinksOutside(page: string, root: string, folder: string): string
 }
 
 /** The words after `whitewater` that test an adapter, in the order in which to use them. */
-export function checksOf({ adapter }: Program): string[] {
+export function checksOf({ adapter }: Program, hasConfig = false): string[] {
+  if (hasConfig) return ['check-adapter', 'run scenarios', 'suite', 'fuzz --minutes 5'];
   const option = `--adapter ${quoted(adapter)}`;
   return [
     `check-adapter ${quoted(adapter)}`,
@@ -64,9 +73,16 @@ export function checksOf({ adapter }: Program): string[] {
   ];
 }
 
-function guide({ programs }: Language): string {
-  const sections = programs.map((program) => {
-    const commands = [program.build ?? [], checksOf(program).map((one) => `whitewater ${one}`)];
+function guide({ programs }: Language, hasConfig: boolean): string {
+  const [named, accept] = hasConfig
+    ? [
+        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. To use another adapter, put its command there.\n\n`,
+        `add \`"known": "known.json"\` to \`${PROJECT_FILE}\`.\nThen add \`--update-known\``,
+      ]
+    : ['', 'add `--known known.json --update-known`'];
+  const sections = programs.map((program, at) => {
+    const checks = checksOf(program, hasConfig && at === 0);
+    const commands = [program.build ?? [], checks.map((one) => `whitewater ${one}`)];
     const lines = commands.flat().map((command) => `$ ${command}\n`);
     return `## For ${program.for}\n\nThe adapter is \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
   });
@@ -81,7 +97,7 @@ own tests, such as [${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs Whitewater's t
 \`fuzz\` searches for bugs with random faults. If Whitewater is not on your PATH, put \`npx --no-install\`
 before \`whitewater\`.
 
-${sections.join('\n')}
+${named}${sections.join('\n')}
 ## In CI
 
 The project has two workflows for GitHub Actions. Both use the adapter in \`${programs[0].edit}\`.
@@ -94,7 +110,7 @@ The project has two workflows for GitHub Actions. Both use the adapter in \`${pr
 Both install Whitewater from \`${packageFile()}\`, so commit that file. To create it, run
 \`npm pack FOLDER\`, where FOLDER is Whitewater's package.
 
-If your library has bugs that you cannot fix yet, add \`--known known.json --update-known\` to \`suite\` and
+If your library has bugs that you cannot fix yet, ${accept} to \`suite\` and
 \`fuzz\`, and commit the files that they write. CI then fails only on other bugs. See \`docs/ci.md\` in
 Whitewater's package.
 `;

@@ -40,6 +40,15 @@ export function writeProject(
   }
 }
 
+/** Whether a file is there with this text. Never throws. */
+export function hasText(path: string, text: string): boolean {
+  try {
+    return textOf(path) === text;
+  } catch {
+    return false;
+  }
+}
+
 function textOf(path: string): string | undefined {
   return lstatSync(path).isFile() ? readFileSync(path, 'utf8') : undefined;
 }

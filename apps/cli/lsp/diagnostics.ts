@@ -139,7 +139,10 @@ export class FileDiagnostics {
 
   private stopped(line: number): Mark {
     const message = 'the test is too long to run while you type, so it was stopped here';
-    const text = withHint(message, `${commandName()} run ${quoted(`${this.path}:${line}`)}`);
+    const text = withHint(
+      message,
+      `${commandName()} run ${quoted(`${this.path}:${line}`)} --built-in`,
+    );
     return this.mark(this.spanOfLine(line), SEVERITY.note, 'stopped', text);
   }
 

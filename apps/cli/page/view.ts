@@ -61,6 +61,7 @@ export async function viewCommand(
   await writeViewer(run, page, host.folder);
   for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
   const { file, test, seed, verdict, ticks, hash } = result;
+  const raft = run.implementation ?? 'the built-in Raft';
   if (options.json)
     writeJson(host.out, {
       type: 'page',
@@ -72,10 +73,11 @@ export async function viewCommand(
       ticks,
       hash,
       warnings: [...warnings, ...run.notices],
+      raft,
     });
   else
     host.out.write(
-      `${printable(`wrote ${page}: ${testTitle(result)} (${verdict}, seed ${seed})`)}\n`,
+      `${printable(`wrote ${page}: ${testTitle(result)} (${verdict} on ${raft}, seed ${seed})`)}\n`,
     );
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
   return EXIT.ok;
@@ -123,7 +125,7 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
       const { line, reason } = result.skipped;
       throw new UsageError(
         `${result.file}:${line}: the test is skipped: ${reason}`,
-        'view it without --adapter',
+        'to view it on the built-in Raft, use --built-in instead of an adapter',
       );
     }
     return {

@@ -12,6 +12,7 @@ import {
 import { type Output, writeJson } from '../../system/host.ts';
 import {
   eventObject,
+  raftName,
   stepsOf,
   traceHeader,
   type TraceStart,
@@ -26,9 +27,11 @@ import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './r
  */
 export function createJsonReporter(out: Output): Reporter {
   let traced: TraceStart | undefined;
+  let raft = '';
   const line = (value: object): void => writeJson(out, value);
   return {
-    begin: ({ implementation }) => {
+    begin: ({ implementation, bug }) => {
+      raft = raftName({ bug }, implementation);
       if (implementation === undefined) return;
       const { name, version } = implementation;
       const unchecked = uncheckedProperties(implementation).map(({ id }) => id);
@@ -42,7 +45,7 @@ export function createJsonReporter(out: Output): Reporter {
       writeJson(out, events.map(eventObject));
     },
     tested: (outcome) => line(testObject(outcome)),
-    end: ({ verdicts, ...rest }) => line({ type: 'summary', ...verdicts, ...rest }),
+    end: ({ verdicts, ...rest }) => line({ type: 'summary', ...verdicts, ...rest, raft }),
   };
 }
 

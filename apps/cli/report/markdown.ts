@@ -1,7 +1,7 @@
 // The report for the summary of a job, in Markdown: at most 15 lines, and a folded account. They say what went wrong in the
 // first test that failed, so that someone who does not know the test can follow it.
 
-import { nameOf, type Step } from '../../../sim/index.ts';
+import type { Step } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import {
@@ -10,6 +10,7 @@ import {
   grouped,
   PLAIN,
   printable,
+  raftName,
   replayLine,
   shortened,
 } from '../../../sim/view/index.ts';
@@ -24,8 +25,8 @@ export function createMarkdownReporter(out: Output, host: Host): Reporter {
   const failed: TestOutcome[] = [];
   let tested = '';
   return {
-    begin: ({ implementation }) => {
-      if (implementation !== undefined) tested = ` on ${escaped(nameOf(implementation))}`;
+    begin: (header) => {
+      tested = ` on ${escaped(raftName(header, header.implementation))}`;
     },
     unreadable: (file, problem) => problems.push(`${file}: ${problem}`),
     diagnosed: ({ diagnostics }) => {

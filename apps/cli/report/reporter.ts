@@ -18,6 +18,8 @@ export interface RunHeader {
   readonly drawn: boolean;
   /** What is tested, if not the built-in Raft. */
   readonly implementation?: Implementation | undefined;
+  /** The folder of a planted bug. */
+  readonly bug?: string | undefined;
 }
 
 /** Two runs of one test that differ: our worst failure. */

@@ -1,4 +1,4 @@
-// The last line of a report for people: how many tests ended how.
+// The last line of a report for people: how many tests ended how, on which Raft.
 
 import { counted, grouped, hanging, type Style } from '../../../sim/view/index.ts';
 import type { RunSummary } from './reporter.ts';
@@ -12,7 +12,7 @@ interface Part {
 /** The summary; a line for each part if it has more letters than `width`. `seed` is that of tests without one. */
 export function summaryLines(
   summary: RunSummary,
-  seed: string,
+  { seed, raft }: { readonly seed: string; readonly raft: string },
   style: Style,
   width: number,
 ): string[] {
@@ -26,13 +26,15 @@ export function summaryLines(
   const tail = `(${files}, ${which}, ${seconds} s)`;
   const parts = partsOf(summary, style);
   const head = parts.map(({ text }) => text).join(', ');
-  if (head.length + 2 + tail.length <= width) {
-    return [`${parts.map(({ text, mark }) => mark(text)).join(', ')}  ${style.faint(tail)}`];
-  }
+  const on = `on ${raft}`;
+  const marked = `${parts.map(({ text, mark }) => mark(text)).join(', ')} ${on}`;
+  if (`${head} ${on}  ${tail}`.length <= width) return [`${marked}  ${style.faint(tail)}`];
+  const tails = hanging(tail, width).map(style.faint);
+  if (`${head} ${on}`.length <= width) return [marked, ...tails];
   const lines = parts.flatMap(({ text, mark }, at) =>
     hanging(at === parts.length - 1 ? text : `${text},`, width).map(mark),
   );
-  return [...lines, ...hanging(tail, width).map(style.faint)];
+  return [...lines, ...hanging(on, width), ...tails];
 }
 
 function partsOf(summary: RunSummary, style: Style): Part[] {

@@ -1,11 +1,11 @@
 // TAP: test points as they come, the plan at the end. Version 13, because `prove` fails every run that
 // names version 14. Source: testanything.org.
 
-import { nameOf, pathLines } from '../../../sim/index.ts';
+import { pathLines } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
 import { jsonEscape } from '../../system/inert.ts';
-import { printable, replayLine } from '../../../sim/view/index.ts';
+import { printable, raftName, replayLine } from '../../../sim/view/index.ts';
 import { accountSentences } from './account.ts';
 import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
 import {
@@ -32,10 +32,9 @@ export class TapReporter implements Reporter {
     this.out = out;
   }
 
-  begin({ implementation }: RunHeader): void {
+  begin({ implementation, bug }: RunHeader): void {
     this.write('TAP version 13');
-    if (implementation !== undefined)
-      this.write(`# implementation: ${escaped(nameOf(implementation))}`);
+    this.write(`# implementation: ${escaped(raftName({ bug }, implementation))}`);
   }
 
   unreadable(file: string, problem: string): void {

@@ -22,6 +22,7 @@ import {
   type Style,
   type TraceStart,
   printable,
+  raftName,
   EventStream,
   TraceDiagram,
   renderRuleCoverage,
@@ -73,6 +74,7 @@ export class TextReporter implements Reporter {
   /** Whether the last line is empty. */
   private spaced = false;
   private seed = '';
+  private raft = '';
   /** The test whose trace is being drawn, and how. */
   private drawn: TraceStart | undefined;
   private drawing: TraceDrawing | undefined;
@@ -83,6 +85,7 @@ export class TextReporter implements Reporter {
 
   begin(header: RunHeader): void {
     this.seed = printable(header.seed);
+    this.raft = printable(raftName(header, header.implementation));
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
       const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);
@@ -203,7 +206,7 @@ export class TextReporter implements Reporter {
     }
     if (summary.nextStep !== undefined)
       lines.push(...hanging(nextStepLine(summary.nextStep), this.width));
-    lines.push(...summaryLines(summary, this.seed, style, this.width));
+    lines.push(...summaryLines(summary, { seed: this.seed, raft: this.raft }, style, this.width));
     this.print(lines);
   }
 

@@ -84,9 +84,9 @@ class Run {
 
   async go(): Promise<RunEnd> {
     const { reporter, progress, known } = this.tools;
-    const { seed, isDrawn = false } = this.options;
+    const { seed, isDrawn = false, bug } = this.options;
     const { implementation } = this.tools.engine;
-    reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation });
+    reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation, bug });
     let mistake: UsageError | undefined;
     let commonCause: CommonCause | undefined;
     let status: ExitStatus = EXIT.usage;

@@ -1,9 +1,13 @@
-// `--adapter`: the program that runs another Raft implementation. Only the command line and the API
-// can name one. No shell interprets it: Windows needs cmd.exe for a script, but gets every word escaped.
+// `--adapter`: the program that runs another Raft implementation. Only the command line, the API and
+// the project file can name one. No shell interprets it: Windows needs cmd.exe for a script, but gets every word escaped.
 
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
+import type { Project } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
+import { mistakeAt } from '../project-file.ts';
 import { AdapterProcess, type Taps } from './process.ts';
 
 /** Seconds that an adapter may take for an answer. */
@@ -17,14 +21,26 @@ export interface AdapterOptions {
   /** The program and its arguments, quoted as for a shell, or as a list. */
   readonly adapter: string | readonly string[];
   readonly adapterTimeout?: number | undefined;
+  /** The project file, if `adapter` is from there. */
+  readonly project?: Project | undefined;
 }
 
 /**
  * Starts an adapter, which ends with this process or by `end`. Errors: a `UsageError` if it cannot be
  * started or does not say what it is. `isStopped` is asked while an answer is late.
  */
-export function openAdapter(
-  { adapter, adapterTimeout = TIMEOUT_SECONDS, ...taps }: AdapterOptions & Taps,
+export function openAdapter(options: AdapterOptions & Taps, isStopped?: () => boolean): Adapter {
+  try {
+    return start(options, isStopped);
+  } catch (error) {
+    const { project } = options;
+    if (project === undefined || !(error instanceof UsageError)) throw error;
+    throw mistakeAt(project.line, error.message, ...error.hint);
+  }
+}
+
+function start(
+  { adapter, adapterTimeout = TIMEOUT_SECONDS, project, ...taps }: AdapterOptions & Taps,
   isStopped?: () => boolean,
 ): Adapter {
   const command = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
@@ -41,6 +57,11 @@ export function openAdapter(
     return opened;
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;
+    const missing = project && notBuilt(error, command);
+    if (missing !== undefined) {
+      const hint = 'build the adapter, or correct its command in that line';
+      throw new UsageError(`cannot test this adapter: ${missing}`, hint);
+    }
     const said = error.lastOutput.split('\n').map((line) => `  ${line}`);
     throw new UsageError(
       `cannot test this adapter: ${error.message}`,
@@ -48,6 +69,17 @@ export function openAdapter(
       hintFor(error),
     );
   }
+}
+
+/** What is wrong if the adapter may just not be built. An interpreter says that in many lines of its own. */
+function notBuilt(failure: AdapterFailure, [, ...words]: readonly string[]): string | undefined {
+  const { kind, message, lastOutput } = failure;
+  if (kind !== 'exited') return undefined;
+  if (lastOutput === '') return message;
+  const script = words.find((word) => /\.([cm]?[jt]s|jar|py|sh)$/.test(word));
+  if (script === undefined || existsSync(script) || !lastOutput.includes(basename(script)))
+    return undefined;
+  return `there is no file ${script}`;
 }
 
 const warned = new Set<string>();

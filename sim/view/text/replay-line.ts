@@ -19,6 +19,18 @@ export interface Tested extends Strictness {
   readonly edition?: EditionName | undefined;
   /** The file of known findings. */
   readonly known?: string | undefined;
+  /** The project file, if `adapter` is from there. */
+  readonly project?: Project | undefined;
+  /** Whether a command must ask for the built-in Raft. */
+  readonly builtIn?: boolean | undefined;
+}
+
+/** What a project file says. */
+export interface Project {
+  readonly adapter: string;
+  readonly known?: string | undefined;
+  /** The line of `adapter`, from 1. */
+  readonly line: number;
 }
 
 /** A test to repeat. */
@@ -77,7 +89,9 @@ export function replayLine(replay: Replay): string {
 export function reproduceLine(replay: Replay, command?: string): string {
   const { tested, ticket, program = commandName() } = replay;
   if (ticket === undefined) return runLine(replay, command);
-  return `${program} ${command ?? 'replay'} ${quoted(ticket)}${testedOptions(tested)}`;
+  // A replay id of the built-in Raft selects it by itself.
+  const options = testedOptions(ticket.includes(':on=') ? tested : { ...tested, builtIn: false });
+  return `${program} ${command ?? 'replay'} ${quoted(ticket)}${options}`;
 }
 
 /**
@@ -103,8 +117,24 @@ function runLine(replay: Replay, command = 'run'): string {
 
 /** What is tested, without other options. */
 export function testedIn(tested: Tested): Tested {
-  const { bug, adapter, adapterTimeout, edition, known, failOn, waive } = tested;
-  return { bug, adapter, adapterTimeout, edition, known, failOn, waive };
+  const { bug, adapter, adapterTimeout, edition, known, failOn, waive, project, builtIn } = tested;
+  return { bug, adapter, adapterTimeout, edition, known, failOn, waive, project, builtIn };
+}
+
+/** The options that have to be typed: those that neither the project file nor another option implies. */
+export function withoutImplied(options: Tested): Tested {
+  const { project, builtIn, ...typed } = options;
+  if (typed.adapter === undefined)
+    return builtIn === true && typed.bug === undefined ? { ...typed, builtIn } : typed;
+  if (typed.adapter !== project?.adapter) return typed;
+  const known = typed.known === project.known ? undefined : typed.known;
+  return { ...typed, adapter: undefined, known };
+}
+
+/** The command that checks the adapter. */
+export function checkAdapterLine(tested: Tested): string {
+  const { adapter } = withoutImplied(tested);
+  return `${commandName()} check-adapter${adapter === undefined ? '' : ` ${quoted(adapter)}`}`;
 }
 
 /** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
@@ -113,17 +143,18 @@ export function testedName({ bug }: Tested = {}, about?: Implementation): string
   return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
 }
 
+/** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`. */
+export function raftName(tested: Tested, about: Implementation | undefined): string {
+  if (about !== undefined) return nameOf(about);
+  return `the ${testedName(tested) ?? 'built-in Raft'}`;
+}
+
 /** The options that test the same again, with a space before each. Empty for what ships. */
-export function testedOptions({
-  bug,
-  adapter,
-  adapterTimeout,
-  edition,
-  known,
-  failOn,
-  waive = [],
-}: Tested = {}): string {
+export function testedOptions(tested: Tested = {}): string {
+  const typed = withoutImplied(tested);
+  const { builtIn, bug, adapter, adapterTimeout, edition, known, failOn, waive = [] } = typed;
   return [
+    ...(builtIn === true ? [' --built-in'] : []),
     ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
     ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),

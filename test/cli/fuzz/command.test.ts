@@ -95,7 +95,7 @@ describe('a ticket', () => {
     expect(saved.out).toMatchInlineSnapshot(`
       "✓     58 ticks  seed 1.7  cf148a100f50d6cf  saved.raft  test at line 7
 
-      1 passed  (1 file, default seed 1, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     const hashes = [plain, saved].map(hashIn);

@@ -1,0 +1,189 @@
+// whitewater.config.json: what reads it, what ignores it, the commands that are printed, and its mistakes.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { wordsOf } from '../../apps/system/adapter/command.ts';
+import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { ticketOf } from '../../fuzz/index.ts';
+import { objectsOf, useOddLibrary } from './odd-library.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+const BUILT_IN = 'the built-in Raft';
+const ODD = { name: 'odd', version: '1' } as const;
+const TESTS = {
+  /** Only the library fails it. */
+  'vote.raft': 'cluster of 3\nelect 0\n',
+  'wrong.raft': 'cluster of 1\ncheck 0.term is 99\n',
+};
+
+function project(text: string | Uint8Array = '{ "adapter": "./odd" }'): string {
+  return folderWith({ ...TESTS, [PROJECT_FILE]: text });
+}
+
+/** What the summary says of a command line. */
+async function ran(folder: string, line: string): Promise<Record<string, unknown>> {
+  const ended = await whitewater(folder, [...wordsOf(line), '--json']);
+  expect(ended.out, ended.err).not.toBe('');
+  return objectsOf(ended).at(-1)!;
+}
+
+/** The Raft that the end of a report names. */
+async function raftOf(folder: string, line: string): Promise<string | undefined> {
+  const { out } = await whitewater(folder, wordsOf(line));
+  return [...out.matchAll(/\bon\s(odd\s1|the\sbuilt-in\sRaft)/g)].at(-1)?.[1].replaceAll('\n', ' ');
+}
+
+/** The words after `whitewater` in the line that repeats a failure, without `--trace`. */
+async function printed(folder: string, line: string): Promise<string> {
+  const { out } = await whitewater(folder, [...wordsOf(line), '--no-cause']);
+  return /^ *reproduce whitewater (.*) --trace$/m.exec(out)?.[1] ?? out;
+}
+
+describe('the file of 0.8.0', () => {
+  const text = readFileSync('fixtures/stored/0.8.0.whitewater.config.json', 'utf8');
+
+  test.each([
+    ['as it was stored', text],
+    ['with a byte order mark and CRLF', `\ufeff${text.replaceAll('\n', '\r\n')}`],
+    ['in UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ])('opens %s', (_, saved) => {
+    expect(readProjectFile(project(saved), false)).toEqual({
+      adapter: './odd --flag "two words"',
+      known: 'lists/known.json',
+      line: 2,
+    });
+  });
+});
+
+describe('the Raft that runs', () => {
+  test.each([
+    'run vote.raft --no-cause',
+    'suite commit/figure-8.raft --no-cause',
+    'replay 1.0 --ticks 20 --no-cause',
+    'explore --nodes 1 --scope "1 lines" --no-cause',
+  ])('is the project’s for `%s`, unless --built-in is given', async (line) => {
+    useOddLibrary('hides-vote', ODD);
+    const folder = project();
+    expect(await raftOf(folder, line)).toBe('odd 1');
+    expect(await raftOf(folder, `${line} --built-in`)).toBe(BUILT_IN);
+  });
+
+  test('is named by every form of the summary', async () => {
+    useOddLibrary('hides-vote', ODD);
+    const folder = project();
+    for (const reporter of ['text', 'markdown', 'tap', 'json']) {
+      const words = ['run', 'vote.raft', '--no-cause', '--reporter', reporter];
+      expect((await whitewater(folder, words)).out).toMatch(/(on |implementation: |"raft":")odd 1/);
+      expect((await whitewater(folder, [...words, '--built-in'])).out).toContain(BUILT_IN);
+    }
+  });
+
+  test('is not named by a file beside the scenario, or in a folder above', async () => {
+    const file = '{ "adapter": "./odd" }';
+    const folder = folderWith({
+      [PROJECT_FILE]: file,
+      [`here/theirs/${PROJECT_FILE}`]: file,
+      'here/theirs/a.raft': TESTS['vote.raft'],
+    });
+    expect(await ran(join(folder, 'here'), 'run theirs')).toMatchObject({ raft: BUILT_IN });
+  });
+
+  const spec = { profile: 'clients', seed: '1.0', overrides: { ticks: 20 } } as const;
+  test.each([
+    ['run vote.raft --built-in', BUILT_IN],
+    ['run vote.raft --adapter ./other --no-cause', 'odd 1'],
+    [`replay ${ticketOf('0.5.0', spec)}`, BUILT_IN],
+    [`replay ${ticketOf('0.5.0', spec, 'odd 1')} --anyway`, BUILT_IN],
+  ])('`%s` ignores the whole file', async (line, raft) => {
+    useOddLibrary('hides-vote', ODD);
+    expect(await raftOf(project('not even JSON'), line)).toBe(raft);
+  });
+
+  test('a library’s replay id runs on the project’s adapter', async () => {
+    useOddLibrary('hides-vote', ODD);
+    const line = `replay ${ticketOf('0.5.0', spec, 'odd 1')} --no-cause`;
+    expect(await raftOf(project(), line)).toBe('odd 1');
+    expect(vi.mocked(ADAPTERS).open.mock.calls[0][0].adapter).toBe('./odd');
+  });
+
+  test.each(['check', 'fmt . --check', 'lsp --grammar', 'lab', 'init'])(
+    '`%s` never reads the file',
+    async (line) => {
+      const { out, err } = await whitewater(project('not even JSON'), line.split(' '));
+      expect(out + err).not.toContain(PROJECT_FILE);
+    },
+  );
+});
+
+describe('printed commands', () => {
+  test.each(['', ' --built-in', ' --adapter ./odd', ' --adapter ./other'])(
+    'have what was typed, and no more: `%s`',
+    async (flags) => {
+      useOddLibrary('no-entry', ODD);
+      const line = `run wrong.raft --seed 1${flags}`;
+      expect(await printed(project(), line)).toBe(line);
+    },
+  );
+
+  test('ask for the built-in Raft after one of its replay ids', async () => {
+    const id = ticketOf('0.5.0', { profile: 'clients', seed: '1.0', overrides: { ticks: 20 } });
+    const words = ['replay', id, '--save', 'a.raft'];
+    expect((await whitewater(project(), words)).out).toContain(' run a.raft --built-in\n');
+    expect((await whitewater(folderWith({}), words)).out).toContain(' run a.raft\n');
+  });
+});
+
+test('the list of known bugs is created, used and overridden', async () => {
+  useOddLibrary('hides-vote', ODD);
+  const folder = project('{\n  "adapter": "./odd",\n  "known": "known.json"\n}');
+  const missing = await whitewater(folder, ['run', 'vote.raft']);
+  expect(missing.status).toBe(2);
+  expect(missing.err).toMatch(/json:3: there is no file known\.json\n.*--update-known/);
+
+  const other = 'run vote.raft --no-cause --known other.json --update-known';
+  await ran(folder, other);
+  expect(existsSync(join(folder, 'other.json'))).toBe(true);
+  expect(existsSync(join(folder, 'known.json'))).toBe(false);
+  const line = 'run wrong.raft --seed 1';
+  expect(await printed(folder, `${line} --known other.json`)).toBe(`${line} --known other.json`);
+
+  await ran(folder, 'run vote.raft --no-cause --update-known');
+  expect(await ran(folder, 'run vote.raft')).toMatchObject({ status: 0 });
+  expect(await printed(folder, line)).toBe(line);
+  expect(await ran(folder, 'run vote.raft --no-cause --adapter ./odd')).toMatchObject({
+    status: 1,
+  });
+});
+
+describe('a mistake', () => {
+  test.each([
+    ['', 1],
+    ['[]', 1],
+    ['{}', 1],
+    ['{\n"adapter": "./a",\n}', 2],
+    ['{\r\n"adapter": "./a"\r\n"known": "k"\r\n}', 2],
+    ['{\n// ours\n"adapter": "./a"\n}', 2],
+    ["{\n'adapter': './a'\n}", 2],
+    ['{\n"adapter": "bin\\adapter.exe"\n}', 2],
+    ['{\n"adapter": "./a"\n', 2],
+    ['{\n"adapter": "./a",\n"knwon": "k"\n}', 3],
+    ['{\n"adapter": "./a",\n"adapter": "./b"\n}', 3],
+    ['{\n"adapter": ["node", "a.js"]\n}', 2],
+    ['{\n"adapter": "make && ./a"\n}', 2],
+    ['{\n\n"adapter": "bin/not-built"\n}', 3],
+    ['{\n"adapter": "node dist/not-built.js"\n}', 2],
+  ])('in %j is in line %i', async (text, line) => {
+    const { status, out, err } = await whitewater(project(text), ['run']);
+    expect({ status, out }).toEqual({ status: 2, out: '' });
+    expect(err).toMatch(new RegExp(`^whitewater: ${PROJECT_FILE}:${line}: .*\\nhint: `));
+    expect(err).toMatchSnapshot();
+  });
+
+  test('`check-adapter` takes the adapter from the file, and needs one', async () => {
+    const named = await whitewater(project('{ "adapter": "bin/none" }'), ['check-adapter']);
+    expect(named.err).toMatch(/json:1: .*there is no program bin\/none/);
+    expect(await whitewater(folderWith({}), ['check-adapter'])).toMatchObject({ status: 2 });
+  });
+});
