@@ -44,7 +44,7 @@ export function testModule({ path, parsed, refusals, setup }: ModuleParts): Test
     ...importsOf(parsed, setup.folder),
     ...parsed.diagnostics.map((diagnostic) => diagnosticLine(diagnostic, parsed.path, refusals)),
     ...parsed.tests.map(({ name, line, index }) => ({
-      code: `test(${literal(name)}, { timeout: 0 }, ({ task, signal }) => file.run(${index}, task, signal));`,
+      code: `test(${literal(name)}, { timeout: 0 }, ({ task, signal, skip }) => file.run(${index}, task, signal, skip));`,
       line,
     })),
   ];

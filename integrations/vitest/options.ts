@@ -6,11 +6,13 @@ import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions extends Strictness {
+  /** The adapter of the Raft to test: a program with its arguments, as for `--adapter`. Default: the built-in Raft. */
+  readonly adapter?: string;
   /** The seed of tests without a `seed` line: a number or any word. Default 1. */
   readonly seed?: number | string;
   /** The edition of tests without an `edition` line. Default '0.5'. */
   readonly edition?: EditionName;
-  /** Globs of the test files, relative to the project's root. Default: all `.raft` files. */
+  /** Globs of the test files, relative to the project's root. Default: all `.raft` files. Those in `whitewater-out` count only if a glob names that folder. */
   readonly include?: readonly string[];
   /** How large a file can be, and how long a test can run. */
   readonly limits?: Partial<Limits>;
@@ -20,6 +22,7 @@ export interface WhitewaterOptions extends Strictness {
 
 /** The options with their defaults. */
 export interface CheckedOptions extends Strictness {
+  readonly adapter?: string | undefined;
   readonly seed: string;
   readonly edition?: EditionName | undefined;
   readonly include: readonly string[];
@@ -30,6 +33,7 @@ export interface CheckedOptions extends Strictness {
 /** Fills in defaults. Errors: throws an `Error` that names every wrong option. */
 export function checkOptions(options: WhitewaterOptions): CheckedOptions {
   const {
+    adapter,
     seed = 1,
     edition,
     include = ['**/*.raft'],
@@ -40,6 +44,9 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     ...others
   } = options;
   const mistakes = [
+    ...(adapter === undefined || (typeof adapter === 'string' && adapter.trim() !== '')
+      ? []
+      : ['adapter must be a command, such as "node adapter.js"']),
     ...seedMistakes(seed),
     ...editionProblems(edition),
     ...strictnessProblems(options),
@@ -50,11 +57,20 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
       : ['html must be a folder, such as "pages", or false']),
     ...Object.keys(others).map(
       (name) =>
-        `there is no option ${name}; use seed, include, limits, html, edition, failOn, waive`,
+        `there is no option ${name}; use adapter, seed, include, limits, html, edition, failOn, waive`,
     ),
   ];
   if (mistakes.length === 0)
-    return { seed: String(seed), edition, include, limits, html: html || undefined, failOn, waive };
+    return {
+      adapter,
+      seed: String(seed),
+      edition,
+      include,
+      limits,
+      html: html || undefined,
+      failOn,
+      waive,
+    };
   throw new Error(`whitewater() in the configuration of vitest: ${mistakes.join('; ')}`);
 }
 

@@ -8,6 +8,7 @@ import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
+import { hasProjectFile } from '../../apps/system/project-file.ts';
 import { commandIn } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, type TestModule, testModule, unreadableModule, USED } from './module.ts';
@@ -18,6 +19,7 @@ export type { WhitewaterOptions };
 
 /** Scenario files, but not imports of their text, such as `my.raft?raw`. */
 const SCENARIO = /\.raft$/i;
+const OUT_FOLDER = 'whitewater-out';
 
 /**
  * A plugin that makes `.raft` files tests of vitest. Does nothing in other tools. Errors: throws an `Error` when options are
@@ -32,7 +34,11 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
     enforce: 'pre',
     configureVitest({ vitest, project }) {
       isVitest = true;
-      project.config.include.push(...checked.include);
+      const { include, exclude } = project.config;
+      include.push(...checked.include);
+      // Saved failures belong to `fuzz`, and may be those of another library. The list may be vitest's shared default.
+      if (!include.some((glob) => glob.includes(OUT_FOLDER)))
+        project.config.exclude = [...exclude, `**/${OUT_FOLDER}/**/*.raft`];
       // Vitest would run only the changed file again, and not the tests that use it.
       (vitest.config.watchTriggerPatterns ??= []).push({
         pattern: SCENARIO,
@@ -62,7 +68,7 @@ function runtimePath(): string {
 
 function moduleOf(
   path: string,
-  { seed, edition, limits, html, failOn, waive }: CheckedOptions,
+  { adapter, seed, edition, limits, html, failOn, waive }: CheckedOptions,
 ): { readonly module: TestModule; readonly asked: ReadonlySet<string> } {
   const folder = process.cwd();
   const shown = shownPath(path, folder);
@@ -72,6 +78,7 @@ function moduleOf(
   const parsed = parseFile(shown, read.text, port, limits);
   const { asked, refusals } = port;
   const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
-  const setup = { folder, seed, edition, limits, html, command, failOn, waive };
+  const builtIn = hasProjectFile(folder);
+  const setup = { folder, adapter, builtIn, seed, edition, limits, html, command, failOn, waive };
   return { module: testModule({ path, parsed, refusals, setup }), asked };
 }

@@ -11,11 +11,13 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { EditionName, Gap, Level, RuleWarning, Strictness } from '../../sim/index.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
+import { UsageError } from '../../apps/system/exit.ts';
+import { isSealed } from '../../apps/system/files/seal.ts';
 import type { Finished } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
 import { inert } from '../../apps/system/inert.ts';
-import { type Replay, replayOf, ruleNotes, visible } from '../../sim/view/index.ts';
+import { raftName, type Replay, replayOf, ruleNotes, visible } from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Ticks after which the worker handles messages of vitest, and Ctrl-C. */
@@ -29,6 +31,9 @@ export interface FileSetup extends Strictness {
   readonly sources: readonly (readonly [path: string, text: string])[];
   /** Absolute path of the folder of the run. */
   readonly folder: string;
+  readonly adapter?: string | undefined;
+  /** Whether a command in `folder` must ask for the built-in Raft. */
+  readonly builtIn?: boolean;
   readonly seed: string;
   readonly edition?: EditionName | undefined;
   readonly limits: Partial<Limits>;
@@ -45,6 +50,8 @@ export interface WhitewaterTaskMeta {
   readonly ticks: number;
   /** The hash that `whitewater run` prints. */
   readonly hash: string;
+  /** The Raft that ran, such as `the built-in Raft`. */
+  readonly raft?: string;
   /** How much its failure matters. */
   readonly level?: Level;
   /** What it skipped, excused or left unchecked; absent if nothing. */
@@ -67,6 +74,9 @@ interface Task {
   readonly meta: TaskMeta;
 }
 
+/** Ends a test as skipped. */
+type Skip = (reason: string) => void;
+
 /** A mistake in a file. */
 interface Mistake {
   readonly file: string;
@@ -79,7 +89,7 @@ interface Mistake {
 /** The functions that the module of a file calls. */
 export interface RaftFile {
   /** Runs a test. If it does not pass, rejects with an error that points into the file. */
-  run(index: number, task: Task, signal?: AbortSignal): Promise<void>;
+  run(index: number, task: Task, signal?: AbortSignal, skip?: Skip): Promise<void>;
   /** Throws a mistake in the file. */
   mistake(mistake: Mistake): never;
   /** Prints a warning about the file. */
@@ -91,7 +101,14 @@ export function raftFile(setup: FileSetup): RaftFile {
   let parsed: readonly TestCase[] | undefined;
   const tests = (): readonly TestCase[] => (parsed ??= testsOf(setup));
   return {
-    run: (index, task, signal) => play(tests(), index, { setup, task, signal }),
+    async run(index, task, signal, skip) {
+      const modules = await modulesFor(setup);
+      try {
+        await play(tests(), index, { setup, modules, task, signal, skip });
+      } finally {
+        modules.raft?.end();
+      }
+    },
     mistake: (found) => mistake(found, setup.folder),
     warn({ file, span, message, hint }) {
       const advice = hint === undefined ? '' : `\nhint: ${visible(hint)}`;
@@ -110,6 +127,21 @@ export function mistake({ file, span, message, hint, refusals }: Mistake, folder
   throw errorAt('RaftMistake', lines.join('\n'), [{ file, ...span }], folder);
 }
 
+/** Starts the adapter, if there is one. */
+async function modulesFor({ adapter, folder, failOn, waive }: FileSetup): Promise<Modules> {
+  try {
+    return await loadModules({ adapter, failOn, waive }, folder);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw errorAt(
+      'RaftMistake',
+      [error.message, ...error.hint].map(visible).join('\n'),
+      [],
+      folder,
+    );
+  }
+}
+
 function testsOf({ path, sources, limits, edition }: FileSetup): readonly TestCase[] {
   const texts = new Map(sources);
   const { tests } = parseFile(
@@ -118,21 +150,31 @@ function testsOf({ path, sources, limits, edition }: FileSetup): readonly TestCa
     { read: (used) => texts.get(used) },
     limits,
   );
-  return tests.map((test) => ({ ...test, edition: test.edition ?? edition }));
+  // A failure that was saved without `fail on` was found with `convention`.
+  const saved = isSealed(texts.get(path) ?? '') && ({ failOn: 'convention' } as const);
+  return tests.map((test) => ({ ...saved, ...test, edition: test.edition ?? edition }));
 }
 
 interface Play {
   readonly setup: FileSetup;
+  readonly modules: Modules;
   readonly task: Task;
   readonly signal: AbortSignal | undefined;
+  readonly skip: Skip | undefined;
 }
 
 async function play(tests: readonly TestCase[], index: number, from: Play): Promise<void> {
-  const { setup, task, signal } = from;
+  const {
+    setup,
+    modules: { raft },
+    task,
+    signal,
+    skip,
+  } = from;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
-  const { edition, failOn, waive } = setup;
-  const options = { seed: setup.seed, random: createRandomPort(), failOn, waive };
+  const { adapter, builtIn, edition, failOn, waive } = setup;
+  const options = { seed: setup.seed, random: createRandomPort(), failOn, waive, raft };
   const run = new TestRun(test, options);
   while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
     await new Promise<void>((resolve) => setImmediate(resolve));
@@ -146,6 +188,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     verdict,
     ticks,
     hash,
+    raft: raftName({}, raft?.about),
     ...(level && { level }),
     ...(gaps && { gaps }),
     ...(warnings && { warnings }),
@@ -155,7 +198,9 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   for (const { kind, text } of gaps ?? []) print(`${kind}: ${visible(text)}`);
   for (const note of ruleNotes(result)) print(visible(note));
   if (verdict === 'passed') return;
-  const again = replayOf(result, test, tests, { edition, failOn, waive });
+  if (result.skipped !== undefined && skip !== undefined)
+    return skip(visible(result.skipped.reason));
+  const again = replayOf(result, test, tests, { adapter, builtIn, edition, failOn, waive });
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },
     from,
@@ -166,11 +211,11 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
 }
 
 /** A page that cannot be written must not hide the failure. */
-async function withPage(finished: Finished, { setup, signal }: Play): Promise<Replay> {
+async function withPage(finished: Finished, { setup, modules, signal }: Play): Promise<Replay> {
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {
-    const keepPage = await pageKeeper(setup, await loadEngine(finished.replay.tested), host);
+    const keepPage = await pageKeeper(setup, engineOf(modules), host);
     return (await keepPage?.({ ...finished, hasOwnLimits })) ?? finished.replay;
   } catch (error) {
     console.warn(`no page was written: ${(error as Error).message}`);

@@ -13,7 +13,9 @@ interface Told {
   readonly title: string;
   readonly status: string;
   readonly location?: { readonly line: number };
-  readonly meta: { readonly whitewater?: { readonly hash: string; readonly page?: string } };
+  readonly meta: {
+    readonly whitewater?: { readonly hash: string; readonly raft: string; readonly page?: string };
+  };
 }
 
 /** What `whitewater run --json` says of a test. */
@@ -45,6 +47,7 @@ export async function checkVitest(packed: string, version: string, shell: Shell)
   await checkLineFilters(project);
   await checkPages(project);
   await checkImports(project);
+  await checkAdapter(project);
 }
 
 function inProject(project: Shell, name: string): string {
@@ -126,6 +129,28 @@ async function checkLineFilters(project: Shell): Promise<void> {
     sizes,
   );
   for (const { location } of tests) assert.equal(location?.line, 12);
+}
+
+/** The plugin starts an adapter, and takes saved failures only if `include` names their folder. */
+async function checkAdapter(project: Shell): Promise<void> {
+  const own = project.in('own');
+  const adapter = 'node ../node_modules/whitewater/adapters/javascript/main.mjs';
+  own.write('a.raft', 'test "written"\ncluster of 1\n');
+  own.write('b.raft', 'test "skipped"\ncluster of 2\nstep down leader\n');
+  own.write('whitewater-out/c.raft', 'test "saved"\ncluster of 1\n');
+  const run = async (options: object): Promise<string[]> => {
+    const plugin = `whitewater(${JSON.stringify({ adapter, ...options })})`;
+    own.write(
+      'vitest.config.mjs',
+      `import { whitewater } from 'whitewater/vitest';\nexport default { plugins: [${plugin}] };\n`,
+    );
+    await own.run('../node_modules/.bin/vitest run --reporter=json --outputFile=all.json');
+    const told = testsIn(own, 'all.json');
+    for (const { meta } of told) assert.equal(meta.whitewater?.raft, 'raft.mjs 1');
+    return told.map(({ title, status }) => `${title}: ${status}`).sort();
+  };
+  assert.deepEqual(await run({}), ['skipped: skipped', 'written: passed']);
+  assert.deepEqual(await run({ include: ['whitewater-out/*.raft'] }), ['saved: passed']);
 }
 
 /** The package has the page ready-built, for the plugin and for programs. */

@@ -10,6 +10,7 @@ import { checkOptions } from '../../integrations/vitest/options.ts';
 import { raftFile, type FileSetup } from '../../integrations/vitest/runtime.ts';
 import { UseGraph } from '../../integrations/vitest/use-graph.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
+import { useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 
@@ -183,7 +184,16 @@ describe('a test that does not pass', () => {
       seed: '7',
       random: createRandomPort(),
     });
-    expect(meta).toEqual({ whitewater: { seed: '7', verdict, ticks, hash, level: 'expectation' } });
+    expect(meta).toEqual({
+      whitewater: {
+        seed: '7',
+        verdict,
+        ticks,
+        hash,
+        raft: 'the built-in Raft',
+        level: 'expectation',
+      },
+    });
     expect(error.message).toContain(hash);
     expect(error.message).toMatchSnapshot();
     expect(error.stack).toMatch(/--repl-on-failure\n {4}at \/project\/my\.raft:8:1$/);
@@ -203,6 +213,32 @@ describe('a test that does not pass', () => {
     const text = 'cluster of 3\ntick 50\nwipe 0 1\n';
     await raftFile({ ...setup, sources: [[setup.path, text]] }).run(0, task);
     expect(task.meta).toMatchObject({ whitewater: { gaps: [{ kind: 'excused' }] } });
+  });
+
+  test('runs on the adapter, which its commands name', async () => {
+    useOddLibrary('hides-vote', { name: 'odd', version: '1' });
+    const task = { meta: {} };
+    const sources = [[setup.path, 'cluster of 3\nelect 0\n']] as const;
+    await raftFile({ ...setup, sources }).run(0, task);
+    await expect(raftFile({ ...setup, sources, adapter: './odd' }).run(0, task)).rejects.toThrow(
+      'whitewater run my.raft --seed 7 --adapter ./odd --trace',
+    );
+    expect(task.meta).toMatchObject({ whitewater: { verdict: 'violated', raft: 'odd 1' } });
+  });
+
+  test('is skipped if the library cannot run it', async () => {
+    useOddLibrary('hides-vote');
+    const reasons: string[] = [];
+    const sources = [[setup.path, 'cluster of 3 with noOp off\n']] as const;
+    const file = raftFile({ ...setup, sources, adapter: './odd' });
+    await file.run(0, { meta: {} }, undefined, (reason) => reasons.push(reason));
+    expect(reasons).toEqual([expect.stringContaining('noOp')]);
+  });
+
+  test('asks for the built-in Raft in its commands if the folder has a project file', async () => {
+    await expect(raftFile({ ...setup, builtIn: true }).run(1, { meta: {} })).rejects.toThrow(
+      '--seed 7 --built-in --trace',
+    );
   });
 
   test('is left alone when vitest cancels it', async () => {
@@ -260,6 +296,7 @@ describe('files', () => {
 test.each([
   { seed: 'random' },
   { seed: 1.5 },
+  { adapter: ' ' },
   { seed: '--trace' },
   { include: '*.raft' },
   { limits: { tick: 5 } },
