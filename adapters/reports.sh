@@ -17,15 +17,31 @@ test_block() {
     wanted && /^```console/ { inside = 1 }' "$1"
 }
 
+# Like `timeout`, which a Mac lacks: ends a command and its children after some seconds, with status 124.
+within() {
+  local command watcher status=0
+  set -m # Each job gets its own process group.
+  "${@:2}" &
+  command=$!
+  (sleep "$1" && kill -TERM -- "-$command") >/dev/null 2>&1 &
+  watcher=$!
+  set +m
+  trap 'kill -TERM -- "-$command" "-$watcher" 2>/dev/null' INT TERM
+  wait "$command" 2>/dev/null || status=$?
+  kill -TERM -- "-$watcher" 2>/dev/null || true
+  ((status != 143)) || status=124
+  return "$status"
+}
+
 # Prints nothing if the test fails as expected, and otherwise what happened instead.
 check() {
-  local lines output status=0 line
-  mapfile -t lines < <(test_block "$1/README.md")
+  local lines=() output status=0 line
+  while IFS= read -r line; do lines+=("$line"); done < <(test_block "$1/README.md")
   if ((${#lines[@]} < 2)) || [[ ${lines[0]} != '$ '* ]]; then
     echo 'README.md needs a console block under "## Test", with "$ COMMAND" and the message of the failure'
     return
   fi
-  output=$(cd "$1" && timeout "$seconds" bash -c "${lines[0]#'$ '}" 2>&1 </dev/null) || status=$?
+  output=$(cd "$1" && within "$seconds" bash -c "${lines[0]#'$ '}" 2>&1 </dev/null) || status=$?
   case $status in
     0) echo 'the test passes, so the bug seems fixed; update or remove the report' ;;
     124) printf 'the test did not end within %s s\n%s\n' "$seconds" "$output" ;;
