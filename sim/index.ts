@@ -41,6 +41,13 @@ export {
   type RuleWarning,
   type Strictness,
 } from './common/strictness.ts';
+export {
+  blamedFrames,
+  type NodeStack,
+  type Panic,
+  STACK_OCCASIONS,
+  topFrames,
+} from './common/stack.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
 export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';

@@ -14,7 +14,7 @@ export function tolerates(world: World, violation: Violation): boolean {
 }
 
 function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boolean {
-  if (raft.about.waivers?.some((waiver) => waiver.rule === rule) === true)
+  if (raft.about.waivers?.some((one) => one.rule === rule && one.timeouts === undefined) === true)
     checks.rules.noteWaiver(rule, 'by-adapter');
   else if (setup.waive?.includes(rule) === true) checks.rules.noteWaiver(rule, 'by-user');
   else return false;

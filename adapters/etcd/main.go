@@ -19,7 +19,7 @@ var goMod string
 func main() {
 	flag.Parse()
 	about := protocol.About{
-		Protocol:     3,
+		Protocol:     4,
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "etcd raft",

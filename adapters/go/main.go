@@ -13,7 +13,7 @@ import (
 
 func main() {
 	blocking.Run(protocol.About{
-		Protocol: 3,
+		Protocol: 4,
 		Name:     "raft.go",
 		Version:  "1",
 		Reports:  []string{},

@@ -18,7 +18,7 @@ var goMod string
 
 func main() {
 	goroutines.Run(protocol.About{
-		Protocol:     3,
+		Protocol:     4,
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "hashicorp raft",

@@ -29,7 +29,7 @@ import network
 import storage
 
 ABOUT: About = {
-    "protocol": 3,
+    "protocol": 4,
     "name": "PySyncObj",
     "version": VERSION,
     "failOn": "convention",

@@ -11,7 +11,7 @@ from kit.messages import About, ProposeCall, StartCall
 from raft import Json, Server
 
 ABOUT: About = {
-    "protocol": 3,
+    "protocol": 4,
     "name": "raft.py",
     "version": "1",
     # A black box. README.md adds "status", "messages" and "writes", one at a time.

@@ -25,7 +25,11 @@ export function classify(
   const { verdict, id, problem, statement } = failing;
   const earlier = after.length === 0 ? {} : { after };
   if (id !== undefined) {
-    const finding = findingOf({ ...problem, property: id }, after);
+    const site = problem.panic?.frames.at(0)?.function;
+    const finding = {
+      ...findingOf({ ...problem, property: id }, after),
+      ...(site !== undefined && { site }),
+    };
     return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
   }
   if (verdict === 'broken') return earlier;

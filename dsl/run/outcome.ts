@@ -211,13 +211,14 @@ export class Outcome {
 
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
   private reportImplementation(failure: ImplementationFailure): void {
-    const { message, lastOutput, isSilent, ownWords, isOfAdapter } = failure;
+    const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic } = failure;
     if (isOfAdapter) {
       this.failure = null;
       const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
       const headline = 'Error in the adapter';
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
+    if (panic !== undefined) this.state.world.trace?.panicked(panic.node);
     const crash = {
       said: ownWords,
       message,
@@ -227,7 +228,7 @@ export class Outcome {
     const problem = this.state.world.checks.rules.firstFailure('crashed', crash);
     const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
-    else this.violate('violated', 'assertion', problem);
+    else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) });
     if (!failure.isKilled || this.failure === null) return;
     // That says nothing about the library, so no list of known findings takes it.
     const { finding: _finding, ...rest } = this.failure;
@@ -432,6 +433,7 @@ export class Outcome {
     const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
+    const stacks = world.trace?.stacks.ofViolation(problem.node) ?? [];
     const hasPassed = !this.unreached && !this.state.world.warnings.some(isOfClaim);
     this.failure = {
       ...classify({ verdict, id, problem, file, span, statement }, test, world.tolerated),
@@ -450,6 +452,8 @@ export class Outcome {
       ...(property === undefined ? {} : { property }),
       ...(difference === undefined ? {} : { difference }),
       ...(request === undefined ? {} : { request }),
+      ...(problem.panic && { panic: problem.panic }),
+      ...(stacks.length > 0 && { stacks }),
       events: options.trace === true ? [...(world.trace?.events ?? [])] : [],
     };
   }

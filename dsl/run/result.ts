@@ -8,6 +8,8 @@ import type {
   Finding,
   Gap,
   Level,
+  NodeStack,
+  Panic,
   Reason,
   Report,
   RuleWarning,
@@ -65,6 +67,7 @@ export interface Problem {
   readonly span?: Span;
   /** The request whose answer was wrong. */
   readonly request?: RequestId;
+  readonly panic?: Panic;
 }
 
 /** Why a test did not pass, with everything a report needs. */
@@ -121,6 +124,10 @@ export interface Failure {
   readonly events: readonly TraceEvent[];
   /** The request whose answer was wrong; absent for other failures. */
   readonly request?: RequestId;
+  /** The library's panic as data; absent for other failures, and before version 4 of the protocol. */
+  readonly panic?: Panic;
+  /** Where the library called its adapter as it broke the rule; absent without a trace, or if its adapter does not say. */
+  readonly stacks?: readonly NodeStack[];
   /** What `findCause` has found; absent without a search. */
   readonly cause?: Cause;
 }

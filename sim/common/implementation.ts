@@ -5,6 +5,7 @@ import type { Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
 import type { FaultModel, Report } from './model.ts';
 import type { OwnSetting } from './own-settings.ts';
+import type { Panic } from './stack.ts';
 import type { EvidenceKind, RuleWaiver } from './strictness.ts';
 
 /**
@@ -158,6 +159,8 @@ export class ImplementationFailure extends Error {
   lastOutput = '';
   /** Its own words for a crash, which tell one crash from another. */
   ownWords = '';
+  /** The same as data, if its adapter reports that. */
+  panic: Panic | undefined;
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
   /** Whether its process was ended from outside, as when memory runs out. */

@@ -10,6 +10,7 @@ import type {
   Snapshot,
   Term,
 } from '../../core/index.ts';
+import type { Stack } from './stack.ts';
 import type { Violation } from './violation.ts';
 
 /** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
@@ -23,6 +24,7 @@ export interface Stored {
 /** Something that a library's answer tells its host. */
 export type Notice =
   | { readonly kind: 'log' | 'view'; readonly text: string }
+  | { readonly kind: 'stack'; readonly stack: Stack }
   /** A request that was accepted at first will not take effect. */
   | { readonly kind: 'failed'; readonly request: RequestId; readonly why: string }
   /** The host refuses a read that the library has begun under `name`, because the leader changed. */

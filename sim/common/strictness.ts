@@ -32,6 +32,8 @@ export interface RuleWarning {
 export interface RuleWaiver {
   readonly rule: string;
   readonly reason: string;
+  /** If set, a timing rule is waived only for so many minimum election timeouts. */
+  readonly timeouts?: number | undefined;
 }
 
 /** Which findings fail a run. */

@@ -30,15 +30,16 @@ export type FailureKind = 'panicked' | 'exited' | 'silent' | 'unclear';
 const MESSAGE_MAX = 10_000;
 const CUT = '… (cut off; write long texts to standard error, and keep them with --stderr-out)';
 
+export function cutOff(message: string): string {
+  return message.length > MESSAGE_MAX ? `${message.slice(0, MESSAGE_MAX)}${CUT}` : message;
+}
+
 /** The adapter or its implementation failed. The message is a sentence about it. */
 export class AdapterFailure extends ImplementationFailure {
   readonly kind: FailureKind;
 
   constructor(kind: FailureKind, message: string, ownWords = '') {
-    super(
-      message.length > MESSAGE_MAX ? `${message.slice(0, MESSAGE_MAX)}${CUT}` : message,
-      kind === 'silent',
-    );
+    super(cutOff(message), kind === 'silent');
     this.kind = kind;
     this.ownWords = ownWords;
   }

@@ -68,7 +68,14 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     writeOrder: hello.writeOrder ?? HELLO_DEFAULTS.writeOrder,
     reports: new Set(hello.reports ?? REPORTS),
     failOn: hello.failOn ?? (hello.protocol < 3 ? 'convention' : 'act'),
-    waivers: hello.waivers ?? [],
+    waivers: [
+      ...(hello.waivers ?? []),
+      ...(hello.bounds ?? []).map(({ rule, timeouts, reason }) => ({
+        rule,
+        reason: `It fails only after ${timeouts} election timeouts. ${reason}`,
+        timeouts,
+      })),
+    ],
     model: hello.model ?? {},
   };
 }
@@ -141,7 +148,30 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     if (contract[field] !== value || can.includes(capability)) continue;
     return `says that \`contract.${field}\` is \`${value}\`, but \`can\` lacks \`${capability}\`: add it there, or leave out \`contract.${field}\``;
   }
-  return contradictionInSettings(hello) ?? contradictionInVersion3(hello);
+  return (
+    contradictionInSettings(hello) ?? contradictionInVersion3(hello) ?? contradictionInBounds(hello)
+  );
+}
+
+/** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */
+const BOUNDS = new Map([['leads-without-quorum', 2]]);
+
+function contradictionInBounds(hello: HelloAnswer): string | undefined {
+  const { protocol, bounds = [], waivers = [] } = hello;
+  if (protocol < 4 && bounds.length > 0)
+    return `has \`bounds\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
+  for (const { rule, timeouts, reason } of bounds) {
+    const usual = BOUNDS.get(rule);
+    if (usual === undefined)
+      return `has a bound for \`${rule}\`, but only \`${[...BOUNDS.keys()].join('`, `')}\` can have one: remove it from \`bounds\``;
+    if (timeouts <= usual)
+      return `gives \`${rule}\` ${timeouts} of the ${usual} timeouts that it allows anyway: remove it from \`bounds\``;
+    if ([...waivers, ...bounds].filter((other) => other.rule === rule).length > 1)
+      return `has \`${rule}\` twice in \`waivers\` and \`bounds\`: keep one`;
+    if (reason.trim() === '')
+      return `has a bound for \`${rule}\` without a reason: say in \`reason\` why the library needs that time`;
+  }
+  return undefined;
 }
 
 function contradictionInVersion3(hello: HelloAnswer): string | undefined {

@@ -31,7 +31,9 @@ export function undeclaredIn(
   { protocol }: HelloAnswer,
   about: Pick<Implementation, 'reports'>,
 ): string | undefined {
-  const { applied, restored, adapterError } = output;
+  const { applied, restored, adapterError, stacks, diagnosis } = output;
+  if (protocol < 4 && (has(stacks) || diagnosis !== undefined))
+    return `has a field \`${has(stacks) ? 'stacks' : 'diagnosis'}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
     const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
     if (protocol < 3 && field !== undefined)

@@ -13,7 +13,7 @@ import { type Call, type HelloAnswer, SENT_IF_LISTED } from './messages.ts';
 import type { Extent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
-import type { Past } from './past.ts';
+import { type Past, UNBORN } from './past.ts';
 import { RemoteNode } from './remote-node.ts';
 import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
 
@@ -34,6 +34,8 @@ export function startNode(
   const { snapshot, term, votedFor: vote, base, entries, applied = 0 } = durable;
   const { snapshots, joiners } = designOf(adapter.about);
   const isFirstVersion = adapter.hello.protocol === 1;
+  // A run whose answers are remembered is part of a search, even if it keeps a trace.
+  const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
   const covered = snapshot?.index ?? 0;
   const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
   extent.addNodes(members);
@@ -61,6 +63,7 @@ export function startNode(
     ...ownSettingsOf(adapter.hello, boot.settings),
     ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
     ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
+    ...(wantsStacks ? { stacks: true } : {}),
   });
   if (refused !== undefined) throw new Unsupported(refused);
   // Where the term is a write of its own, an entry may be durable before its term.

@@ -16,6 +16,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'view':
         for (const listener of world.on.said) listener.said(server, notice.kind, notice.text);
         break;
+      case 'stack':
+        world.trace?.stacks.add({ node: server.id, tick: world.now, ...notice.stack });
+        break;
       case 'failed':
         refuseLate(world, server, core, notice);
         break;

@@ -8,6 +8,7 @@ import { isSameRequest } from '../common/packet.ts';
 import type { Subjects } from '../common/violation.ts';
 import { isHeartbeat } from './describe.ts';
 import { concernsEntry, concernsTerm, faultVerb, partiesOf } from './find-event.ts';
+import { inputSteps, inputText } from './inputs.ts';
 import { deedOf, sentenceOf } from './sentence.ts';
 import type { TraceEvent, TraceKind } from './trace.ts';
 
@@ -67,10 +68,11 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
   };
   const final = isViolation ? reactionBefore(last, events) : [];
   const until = final[0]?.i ?? (last?.i ?? Infinity) + 1;
+  const inputs = inputSteps(final, events, ending.about?.requests);
   const series = new Map<string, { readonly events: TraceEvent[]; score: number }>();
   for (const event of events) {
     const score = event.i < from || event.i >= until ? 0 : scoreOf(event);
-    if (score === 0) continue;
+    if (score === 0 || inputs.some((step) => step.event === event.i)) continue;
     const keys = seriesKeys(event);
     const known = keys.map((key) => series.get(key)).find(Boolean) ?? { events: [], score };
     // Other events begin no step, but they count as repetitions.
@@ -90,12 +92,12 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
     each.score -= before * (kind === 'lose' || kind === 'refuse' || each.score >= 20 ? 4 : 2);
     seen.set(kind, before + 1);
   }
-  const end = final.length === 0 ? [] : [reactionStep(final)];
+  const end = final.length === 0 ? [] : [reactionStep(final, events)];
   const chosen = ranked
     .sort((one, other) => other.score - one.score)
-    .slice(0, STEPS_MAX - end.length)
+    .slice(0, STEPS_MAX - end.length - inputs.length)
     .map((each) => seriesStep(each.events));
-  return [...chosen.sort((one, other) => one.event - other.event), ...end];
+  return [...[...chosen, ...inputs].sort((one, other) => one.event - other.event), ...end];
 }
 
 /** The event in which things went wrong; undefined if the failure is that something did not happen. */
@@ -255,15 +257,20 @@ function reactionBefore(last: TraceEvent, events: readonly TraceEvent[]): readon
     if (!isOwn || event.change?.kind === 'fault') break;
     reaction.unshift(event);
     if (event.kind === 'deliver' || event.kind === 'timer') break;
+    // The end of a write that took time is an input, too.
+    if (event.kind === 'sync' && event.i === last.cause) break;
   }
   return reaction;
 }
 
-/** `n1 receives …, then votes for n2 in term 3`: the trigger and the last two things that matter. */
-function reactionStep([first, ...rest]: readonly TraceEvent[]): Step {
+/** `n1 receives …, sent in tick 2, then votes for n2 in term 3`: the trigger and the last two things that matter. */
+function reactionStep(
+  [first, ...rest]: readonly TraceEvent[],
+  events: readonly TraceEvent[] = [],
+): Step {
   const deeds = rest.filter((event) => weightOf(event) > 0 || event === rest.at(-1)).slice(-2);
   const then = deeds.length === 0 ? '' : `, then ${deeds.map(deedOf).join(' and ')}`;
-  return { event: first.i, tick: first.tick, text: `${sentenceOf(first)}${then}` };
+  return { event: first.i, tick: first.tick, text: `${inputText(first, events)}${then}` };
 }
 
 /** Where a failing run first differs from a passing one. */

@@ -2,8 +2,15 @@
 // data.
 
 import type { Ended } from '../../core/client/index.ts';
-import type { CoreEvent, Entry, LogIndex } from '../../core/index.ts';
-import { clientEndpoint, type Endpoint, isClient, requestName, WORLD } from '../common/endpoint.ts';
+import type { CoreEvent, Entry, LogIndex, NodeId } from '../../core/index.ts';
+import {
+  clientEndpoint,
+  type Endpoint,
+  endpointName,
+  isClient,
+  requestName,
+  WORLD,
+} from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/properties.ts';
@@ -15,6 +22,7 @@ import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/describe-entry.ts';
+import { CallStacks } from './call-stacks.ts';
 import { coreEventText, endingText, packetText } from './describe.ts';
 import { FATES, type MessageFate } from './fates.ts';
 import { LibraryText } from './library-text.ts';
@@ -32,6 +40,7 @@ import { missingReports } from '../common/model.ts';
 
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
+  stacks = new CallStacks();
   private library = new LibraryText();
 
   said({ id }: Server, said: 'log' | 'view', foreign: string): void {
@@ -52,6 +61,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   faulted(endpoint: Endpoint, code: string, text: string): void {
+    this.stacks.begin(endpoint);
     const { network } = this.world;
     const cuts = (code.startsWith('heal') ? network.everCut() : [])
       .filter(({ from, to }) => network.isCut(from, to) && !isClient(from) && !isClient(to))
@@ -64,7 +74,16 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   violated({ node, property, message }: Violation): void {
+    const last = this.events.at(-1);
+    this.stacks.violated(node, this.world.now, last?.node === node ? last.kind : undefined);
     this.note(node, 'violation', `${propertyOf(property).name} is violated: ${message}`);
+  }
+
+  /** A panic leaves no events. If a message or the end of a write has caused it, this marks that input. */
+  panicked(node: NodeId): void {
+    const input = this.at(this.world.cause);
+    if (input?.node !== node || input.tick !== this.world.now) return;
+    this.note(node, 'violation', `${endpointName(node)} panics`);
   }
 
   sent(packet: Packet): void {
@@ -86,7 +105,12 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   delivered(packet: Packet): void {
+    this.stacks.begin(packet.to);
     this.world.cause = this.recordPacket(packet.to, 'deliver', packet);
+  }
+
+  timerDue({ id }: Server): void {
+    this.stacks.begin(id);
   }
 
   timedOut({ id, core }: Server): void {
@@ -122,6 +146,7 @@ export class Tracer extends TraceLog implements Listener {
 
   writing(server: Server, core: NodeView, write: PendingWrite): void {
     write.cause = this.recordWrite(server, core, 'write', write.fromIndex, write);
+    this.stacks.writing(server.id, this.world.now, write.cause);
   }
 
   synced(server: Server, core: NodeView, fromIndex: LogIndex): void {
@@ -154,8 +179,9 @@ export class Tracer extends TraceLog implements Listener {
   written(
     { id, hasOpaqueDisk }: Server,
     _core: NodeView,
-    { term, lastIndex, entries }: PendingWrite,
+    { term, lastIndex, entries, cause }: PendingWrite,
   ): void {
+    this.stacks.written(id, this.world.now, cause);
     if (hasOpaqueDisk) {
       this.world.cause = this.record({ kind: 'sync', node: id, text: 'a write is durable' });
       return;
@@ -228,6 +254,7 @@ export class Tracer extends TraceLog implements Listener {
     copy.events = this.events.slice();
     copy.count = this.count;
     copy.library = this.library.copy();
+    copy.stacks = this.stacks.copy();
     copy.line = this.line;
     return copy;
   }

@@ -6,6 +6,7 @@ export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
 export { inFieldTerms } from './text/field-terms.ts';
+export { type ShownStack, stackLines, stacksOf } from './text/frames.ts';
 export { HeartbeatFilter } from './text/heartbeats.ts';
 export {
   factsOf,

@@ -1,4 +1,4 @@
-// The kit for JavaScript in protocol 3: synchronous storage, black boxes, and whose error it is.
+// The kit for JavaScript from protocol 3 on: synchronous storage, black boxes, and whose error it is.
 
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
@@ -29,6 +29,7 @@ const FILES = {
         ownInCallback: () => callBack(() => JSON.parse('{')),
         library: () => fail(),
         fatalLogger: () => callBack(() => { throw new Error('the library gives up'); }),
+        sendInCallback: () => callBack(words.send),
         relay: () => { try { fail(); } catch (cause) { throw new Error('failed', { cause }); } },
       };
       return {
@@ -43,9 +44,21 @@ const FILES = {
 };
 
 /** For each list of steps, the answers of a new node. A step is a command, or the name of a call. */
-function answersOf(about: object, ...nodes: readonly (readonly string[])[]): unknown[][] {
+function answersOf(
+  about: { protocol?: number; reports?: [] },
+  ...nodes: readonly (readonly string[])[]
+): unknown[][] {
   const calls = nodes.flatMap((steps, node) => [
-    { call: 'start', node, id: 0, seed: 1, term: 0, vote: -1, verbose: true },
+    {
+      call: 'start',
+      node,
+      id: 0,
+      seed: 1,
+      term: 0,
+      vote: -1,
+      verbose: true,
+      stacks: about.protocol === 4,
+    },
     ...steps.map((step) =>
       ['written', 'tick', 'campaign'].includes(step)
         ? { call: step, node, nodes: [node], count: 1 }
@@ -110,4 +123,21 @@ test('only an error that is surely the adapter’s is reported as that', () => {
   ] as const;
   const answers = answersOf({}, ...cases.map(([steps]) => steps));
   expect(answers.map((all) => all.at(-1))).toEqual(cases.map(([, last]) => last));
+});
+
+test('from protocol 4 on, stacks have the frames of the library, and no others', () => {
+  const answers = answersOf(
+    { protocol: 4 },
+    ['sendInCallback'],
+    ['relay'],
+    ['fatalLogger'],
+    ['send'],
+  );
+  const file = expect.stringMatching(/library\.mjs$/) as string;
+  expect(answers.map(([answer]) => (answer as { stacks?: unknown }).stacks)).toEqual([
+    [{ at: 'send', frames: [{ function: 'callBack', file, line: 3 }] }],
+    [{ at: 'panic', frames: [{ function: 'fail', file, line: 2 }] }],
+    [{ at: 'panic', frames: [{ function: 'callBack', file, line: 3 }] }],
+    undefined,
+  ]);
 });

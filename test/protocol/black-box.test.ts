@@ -62,7 +62,7 @@ describe('a black box', () => {
       tick 71   n0 answers c0.1: done as command 1
       tick 75   n0 answers c0.2: done as command 2
       tick 100  n2 starts
-      tick 101  n2 receives n0’s message, then loads a snapshot of 3 commands
+      tick 101  n2 receives n0’s message, sent in tick 100, then loads a snapshot of 3 commands
 
       node  state  applied
       n0    up           8

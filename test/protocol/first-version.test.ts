@@ -29,7 +29,7 @@ function runWith(answer: AdapterOutput) {
     const usual = createAdapter() as (call: Call) => object;
     let restarted = -1;
     return (call: Call): unknown => {
-      if (call.call === 'hello') return { ...usual(call), protocol: 1 };
+      if (call.call === 'hello') return { ...usual(call), failOn: undefined, protocol: 1 };
       if (call.call === 'step' && call.node === restarted) return answer;
       if (call.call !== 'start' || call.term === 0) return usual(call);
       restarted = call.node;
@@ -68,7 +68,7 @@ test.each([
     const create = () => {
       const usual = createAdapter() as (call: Call) => object;
       return (call: Call): unknown => {
-        if (call.call === 'hello') return { ...usual(call), protocol, can: ['campaign', 'reads'] };
+        if (call.call === 'hello') return { ...usual(call), failOn: undefined, protocol, can: ['campaign', 'reads'] };
         return call.call === 'read' ? { refused: 'no leader', write: {} } : usual(call);
       };
     };
@@ -94,7 +94,7 @@ test.each([
     const create = () => {
       const usual = createAdapter() as (call: Call) => object;
       return (call: Call): unknown => {
-        if (call.call === 'hello') return { ...usual(call), protocol };
+        if (call.call === 'hello') return { ...usual(call), failOn: undefined, protocol };
         return call.call === 'step' ? {} : usual(call);
       };
     };

@@ -29,6 +29,9 @@ const NAMES: Readonly<Record<string, string>> = {
   'About.settings': 'SettingRange',
   settings: 'SettingValue',
   waivers: 'Waiver',
+  bounds: 'Bound',
+  stacks: 'Stack',
+  frames: 'Frame',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {
   'About.can': 'Capability',

@@ -37,26 +37,41 @@ func Serve(input io.Reader, output io.Writer, about protocol.About, start Start)
 type Host struct {
 	// Out is for output that has no method here, such as confirmed reads and the library's log lines.
 	Out protocol.Output
+
+	wantsStacks bool
 }
 
 // Store writes to the disk. Without "writes" in About.Reports, a write has only State, which replaces
 // the last one. With it, a write without Term or Vote keeps the one that was stored last.
-func (h *Host) Store(write protocol.Write) { h.Out.StoreSync(write) }
+func (h *Host) Store(write protocol.Write) {
+	h.noteStack("store")
+	h.Out.StoreSync(write)
+}
 
 // Send sends a message, whose Body the receiver gets in `step`. Without "messages" in About.Reports,
 // it needs only To and Body.
 func (h *Host) Send(message protocol.Message) {
+	h.noteStack("send")
 	message.Body = slices.Clone(message.Body)
 	h.Out.Messages = append(h.Out.Messages, message)
 }
 
 // Apply hands a committed entry to the state machine. Without "writes" in About.Reports, only its
 // Data counts, and one with a Kind is left out.
-func (h *Host) Apply(entry protocol.Entry) { h.Out.Committed = append(h.Out.Committed, entry) }
+func (h *Host) Apply(entry protocol.Entry) {
+	h.noteStack("apply")
+	h.Out.Committed = append(h.Out.Committed, entry)
+}
 
 // Restore says that the library has loaded a snapshot of its own, which holds these commands. It is
 // for an adapter without "writes" in About.Reports.
 func (h *Host) Restore(commands []string) { h.Out.Restore(commands) }
+
+func (h *Host) noteStack(at string) {
+	if h.wantsStacks {
+		h.Out.Stacks = append(h.Out.Stacks, protocol.StackAt(at)...)
+	}
+}
 
 type node struct {
 	host    Host
@@ -64,7 +79,7 @@ type node struct {
 }
 
 func (start Start) node(call *protocol.Call) (protocol.Node, error) {
-	n, own := &node{}, *call
+	n, own := &node{host: Host{wantsStacks: call.Stacks}}, *call
 	var err error
 	if n.library, err = start(&n.host, &own); err != nil {
 		return nil, err

@@ -19,8 +19,9 @@ type Host struct {
 	// Log receives the library's log. It is io.Discard unless the run is traced.
 	Log io.Writer
 
-	disk    chan struct{} // full during a write
-	durable chan struct{}
+	wantsStacks bool
+	disk        chan struct{} // full during a write
+	durable     chan struct{}
 	network
 }
 
@@ -29,6 +30,7 @@ func (h *Host) open(call *protocol.Call) {
 	h.ID, h.Tick, h.Log = call.ID, time.Second/ticks, io.Discard
 	h.disk, h.durable = make(chan struct{}, 1), make(chan struct{})
 	h.network = network{self: caller{uint64(call.ID), call.Seed}, stages: map[caller][]stage{}}
+	h.wantsStacks = call.Stacks
 	if call.Verbose {
 		h.Log = &logWriter{out: &h.Out}
 	}
@@ -42,7 +44,11 @@ func (h *Host) Jitter() { sim.jitter() }
 // Store waits until the disk is free, asks begin what to write, and blocks until that is durable.
 // The next write does not begin before the caller blocks again.
 func (h *Host) Store(begin func() protocol.Write) {
+	if h.isWriting() {
+		h.noteStack("store") // as it begins to wait, and again with its write
+	}
 	h.disk <- struct{}{}
+	h.noteStack("store")
 	write := begin()
 	h.Out.Write = &write
 	h.endWrite()
@@ -50,11 +56,17 @@ func (h *Host) Store(begin func() protocol.Write) {
 
 // StoreSync is the other way to write, instead of Store. It returns at once, and the kit pauses the
 // whole node until the write is durable. So Report never sees a goroutine in the middle of a write.
-func (h *Host) StoreSync(write protocol.Write) { h.Out.StoreSync(write) }
+func (h *Host) StoreSync(write protocol.Write) {
+	h.noteStack("store")
+	h.Out.StoreSync(write)
+}
 
 // Apply hands a committed entry to the state machine. Without "writes" in About.Reports, only its
 // Data counts.
-func (h *Host) Apply(entry protocol.Entry) { h.Out.Committed = append(h.Out.Committed, entry) }
+func (h *Host) Apply(entry protocol.Entry) {
+	h.noteStack("apply")
+	h.Out.Committed = append(h.Out.Committed, entry)
+}
 
 // Restore says that the library has loaded a snapshot of its own, which holds these commands. It is
 // for an adapter without "writes" in About.Reports.
@@ -73,3 +85,9 @@ func (h *Host) endWrite() {
 }
 
 func (h *Host) isWriting() bool { return len(h.disk) > 0 }
+
+func (h *Host) noteStack(at string) {
+	if h.wantsStacks {
+		h.Out.Stacks = append(h.Out.Stacks, protocol.StackAt(at)...)
+	}
+}

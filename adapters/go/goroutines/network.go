@@ -60,6 +60,7 @@ func (h *Host) Call(message protocol.Message, timeout time.Duration) ([]byte, er
 // Send sends a request without blocking. If previous is not nil, the receiver serves that one
 // first, as if both used one connection.
 func (h *Host) Send(message protocol.Message, previous *Request) *Request {
+	h.noteStack("send")
 	h.sent++
 	p := packet{caller: h.self, number: h.sent, body: message.Body}
 	if previous != nil && !previous.hasResponse {

@@ -48,6 +48,7 @@ func (n *node) Take(out *protocol.Output) {
 	*out, n.host.Out = n.host.Out, protocol.Output{}
 	if out.Panic != "" {
 		end := protocol.Ended(out.Panic)
+		end.Stacks, end.Diagnosis = out.Stacks, out.Diagnosis
 		n.end = cmp.Or(n.end, &end)
 	}
 	if n.end != nil {

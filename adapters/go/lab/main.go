@@ -24,6 +24,8 @@ const callTimeout = 10 * raft.ElectionTimeout
 
 func main() {
 	goroutines.Run(protocol.About{
+		Protocol: 4,
+		FailOn:   "convention",
 		Name:     "lab raft",
 		Version:  "1",
 		Can:      []string{},

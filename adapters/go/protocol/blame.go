@@ -42,6 +42,7 @@ func Recovered(cause any, why string) Output {
 		return out
 	}
 	debug.PrintStack()
+	out.Stacks = StackAt("panic")
 	frames := userFrames()
 	if len(frames) == 0 || !isOfAdapter(frames[0]) {
 		return out

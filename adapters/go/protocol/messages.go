@@ -33,6 +33,13 @@ type About struct {
 	// AdapterFiles are patterns such as "*.go" for the adapter's own files, beside the one that
 	// calls Run. A panic in them is not blamed on the library.
 	AdapterFiles []string `json:"-"`
+
+	// The rest needs Protocol 4.
+
+	Bounds []Bound `json:"bounds,omitempty"`
+	// IsLibraryFile chooses the frames of stacks. If it is nil, they are all but those of Go, the kit
+	// and the adapter.
+	IsLibraryFile func(file string) bool `json:"-"`
 }
 
 // Has says whether the adapter reports "status", "messages" or "writes".
@@ -58,6 +65,13 @@ func (a About) MarshalJSON() ([]byte, error) {
 type Waiver struct {
 	Rule   string `json:"rule"`
 	Reason string `json:"reason"`
+}
+
+// Bound gives the library more time for a timing rule, in minimum election timeouts.
+type Bound struct {
+	Rule     string `json:"rule"`
+	Timeouts int    `json:"timeouts"`
+	Reason   string `json:"reason"`
 }
 
 // Model limits the faults of random runs to those that the library must tolerate. Excludes can have
@@ -120,6 +134,7 @@ type Call struct {
 	State    string         `json:"state"`
 	Joins    bool           `json:"joins"`
 	Verbose  bool           `json:"verbose"`
+	Stacks   bool           `json:"stacks"`
 	Force    bool           `json:"force"`
 	Lease    bool           `json:"lease"`
 	Applied  *Applied       `json:"applied"`
@@ -255,6 +270,26 @@ type Progress struct {
 	Next  uint64 `json:"next"`
 }
 
+// Stack is where the library was at a "send", "store", "apply" or "panic".
+type Stack struct {
+	At     string  `json:"at"`
+	Frames []Frame `json:"frames"`
+}
+
+// Frame is one call in a Stack. The innermost comes first.
+type Frame struct {
+	Function string `json:"function"`
+	File     string `json:"file"`
+	Line     int    `json:"line"`
+}
+
+// Diagnosis has the parts of a Panic that the adapter itself has detected, such as a deadlock.
+type Diagnosis struct {
+	Kind    string `json:"kind"`
+	Message string `json:"message"`
+	Place   string `json:"place,omitempty"`
+}
+
 // Output is what a node stores, sends and applies after a call.
 type Output struct {
 	Node               int        `json:"node,omitempty"`
@@ -278,6 +313,9 @@ type Output struct {
 	Applied      []string  `json:"applied,omitempty"`
 	Restored     *[]string `json:"restored,omitempty"`
 	AdapterError string    `json:"adapterError,omitempty"`
+	// These need Protocol 4.
+	Stacks    []Stack    `json:"stacks,omitempty"`
+	Diagnosis *Diagnosis `json:"diagnosis,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -41,6 +41,7 @@ func Run(about About, start func(call *Call) (Node, error)) {
 func Serve(input io.Reader, output io.Writer, about About, start func(call *Call) (Node, error)) {
 	about.Protocol = max(about.Protocol, 1)
 	findAdapterFiles(&about)
+	hasStacks, isLibraryFile = about.Protocol >= 4, about.IsLibraryFile
 	in := bufio.NewReaderSize(input, 1<<16)
 	out := bufio.NewWriterSize(output, 1<<16)
 	var answer line

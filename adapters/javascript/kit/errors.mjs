@@ -2,8 +2,8 @@
 
 /** @import { Output } from './messages.mjs' */
 
-import { basename, dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename } from 'node:path';
+import { foreignFramesOf, isOfAdapter, stackAt } from './stacks.mjs';
 
 /** Throw it while a node starts, if the library cannot run with these options. */
 export class Refusal extends Error {}
@@ -21,38 +21,30 @@ export class Mistake extends Error {}
 const STORAGE_FAILED = 'the test made the storage fail';
 /** What JavaScript itself throws. */
 const ACCIDENTS = [TypeError, ReferenceError, RangeError, SyntaxError];
-/** The files of the kit that call the adapter. Frames below them are not part of the call. */
-const CALLERS = ['plain.mjs', 'promises.mjs'];
-/** It is read from a stack, because source maps change the paths there. */
-const KIT = dirname(framesOf(new Error()).at(0)?.file ?? '');
-
-/**
- * The file that has called the kit, and others that the adapter names.
- * @param {(string | URL)[]} others
- */
-export function adapterFilesOf(others) {
-  const caller = framesOf(new Error()).find(({ file }) => dirname(file) !== KIT);
-  return [...(caller ? [caller.file] : []), ...others.map((other) => pathOf(String(other)))];
-}
 
 /**
  * An error of the library is a panic, with where it happened. But it may give up after a `StorageError`.
  * @param {unknown} error
- * @param {string[]} [files] Those of the adapter, unless its protocol has no `adapterError`.
+ * @param {string[]} files Those of the adapter.
+ * @param {number} protocol Version 3 has `adapterError`, and version 4 `stacks`.
  * @returns {Output}
  */
-export function answerToError(error, files) {
+export function answerToError(error, files, protocol) {
   if (error instanceof Refusal) return { refused: error.message };
   const causes = causesOf(error);
   if (causes.some((one) => String(one).includes(STORAGE_FAILED))) return { stopped: String(error) };
   const root = causes.at(-1);
-  if (files !== undefined && root instanceof Error) {
+  if (protocol >= 3 && root instanceof Error) {
     if (root instanceof Mistake) return { adapterError: root.message };
     const place = placeInAdapter(root, files);
     if (place !== undefined) return { adapterError: `${String(root)} at ${place}` };
   }
   const text = (error instanceof Error && error.stack) || String(error);
-  return { panic: text.split('\n', 4).join('\n') };
+  // The root cause is the most exact, unless only the adapter or Node has a part in it.
+  const stacks = causes
+    .map((cause) => (cause instanceof Error ? stackAt('panic', files, cause) : undefined))
+    .findLast((found) => found !== undefined);
+  return { panic: text.split('\n', 4).join('\n'), ...(protocol >= 4 && stacks && { stacks }) };
 }
 
 /** @param {unknown} error */
@@ -67,31 +59,12 @@ function causesOf(error) {
  * @param {string[]} files
  */
 function placeInAdapter(error, files) {
-  const all = framesOf(error);
-  const end = all.findIndex(
-    ({ file }) => dirname(file) === KIT && CALLERS.includes(basename(file)),
-  );
-  const frames = (end < 0 ? all : all.slice(0, end)).filter(({ file }) => dirname(file) !== KIT);
-  const own = frames.filter(({ file }) => files.some((start) => file.startsWith(start)));
+  const frames = foreignFramesOf(error);
+  const own = frames.filter((frame) => isOfAdapter(frame, files));
   if (own.length === 0 || own[0] !== frames[0]) return undefined;
   // If the library has called the adapter, it may have asked for the error, as from a fatal logger.
   if (own.length < frames.length && !ACCIDENTS.some((kind) => error instanceof kind)) {
     return undefined;
   }
   return `${basename(own[0].file)}:${own[0].line}`;
-}
-
-/**
- * Innermost first, and without those of Node.
- * @param {Error} error
- */
-function framesOf({ stack = '' }) {
-  return [...stack.matchAll(/^ +at (?:.*? \(|async )?(.+):(\d+):\d+\)?$/gm)]
-    .map(([, file, line]) => ({ file: pathOf(file), line }))
-    .filter(({ file }) => !file.startsWith('node:'));
-}
-
-/** @param {string} file */
-function pathOf(file) {
-  return file.startsWith('file:///') ? fileURLToPath(file) : file;
 }

@@ -1,9 +1,10 @@
 // The disk and the network of a node whose library uses promises.
 
-/** @import { Entry, Message, Output, StartCall, Write } from './messages.mjs' */
+/** @import { Entry, Message, Output, Stack, StartCall, Write } from './messages.mjs' */
 
 import timers from 'node:timers';
 import { Mistake } from './errors.mjs';
+import { stackAt } from './stacks.mjs';
 
 /**
  * Without `messages` in `reports`, a message needs only `to` and `body`.
@@ -42,12 +43,17 @@ export class Host {
   #wayToWrite;
   #requests = 0;
   #start;
+  #adapterFiles;
 
-  /** @param {StartCall} start */
-  constructor(start) {
+  /**
+   * @param {StartCall} start
+   * @param {string[]} adapterFiles
+   */
+  constructor(start, adapterFiles = []) {
     /** The node's number in the cluster. */
     this.id = start.id;
     this.#start = start;
+    this.#adapterFiles = adapterFiles;
   }
 
   /**
@@ -57,6 +63,7 @@ export class Host {
    */
   store(begin) {
     this.#writesWith('store');
+    this.#noteStack('store');
     return new Promise((end) => {
       if (this.#writes.push({ begin, end }) === 1) this.out.write = begin();
     });
@@ -70,6 +77,7 @@ export class Host {
    */
   storeSync(write) {
     this.#writesWith('storeSync');
+    this.#noteStack('store');
     const { refused, ...before } = this.out;
     this.#earlier.push({ ...before, write: JSON.parse(JSON.stringify(write)) });
     this.out = refused === undefined ? {} : { refused };
@@ -115,6 +123,7 @@ export class Host {
    * @param {Entry | string} entry
    */
   apply(entry) {
+    this.#noteStack('apply');
     const whole = typeof entry === 'string' ? { index: 0, term: 0, data: entry } : entry;
     (this.out.committed ??= []).push(whole);
   }
@@ -138,11 +147,18 @@ export class Host {
 
   // The rest is for the kit.
 
+  /** @param {Stack['at']} at */
+  #noteStack(at) {
+    const found = this.#start.stacks && stackAt(at, this.#adapterFiles);
+    if (found) (this.out.stacks ??= []).push(...found);
+  }
+
   /**
    * @param {Sent} message
    * @param {{ request?: string, response?: string }} names
    */
   post(message, names) {
+    this.#noteStack('send');
     // It is copied now, because the library may change its objects before the answer is written.
     const body = JSON.parse(JSON.stringify({ from: this.id, ...names, body: message.body }));
     (this.out.messages ??= []).push({ kind: 'other', term: 0, ...message, body });

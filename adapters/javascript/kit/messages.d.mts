@@ -136,6 +136,8 @@ export interface StartCall {
   joins?: boolean;
   /** `log` and `view` will be shown. It must change nothing else. */
   verbose?: boolean;
+  /** `stacks` will be shown. It must change nothing else. */
+  stacks?: boolean;
 }
 
 /** Crashes a node. Its handle is never used again. */
@@ -328,6 +330,15 @@ export interface Waiver {
   reason: string;
 }
 
+export interface Bound {
+  /** The code of a timing rule: `leads-without-quorum`. */
+  rule: string;
+  /** The time that the library needs, in minimum election timeouts. */
+  timeouts: number;
+  /** Why it needs that time, and why that is safe. */
+  reason: string;
+}
+
 export type ExcludableFault =
   | 'reordering'
   | 'duplication'
@@ -472,7 +483,7 @@ export interface Contract {
 /** The answer to `hello`. */
 export interface About {
   /** The version that the adapter was written for. */
-  protocol: 1 | 2 | 3;
+  protocol: 1 | 2 | 3 | 4;
   /** The name of the library, such as `etcd raft`. */
   name: string;
   /** Its exact version. */
@@ -483,6 +494,8 @@ export interface About {
   failOn?: 'outcome' | 'act' | 'convention';
   /** Rules that the library breaks safely, each with the reason. */
   waivers?: Waiver[];
+  /** Timing rules for which the library needs longer. They fail after that. */
+  bounds?: Bound[];
   /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
   /** Its capabilities. Tests that need others are skipped. */
@@ -611,6 +624,32 @@ export interface Progress {
   next: number;
 }
 
+export interface Frame {
+  /** Its name, which must be the same in every run and build. */
+  function: string;
+  /** The path of its source. */
+  file: string;
+  /** From 1, or 0 if it is unknown. */
+  line: number;
+}
+
+/** Where the library was when it called the adapter, or panicked. */
+export interface Stack {
+  at: 'send' | 'store' | 'apply' | 'panic';
+  /** Innermost first, without those of the runtime, the kit and the adapter. */
+  frames: Frame[];
+}
+
+/** The parts of a `panic` that the adapter itself has detected. */
+export interface Diagnosis {
+  /** Such as `deadlock`. */
+  kind: string;
+  /** What is wrong, without the kind. */
+  message: string;
+  /** Such as `raft.go:12`. */
+  place?: string;
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -669,6 +708,10 @@ export interface Output {
   panic?: string;
   /** The message, file and line of a failure in the adapter’s own code. */
   adapterError?: string;
+  /** The library’s stack at a `panic`, and others if `start` had `stacks`. */
+  stacks?: Stack[];
+  /** The parts of a `panic` that the adapter itself has detected. */
+  diagnosis?: Diagnosis;
 }
 
 export interface NodeOutput {
@@ -730,6 +773,10 @@ export interface NodeOutput {
   panic?: string;
   /** The message, file and line of a failure in the adapter’s own code. */
   adapterError?: string;
+  /** The library’s stack at a `panic`, and others if `start` had `stacks`. */
+  stacks?: Stack[];
+  /** The parts of a `panic` that the adapter itself has detected. */
+  diagnosis?: Diagnosis;
 }
 
 /** The answer to `tick`. */

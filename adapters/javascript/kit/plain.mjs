@@ -3,7 +3,8 @@
 /** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer, TickCall } from './messages.mjs' */
 
 import { fitted, methodOf, Reported } from './answers.mjs';
-import { adapterFilesOf, answerToError } from './errors.mjs';
+import { answerToError } from './errors.mjs';
+import { adapterFilesOf } from './stacks.mjs';
 
 export { Refusal, StorageError } from './errors.mjs';
 export { serve } from './lines.mjs';
@@ -18,7 +19,7 @@ export { randomNumbers } from './random.mjs';
  * @returns {(call: Call) => About | Output | TickAnswer}
  */
 export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
-  const files = about.protocol < 3 ? undefined : adapterFilesOf(adapterFiles);
+  const files = adapterFilesOf(adapterFiles);
   /** @type {Map<number, { node: { output(): Output }, reported: Reported }>} */
   const nodes = new Map();
 
@@ -37,7 +38,7 @@ export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
       if (refused !== undefined) return { refused: String(refused) };
       return running.reported.news(fitted(running.node.output(), about));
     } catch (error) {
-      return answerToError(error, files);
+      return answerToError(error, files, about.protocol);
     }
   }
 

@@ -8,11 +8,12 @@
 
 import { fitted, isReported, methodOf, refuseLate, Reported } from './answers.mjs';
 import { Clock } from './clock.mjs';
-import { adapterFilesOf, answerToError, Mistake } from './errors.mjs';
+import { answerToError, Mistake } from './errors.mjs';
 import { idle, switchTo } from './globals.mjs';
 import { Held } from './held.mjs';
 import { Host, NoResponse } from './host.mjs';
 import { randomFractions } from './random.mjs';
+import { adapterFilesOf } from './stacks.mjs';
 
 export { Refusal, StorageError } from './errors.mjs';
 export { Host, NoResponse } from './host.mjs';
@@ -54,7 +55,7 @@ let running;
 export function adapterFor(about, start, { adapterFiles = [] } = {}) {
   /** @type {About} */
   const hello = { protocol: 2, ...about };
-  const files = hello.protocol < 3 ? undefined : adapterFilesOf(adapterFiles);
+  const files = adapterFilesOf(adapterFiles);
   /** @type {Map<number, Node>} */
   const nodes = new Map();
   process.on('uncaughtException', (error) => {
@@ -101,7 +102,7 @@ class Node {
 
   /**
    * @param {About} about
-   * @param {string[] | undefined} files
+   * @param {string[]} files
    * @param {Start} start
    * @param {StartCall} call
    */
@@ -109,7 +110,7 @@ class Node {
     this.about = about;
     this.files = files;
     this.start = start;
-    this.host = new Host(call);
+    this.host = new Host(call, files);
     this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
   }
@@ -158,7 +159,7 @@ class Node {
    * @param {unknown} error
    */
   fail(error) {
-    this.failure ??= answerToError(error, this.files);
+    this.failure ??= answerToError(error, this.files, this.about.protocol);
   }
 
   /** @param {Promise<unknown>} [work] It may go on in later calls. */

@@ -41,7 +41,7 @@ pub fn hello() -> Hello {
             rpc_timeout: Some(2),
             ..Contract::default()
         },
-        protocol: 3,
+        protocol: 4,
         fail_on: Some(Evidence::Convention),
         ..Hello::new("openraft", &locked::version_of("openraft"))
     }

@@ -8,9 +8,10 @@ import sys
 import traceback
 from collections.abc import Collection
 from types import TracebackType
+from typing import Any
 
-KIT = os.path.dirname(__file__) + os.sep
-STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
+from .stacks import is_foreign, stack_at
+
 # What Python raises at a mistake in a line. Other errors may come from a library in native code,
 # which leaves no frame.
 MISTAKES = (AttributeError, LookupError, NameError, TypeError, ValueError, ZeroDivisionError)
@@ -28,7 +29,7 @@ class Misuse(TypeError):
     """The adapter lacks something that the kit needs."""
 
 
-def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> dict[str, str]:
+def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> dict[str, Any]:
     """The answer to a call that raised. `adapter_files` is None before protocol 3."""
     causes = [error]
     while causes[-1].__cause__ is not None and causes[-1].__cause__ not in causes:
@@ -41,7 +42,13 @@ def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> di
         return {"adapterError": str(root)}
     if adapter_files is not None and is_of_adapter(causes, adapter_files):
         return {"adapterError": described(root, foreign_frames_of(root))}
-    return {"panic": described(error, frames_of(error))}
+    answer = {"panic": described(error, frames_of(error))}
+    # The root cause is the most exact, unless only the adapter or Python has a part in it.
+    for cause in reversed(causes):
+        places = [(frame.tb_frame, frame.tb_lineno) for frame in reversed(frames_of(cause))]
+        if stacks := stack_at("panic", places):
+            return {**answer, "stacks": stacks}
+    return answer
 
 
 def is_of_adapter(causes: list[BaseException], files: Collection[str]) -> bool:
@@ -76,11 +83,6 @@ def frames_of(error: BaseException) -> list[TracebackType]:
 
 def foreign_frames_of(error: BaseException) -> list[TracebackType]:
     """Those of the adapter and the library."""
-
-    def is_foreign(file: str) -> bool:
-        is_standard = file.startswith(STANDARD_LIBRARY) and "-packages" + os.sep not in file
-        return not is_standard and not file.startswith(KIT)
-
     return [frame for frame in frames_of(error) if is_foreign(file_of(frame))]
 
 

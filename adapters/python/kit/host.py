@@ -29,6 +29,7 @@ class Host(Outbox):
     async def store(self, begin: Callable[[], Write]) -> None:
         """Waits until the disk is free, asks `begin` what to write, and waits until it is durable."""
         self.refuse_both_stores("store")
+        self.note_stack("store")
         durable = asyncio.get_running_loop().create_future()
         self.writes.append((begin, durable))
         if len(self.writes) == 1:

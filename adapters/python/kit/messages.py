@@ -136,6 +136,8 @@ class StartCall(_StartCall, total=False):
     joins: bool
     # `log` and `view` will be shown. It must change nothing else.
     verbose: bool
+    # `stacks` will be shown. It must change nothing else.
+    stacks: bool
 
 
 class StopCall(TypedDict):
@@ -320,6 +322,15 @@ class Waiver(TypedDict):
     reason: str
 
 
+class Bound(TypedDict):
+    # The code of a timing rule: `leads-without-quorum`.
+    rule: str
+    # The time that the library needs, in minimum election timeouts.
+    timeouts: int
+    # Why it needs that time, and why that is safe.
+    reason: str
+
+
 ExcludableFault = Literal[
     "reordering",
     "duplication",
@@ -453,7 +464,7 @@ class Contract(TypedDict, total=False):
 
 class _About(TypedDict):
     # The version that the adapter was written for.
-    protocol: Literal[1, 2, 3]
+    protocol: Literal[1, 2, 3, 4]
     # The name of the library, such as `etcd raft`.
     name: str
     # Its exact version.
@@ -471,6 +482,8 @@ class About(_About, total=False):
     failOn: Literal["outcome", "act", "convention"]
     # Rules that the library breaks safely, each with the reason.
     waivers: list[Waiver]
+    # Timing rules for which the library needs longer. They fail after that.
+    bounds: list[Bound]
     # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.
@@ -596,6 +609,33 @@ class Progress(TypedDict):
     next: int
 
 
+class Frame(TypedDict):
+    # Its name, which must be the same in every run and build.
+    function: str
+    # The path of its source.
+    file: str
+    # From 1, or 0 if it is unknown.
+    line: int
+
+
+class Stack(TypedDict):
+    at: Literal["send", "store", "apply", "panic"]
+    # Innermost first, without those of the runtime, the kit and the adapter.
+    frames: list[Frame]
+
+
+class _Diagnosis(TypedDict):
+    # Such as `deadlock`.
+    kind: str
+    # What is wrong, without the kind.
+    message: str
+
+
+class Diagnosis(_Diagnosis, total=False):
+    # Such as `raft.go:12`.
+    place: str
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -641,6 +681,10 @@ class Output(TypedDict, total=False):
     panic: str
     # The message, file and line of a failure in the adapter’s own code.
     adapterError: str
+    # The library’s stack at a `panic`, and others if `start` had `stacks`.
+    stacks: list[Stack]
+    # The parts of a `panic` that the adapter itself has detected.
+    diagnosis: Diagnosis
 
 
 class _NodeOutput(TypedDict):
@@ -693,6 +737,10 @@ class NodeOutput(_NodeOutput, total=False):
     panic: str
     # The message, file and line of a failure in the adapter’s own code.
     adapterError: str
+    # The library’s stack at a `panic`, and others if `start` had `stacks`.
+    stacks: list[Stack]
+    # The parts of a `panic` that the adapter itself has detected.
+    diagnosis: Diagnosis
 
 
 class _TickAnswer(TypedDict):

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import sys
+import traceback
 from collections.abc import Collection, Iterable
 from typing import Any, TypedDict
 
 from .errors import Misuse
 from .messages import Entry, Message, Output, StartCall, Write
+from .stacks import Occasion, stack_at
 
 REPORTS = ("status", "messages", "writes")
 
@@ -32,6 +35,7 @@ class Outbox:
 
     def apply(self, entry: Entry | str) -> None:
         """Hands a committed entry to the state machine. Without `writes`, its command is enough."""
+        self.note_stack("apply")
         if "writes" in self.reports:
             if isinstance(entry, str):
                 raise Misuse("`reports` has `writes`, so give `apply` the entry, not its command")
@@ -61,8 +65,13 @@ class Outbox:
 
     # The rest is for the kit.
 
+    def note_stack(self, at: Occasion) -> None:
+        if self.start.get("stacks") and (found := stack_at(at, traceback.walk_stack(sys._getframe()))):
+            self.out.setdefault("stacks", []).extend(found)
+
     def hold(self, write: Write) -> None:
         """Ends a part with a blocking write."""
+        self.note_stack("store")
         write = copied(write)
         if "writes" in self.reports:
             # Whitewater would take them from the status, and so cover for a library that forgets
@@ -74,6 +83,7 @@ class Outbox:
         self.out = {}
 
     def enclose(self, message: Message | Packet, body: Any) -> None:
+        self.note_stack("send")
         sent: Any = {**message, "body": body}
         if "messages" not in self.reports:
             name = {"name": sent["name"]} if "name" in sent else {}

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
-from . import surroundings
+from . import stacks, surroundings
 from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
 from .messages import About, Output, StartCall
 
@@ -77,6 +77,7 @@ class Adapter:
         files = file_that_defines(start) if adapter_files is None else adapter_files
         # Older versions of the protocol have no `adapterError`.
         self.files = files if about.get("protocol", 1) >= 3 else None
+        stacks.adapter_files = files if about.get("protocol", 1) >= 4 else None
         self.nodes: dict[int, Running] = {}
 
     def answer(self, call: Any) -> Any:

@@ -63,7 +63,7 @@ class Turns:
             method_of(self.node, call["call"])(call)
         except Refusal as refusal:
             # `refused` says that the call changed nothing.
-            if not (has_waited or outbox.held or outbox.out.keys() - {"log"}):
+            if not (has_waited or outbox.held or outbox.out.keys() - {"log", "stacks"}):
                 raise
             outbox.fail(call, str(refusal))
         if "refused" in outbox.out and (has_waited or outbox.held):

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import unittest
 from collections.abc import Callable
 from typing import Any
@@ -73,3 +74,24 @@ class Errors(unittest.TestCase):
 
     def test_protocol_2_has_only_panics(self) -> None:
         self.assertRegex(self.answer(slip, protocol=2), "^panic KeyError")
+
+    def test_from_protocol_4_on_a_panic_has_the_frames_of_the_library(self) -> None:
+        answer = self.answer(lambda: library.wrap(library.crash), protocol=4)
+        self.assertEqual(re.findall(r"'function': 'tests.library.(\w+)'", answer), ["crash", "wrap"])
+        self.assertEqual(answer.count("'function'"), 2)
+        self.assertNotIn("stacks", self.answer(library.crash))
+
+    def test_a_call_of_the_host_has_its_stack_if_that_is_wanted(self) -> None:
+        def start(host: blocking.Host, _: Any) -> Any:
+            library.call_back(lambda: host.send({"to": 1, "body": 0}))
+            host.apply("by the adapter")
+            return Node(slip)
+
+        about: Any = {"protocol": 4, "reports": []}
+        adapter = plain.Adapter(about, blocking.starter(about, start), adapter_files=[__file__])
+        self.addCleanup(setattr, surroundings, "current", None)
+        call = {"call": "start", "node": 1, "id": 0, "seed": 1}
+        self.assertNotIn("stacks", adapter.answer(call))
+        [stack] = adapter.answer({**call, "stacks": True})["stacks"]
+        frame = {"function": "tests.library.call_back", "file": library.__file__, "line": 11}
+        self.assertEqual((stack["at"], stack["frames"][0]), ("send", frame))

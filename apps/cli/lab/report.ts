@@ -132,7 +132,8 @@ export class LabReport {
     const isShort = !this.options.verbose && (isMild || (this.stories += 1) > STORIES_MAX);
     const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(6)} ${command}`);
     const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
-    const blocks = isShort ? [] : [this.scenarioLines(item), this.timelineLines(item)];
+    const stacks = (item.stacks ?? []).flatMap((stack) => [stack.title, ...indented(stack.frames)]);
+    const blocks = isShort ? [] : [this.scenarioLines(item), this.timelineLines(item), stacks];
     return [
       `${mark}   ${style.faint(tags)}`.trimEnd(),
       ...indented([

@@ -42,22 +42,19 @@ export function failedClaim({ message }: Failure): Sighting {
 /** `settle` lets no time pass, so it never ends if a leader retries at once while its follower waits for a timer. */
 export const NEVER_SETTLES = 'endless-exchange';
 
-/** The adapter's own findings begin with their kind. */
-const OF_ADAPTER = /\b(panic|deadlock|endless loop|lost snapshot|applyCh|persist|Start): ([^]*)/;
-
 function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
   if (verdict === 'failed') return [];
-  const { finding, message, property } = failure;
+  const { finding, message, property, panic } = failure;
   const plain = { rule: undefined, message, wasTolerated: false };
   if (property === undefined || finding === undefined) {
     const topic = verdict === 'stalled' ? SILENT : 'not-run';
     return [{ ...plain, key: topic, topic, level: 'error' }];
   }
   const { rule, facts } = finding;
-  const [, kind = rule, said = message] = (rule === 'crash' && OF_ADAPTER.exec(message)) || [];
+  const { kind = rule, place } = panic ?? {};
+  const said = panic?.kind === undefined ? message : panic.message;
   const topic = topicOf([...(verdict === 'stalled' ? facts : []), kind]) ?? rule;
-  const place = rule === 'crash' ? /[\w./-]+\.go:\d+/.exec(said)?.[0] : undefined;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));

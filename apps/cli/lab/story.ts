@@ -2,6 +2,7 @@
 
 import { printStatements, type TestCase } from '../../../dsl/index.ts';
 import { findRule } from '../../../sim/index.ts';
+import { stacksOf } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
 import type { Finding } from './finding.ts';
 import { CLAIM, SILENT, topicIn } from './sightings.ts';
@@ -16,6 +17,8 @@ export interface Story {
   readonly rule: string | undefined;
   readonly scenario: readonly { readonly line: string; readonly remark: string }[];
   readonly timeline: readonly Moment[];
+  /** Where the student's code was as it broke the rule. Absent if that is unknown, or if `happened` says it. */
+  readonly stacks?: readonly { readonly title: string; readonly frames: readonly string[] }[];
 }
 
 const OTHER_TITLES: Readonly<Record<string, string>> = {
@@ -35,6 +38,9 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
   const { key, topic, place, scenario, result } = finding;
   const wording = new Wording(built, scenario?.test);
   const general = findRule(topic);
+  const stacks = stacksOf({ stacks: finding.wasTolerated ? [] : result.failure?.stacks }).map(
+    ({ title, tick = 0, frames }) => ({ title: `${title} at ${wording.ms(tick)}`, frames }),
+  );
   return {
     title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
     happened: whatHappened(finding, wording),
@@ -44,6 +50,7 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
         : general && wording.sentence(`${general.says} (${general.source})`),
     scenario: scenario === undefined ? [] : linesOf(scenario.test, wording),
     timeline: timelineOf(result, wording, most),
+    ...(stacks.length > 0 && { stacks }),
   };
 }
 

@@ -52,9 +52,9 @@ export function timelineOf(
 }
 
 /** A call that panics leaves no events, so the failure has what it has printed. */
-function lastWords({ message, observed }: Failure, time: string, most: number): Moment[] {
-  const node = /\b(n\d+) panics: /.exec(message)?.[1];
-  if (node === undefined) return [];
+function lastWords({ panic, observed }: Failure, time: string, most: number): Moment[] {
+  if (panic === undefined) return [];
+  const node = endpointName(panic.node);
   const lines = observed.split('\n').filter((line) => line !== '');
   return [
     ...lines

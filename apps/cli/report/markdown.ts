@@ -6,6 +6,8 @@ import { EXIT } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import {
   counted,
+  stackLines,
+  stacksOf,
   stepsOf,
   grouped,
   PLAIN,
@@ -85,14 +87,14 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const level = failure.level === undefined ? '' : `${failure.level}, `;
   const after = failure.after?.map((known) => known.message).join('; ');
   const facts = { 'after a known finding': after, observed: observed.split('\n')[0], why: why[0] };
-  const told = stepsOf(failure);
+  const told = [...stepsOf(failure).map(stepLine), ...stacksOf(failure).flatMap(stackLines)];
   return [
     '',
     `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${level}${place})`,
     ...Object.entries(facts).flatMap(([name, text = '']) =>
       text === '' ? [] : [`- ${name}: ${escaped(text)}`],
     ),
-    ...(told.length === 0 ? [] : [fenced(told.map(stepLine))]),
+    ...(told.length === 0 ? [] : [fenced(told)]),
     again,
   ];
 }

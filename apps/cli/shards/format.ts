@@ -53,7 +53,9 @@ const ShardFileSchema = closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
     faults: Type.Array(oneOf(RANDOM_FAULTS)),
     rulesOff: optional(Type.Record(Text, Text)),
-    waivers: optional(Type.Array(closed({ rule: Text, reason: Text }))),
+    waivers: optional(
+      Type.Array(closed({ rule: Text, reason: Text, timeouts: optional(Type.Integer()) })),
+    ),
     nextStep: optional(closed({ report: oneOf(REPORTS), rules: Type.Integer({ minimum: 0 }) })),
   } satisfies FieldsOf<Reach>),
   known: optional(

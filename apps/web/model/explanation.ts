@@ -23,6 +23,8 @@ import {
   printable,
   reasonsOf,
   shortFormOf,
+  type ShownStack,
+  stacksOf,
   stepsOf,
 } from '../../../sim/view/index.ts';
 import {
@@ -58,6 +60,7 @@ export interface Explanation {
   /** What the implementation wrote as it crashed, if that is more than a line. */
   readonly output: string;
   readonly steps: readonly (Clause & { readonly tick: number; readonly logs: readonly string[] })[];
+  readonly stacks: readonly ShownStack[];
   readonly property: Failure['property'];
   /** Golden lines, and what `show` printed instead. */
   readonly difference: readonly string[];
@@ -175,6 +178,7 @@ export function explain(
       tick,
       logs: logs[at].map((line) => clause(logText(line)).text),
     })),
+    stacks: stacksOf(failure),
     property,
     difference: difference.map(printable),
     line: file === path && !/^cluster of/i.test(failure.statement) ? span.line : 0,

@@ -21,6 +21,7 @@ import {
 } from '../state/versions.ts';
 import { classes, pressable, Prose, verdictSign, verdictText } from './common.tsx';
 import { versionName } from './controls.tsx';
+import { Stacks } from './stacks.tsx';
 
 const galleryBug = computed(
   () =>
@@ -153,6 +154,7 @@ function Failure({ ticks, ...explanation }: Explanation & { ticks: number }) {
           </a>
         </li>
       </ol>
+      <Stacks stacks={explanation.stacks} />
       {activity.value === 'explaining' && <p>Looking for the lines that cause it…</p>}
       <Facts facts={trials} />
       {!isRecorded.value && blamed.length > 0 && (

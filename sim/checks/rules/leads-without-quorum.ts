@@ -6,9 +6,11 @@ import { mayVote, quorumOf } from '../../common/majority.ts';
 import { waitsForDisk } from '../design.ts';
 import { rule } from '../rule.ts';
 
+const CODE = 'leads-without-quorum';
+
 export const leadsWithoutQuorum = rule({
   property: 'convergence',
-  code: 'leads-without-quorum',
+  code: CODE,
   headline: 'Leader without a quorum does not step down',
   evidence: 'convention',
   says: 'With check-quorum, a leader steps down after two election timeouts without a quorum.',
@@ -18,13 +20,17 @@ export const leadsWithoutQuorum = rule({
   needs: ['check-quorum'],
   waivers: ['during-write'],
   on: {
-    quorumSilent(check, server, { term, configuration, timeout }, leaderships) {
+    quorumSilent(check, server, { term, configuration, timeout, since }, leaderships) {
       const { world } = check;
       const { id, name, ownTicks } = server;
-      const span = 2 * timeout;
-      const isRecent = leaderships.heardBy(id, ownTicks - span);
-      if (quorumOf(world.raft.about)(configuration, isRecent)) return;
+      const isQuorum = quorumOf(world.raft.about);
+      if (isQuorum(configuration, leaderships.heardBy(id, ownTicks - 2 * timeout))) return;
       if (waitsForDisk(world, server)) return check.waive('during-write');
+      const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
+      const span = (bound ?? 2) * timeout;
+      const isRecent = leaderships.heardBy(id, ownTicks - span);
+      if (bound !== undefined && (ownTicks - since < span || isQuorum(configuration, isRecent)))
+        return world.checks.rules.noteWaiver(CODE, 'by-adapter');
       leaderships.restart(id);
       const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));
       const answers = others.some((other) => !mayVote(configuration, other))

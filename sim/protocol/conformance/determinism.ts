@@ -59,5 +59,7 @@ export const SAME_HISTORY: ConformanceCheck = {
 };
 
 function verboseIfKnown({ hello }: ConformanceHost): readonly Variation[] {
+  if (hello.protocol >= 4)
+    return [{ ...VERBOSE, when: 'with `verbose` and `stacks`', hasStacks: true }];
   return hello.protocol > 1 ? [VERBOSE] : [];
 }

@@ -32,6 +32,7 @@ export interface Variation {
   readonly suspects: string;
   readonly isNodeByNode?: true;
   readonly isVerbose?: true;
+  readonly hasStacks?: true;
   readonly pauses?: true;
 }
 
@@ -54,7 +55,8 @@ export function repeat(stage: Stage, variations: readonly Variation[]): void {
         if (copy === undefined) continue;
         copy.calls += 1;
         if (call.call === 'stop') copies.delete(node);
-        const verbose = call.call === 'start' && variation.isVerbose && { verbose: true };
+        const verbose = call.call === 'start' &&
+          variation.isVerbose && { verbose: true, ...(variation.hasStacks && { stacks: true }) };
         const again = outcomeOf(stage, copy.number, { ...call, ...verbose });
         if (same(outcome, again)) continue;
         const which = `answer ${copy.calls} of n${copy.id}, to \`${call.call}\``;
@@ -116,7 +118,7 @@ function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outco
 
 /** Without what is only for people. */
 function essenceOf(output: AdapterOutput & { node?: number } = {}): AdapterOutput {
-  const { node: _node, log: _log, view: _view, ...rest } = output;
+  const { node: _node, log: _log, view: _view, stacks: _stacks, ...rest } = output;
   return rest;
 }
 

@@ -1,8 +1,7 @@
 // Writes the answers of a node into its mirror, and what they ask for into the world's output.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
-import { isInFormerName } from '../../index.ts';
-import { AdapterFailure } from '../connection.ts';
+import { isInFormerName, topFrames } from '../../index.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
@@ -10,12 +9,14 @@ import { adoptMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
 import { commandFrom, numbered, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
+import { failureOfPanic } from './panic.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
 import { takeWrite } from './writes.ts';
 
-/** The most lines of one answer that are passed on. */
+/** The most lines and stacks of one answer that are passed on. */
 const LOG_LINES_MAX = 100;
+const STACKS_MAX = 100;
 
 /** Hands out the answers whose turn has come. `taken`: the message that the node was given. */
 export function handOut(node: MirroredNode, out: Output, taken?: Message): void {
@@ -38,11 +39,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   const mayStop = mirror.mayStop || mirror.adapter.hello.protocol >= 3;
   const panic = output.panic ?? (mayStop ? undefined : stopped);
   const status = statusAfterWrite ?? output.status;
-  if (panic !== undefined) {
-    throw mirror.adapter.fail(
-      new AdapterFailure('panicked', `n${node.id} panics: ${panic}`, panic),
-    );
-  }
+  if (panic !== undefined) throw failureOfPanic(node, panic, output);
   takeWords(node, output);
   if (stopped !== undefined) {
     // It ends before any of this answer is carried out.
@@ -85,7 +82,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   }
 }
 
-function takeWords({ mirror }: MirroredNode, { log, view }: AdapterOutput): void {
+function takeWords({ mirror }: MirroredNode, { log, view, stacks }: AdapterOutput): void {
   if (log !== undefined) {
     for (const text of log.slice(0, LOG_LINES_MAX)) mirror.notify({ kind: 'log', text });
     const rest = log.length - LOG_LINES_MAX;
@@ -93,6 +90,11 @@ function takeWords({ mirror }: MirroredNode, { log, view }: AdapterOutput): void
       mirror.notify({ kind: 'log', text: `(${rest} more: lower the library’s log level)` });
   }
   if (view !== undefined) mirror.notify({ kind: 'view', text: view });
+  if (stacks === undefined) return;
+  for (const { at, frames } of stacks.slice(0, STACKS_MAX)) {
+    if (frames.length > 0)
+      mirror.notify({ kind: 'stack', stack: { at, frames: topFrames(frames) } });
+  }
 }
 
 function send(

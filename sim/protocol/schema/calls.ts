@@ -74,6 +74,7 @@ export const CALLS = {
       ),
       joins: flag('The node is not an initial member, so it must not bootstrap.'),
       verbose: flag('`log` and `view` will be shown. It must change nothing else.'),
+      stacks: flag('`stacks` will be shown. It must change nothing else.'),
     },
     'Starts a node from its disk. `members` is the configuration of the snapshot, or else the initial configuration, which need not include this node.',
   ),

@@ -11,7 +11,7 @@ import {
 import { choice, flag, natural, object, text } from './parts.ts';
 
 /** The newest version of the protocol that this simulator speaks. */
-export const PROTOCOL = 3;
+export const PROTOCOL = 4;
 
 /** What an implementation may be able to do, each with what it makes possible. */
 export const CAPABILITIES = {
@@ -80,9 +80,12 @@ function byDefault(value: string | boolean): string {
 
 export const HelloAnswerSchema = object(
   {
-    protocol: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(PROTOCOL)], {
-      description: 'The version that the adapter was written for.',
-    }),
+    protocol: Type.Union(
+      [Type.Literal(1), Type.Literal(2), Type.Literal(3), Type.Literal(PROTOCOL)],
+      {
+        description: 'The version that the adapter was written for.',
+      },
+    ),
     name: text('The name of the library, such as `etcd raft`.'),
     version: text('Its exact version.'),
     reports: Type.Optional(
@@ -101,6 +104,20 @@ export const HelloAnswerSchema = object(
           reason: text('Why the library is safe although it breaks the rule.'),
         }),
         { description: 'Rules that the library breaks safely, each with the reason.' },
+      ),
+    ),
+    bounds: Type.Optional(
+      Type.Array(
+        object({
+          rule: text('The code of a timing rule: `leads-without-quorum`.'),
+          timeouts: Type.Integer({
+            minimum: 1,
+            maximum: 100,
+            description: 'The time that the library needs, in minimum election timeouts.',
+          }),
+          reason: text('Why it needs that time, and why that is safe.'),
+        }),
+        { description: 'Timing rules for which the library needs longer. They fail after that.' },
       ),
     ),
     model: Type.Optional(

@@ -1,6 +1,7 @@
 // The library's output after a call.
 
 import { Type } from '@sinclair/typebox';
+import { STACK_OCCASIONS } from '../../index.ts';
 import { EntrySchema, SnapshotSchema } from './data.ts';
 import { flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
@@ -64,6 +65,21 @@ export const MessageSchema = object(
     }),
   },
   'A message to another node. Everything but `to` and `body` is for checks and diagrams.',
+);
+
+const StackSchema = object(
+  {
+    at: Type.Union(STACK_OCCASIONS.map((occasion) => Type.Literal(occasion))),
+    frames: Type.Array(
+      object({
+        function: text('Its name, which must be the same in every run and build.'),
+        file: text('The path of its source.'),
+        line: natural('From 1, or 0 if it is unknown.'),
+      }),
+      { description: 'Innermost first, without those of the runtime, the kit and the adapter.' },
+    ),
+  },
+  'Where the library was when it called the adapter, or panicked.',
 );
 
 const output = {
@@ -184,6 +200,21 @@ const output = {
   ),
   adapterError: Type.Optional(
     text('The message, file and line of a failure in the adapter’s own code.'),
+  ),
+  stacks: Type.Optional(
+    Type.Array(StackSchema, {
+      description: 'The library’s stack at a `panic`, and others if `start` had `stacks`.',
+    }),
+  ),
+  diagnosis: Type.Optional(
+    object(
+      {
+        kind: text('Such as `deadlock`.'),
+        message: text('What is wrong, without the kind.'),
+        place: Type.Optional(text('Such as `raft.go:12`.')),
+      },
+      'The parts of a `panic` that the adapter itself has detected.',
+    ),
   ),
 };
 

@@ -3,6 +3,8 @@
 import {
   type Ending,
   type Level,
+  type NodeStack,
+  type Panic,
   type StateRow,
   type Step,
   stepsTo,
@@ -11,6 +13,7 @@ import {
 } from '../../index.ts';
 import { inFieldTerms } from './field-terms.ts';
 import { type Fact, renderFacts } from './facts.ts';
+import { stackLines, stacksOf } from './frames.ts';
 import { allLogs, lastWords, logLine, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
@@ -54,6 +57,8 @@ export interface ShownFailure extends Ending {
   readonly reasons?: readonly (readonly ToldClause[])[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
+  readonly panic?: Panic;
+  readonly stacks?: readonly NodeStack[];
   readonly state: readonly StateRow[];
   readonly cause?:
     | undefined
@@ -140,6 +145,9 @@ export function failureSections(
   const steps = way.flatMap(({ tick, text }, at) =>
     [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
   );
+  const stacks = stacksOf(failure)
+    .flatMap(stackLines)
+    .map((line): Fact => ['stack', line]);
   const { state, request, property, statement } = failure;
   const topic = property === undefined ? { statement } : { property: property.name };
   // A wrong answer is found at the end, when the nodes have long moved on.
@@ -151,6 +159,7 @@ export function failureSections(
   const sections = [
     renderFacts(facts, columns, style, width),
     renderFacts(steps, columns, style, width),
+    renderFacts(stacks, Infinity, style, width),
     isTelling ? renderState(state, topic, style, width) : [],
     renderFacts(libraryFacts(), columns, style, width),
   ];

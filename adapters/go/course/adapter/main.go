@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"slices"
 
+	"whitewater/course/hooks"
 	"whitewater/course/infer"
 	"whitewater/course/model"
 	"whitewater/course/student"
@@ -54,11 +55,12 @@ type adapter struct {
 
 func (a *adapter) about() protocol.About {
 	about := protocol.About{
-		Protocol: 3, Name: "your Raft", Version: "part " + a.Part, Reports: a.Reports, FailOn: "act",
-		Can:      []string{"lost-messages"},
-		Fixed:    map[string]bool{"noOp": a.HasNoOp, "preVote": a.HasPreVote},
-		Model:    &protocol.Model{Excludes: []string{"duplication", "mixed-options", "disk-faults", "timing-faults"}, ClusterSizes: clusterSizes},
-		Contract: &protocol.Contract{HeartbeatsPerTimeout: int(a.Timeout / a.Heartbeat)},
+		Protocol: 4, Name: "your Raft", Version: "part " + a.Part, Reports: a.Reports, FailOn: "act",
+		IsLibraryFile: hooks.IsStudents,
+		Can:           []string{"lost-messages"},
+		Fixed:         map[string]bool{"noOp": a.HasNoOp, "preVote": a.HasPreVote},
+		Model:         &protocol.Model{Excludes: []string{"duplication", "mixed-options", "disk-faults", "timing-faults"}, ClusterSizes: clusterSizes},
+		Contract:      &protocol.Contract{HeartbeatsPerTimeout: int(a.Timeout / a.Heartbeat)},
 	}
 	if a.Part < "C" {
 		about.Model.Excludes = append(about.Model.Excludes, "crashes")

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"runtime"
 	"slices"
 	"time"
@@ -94,7 +93,7 @@ func (n *node) Report(out *protocol.Output) {
 	if out.Status = &status; n.Mistake != "" {
 		out.AdapterError = n.Mistake
 	} else if n.Failure != "" {
-		out.Panic = address.ReplaceAllLiteralString(n.Failure, "0x…")
+		out.Panic, out.Diagnosis, out.Stacks = n.Failure, &n.Diagnosis, n.Stacks
 		// Whitewater shows the last output of a panic, and not the log of its answer.
 		for _, line := range out.AllLog() {
 			fmt.Fprintln(os.Stderr, line)
@@ -123,6 +122,3 @@ func (n *node) findDeadlock() {
 		n.Fail("deadlock", "%s does not return: it %s", first.what, blocked)
 	}
 }
-
-// An address differs from process to process.
-var address = regexp.MustCompile(`0x[0-9a-f]{9,12}\b`)

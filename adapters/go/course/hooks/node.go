@@ -7,8 +7,11 @@ package hooks
 import (
 	"fmt"
 	"io"
+	"regexp"
 	"runtime"
 	"strings"
+
+	"whitewater/protocol"
 )
 
 // Node is what the goroutines of one node share.
@@ -19,6 +22,9 @@ type Node struct {
 	Calls int
 	// Failure is the first one, as `kind: sentence`. Mistake is a panic of the adapter's own code.
 	Failure, Mistake string
+	// The parts of Failure, and the stack if it is a panic.
+	Diagnosis protocol.Diagnosis
+	Stacks    []protocol.Stack
 
 	prints  int
 	held    int
@@ -38,10 +44,23 @@ func current() *Node {
 
 // Fail ends the node with its next answer. Only the first cause counts, because later ones may follow from it.
 func (n *Node) Fail(kind, format string, values ...any) {
-	if !n.HasEnded() {
-		n.Failure = kind + ": " + fmt.Sprintf(format, values...)
+	if n.HasEnded() {
+		return
+	}
+	message := address.ReplaceAllLiteralString(fmt.Sprintf(format, values...), "0x…")
+	n.Failure = kind + ": " + message
+	n.Diagnosis = protocol.Diagnosis{Kind: kind, Message: message, Place: line.FindString(message)}
+	if kind == "panic" {
+		n.Stacks = protocol.StackAt("panic")
 	}
 }
+
+var (
+	// An address differs from process to process.
+	address = regexp.MustCompile(`0x[0-9a-f]{9,12}\b`)
+	// Each sentence names the line to look at first. The ids of saved failures have it.
+	line = regexp.MustCompile(`[\w./-]+\.go:\d+`)
+)
 
 // HasEnded reports whether there is a Failure or a Mistake.
 func (n *Node) HasEnded() bool { return n.Failure != "" || n.Mistake != "" }

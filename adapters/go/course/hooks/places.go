@@ -26,14 +26,15 @@ func callers() []uintptr {
 func places(counters []uintptr) (found []string) {
 	for frames, hasMore := runtime.CallersFrames(counters), true; hasMore; {
 		var frame runtime.Frame
-		if frame, hasMore = frames.Next(); isStudents(frame.File) {
+		if frame, hasMore = frames.Next(); IsStudents(frame.File) {
 			found = append(found, place(fmt.Sprint(frame.File, ":", frame.Line), frame.Function))
 		}
 	}
 	return found
 }
 
-func isStudents(file string) bool {
+// IsStudents reports whether the student has written a file of a stack.
+func IsStudents(file string) bool {
 	return strings.HasPrefix(file, copyFolder) && !strings.HasPrefix(file, givenFolder) && !strings.HasPrefix(file, copyFolder+"persister.go")
 }
 
@@ -62,7 +63,7 @@ func Blocked(goroutine uint64) (description string, exists bool) {
 	stack, _, _ = strings.Cut(stack, "\n\n")
 	lines, where := strings.Split(stack, "\n"), nowhere
 	for i := 2; i < len(lines); i += 2 {
-		if file, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " "); isStudents(file) {
+		if file, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " "); IsStudents(file) {
 			where = place(file, lines[i-1][:max(strings.LastIndex(lines[i-1], "("), 0)])
 			break
 		}

@@ -7,6 +7,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import whitewater.Protocol.Frame;
+import whitewater.Protocol.Stack;
 
 /** Tells an exception of the adapter's own code from one in which the library may have a part. */
 final class Blame {
@@ -20,6 +22,8 @@ final class Blame {
           ArithmeticException.class,
           NumberFormatException.class,
           JsonParseException.class);
+
+  private static final int FRAMES_MAX = 12;
 
   private final String mainClass;
   private final List<String> packages;
@@ -71,6 +75,34 @@ final class Blame {
         .findFirst()
         .filter(this::isOfAdapter)
         .map(frame -> root + " at " + frame.getFileName() + ":" + frame.getLineNumber());
+  }
+
+  /** The stack of the root cause, or else that of the exception itself. */
+  Optional<Stack> stackOfPanic(Throwable thrown) {
+    return stackAt(Stack.At.PANIC, rootCause(thrown)).or(() -> stackAt(Stack.At.PANIC, thrown));
+  }
+
+  /** Where the library was when this was made. Empty if no frame is the library's. */
+  Optional<Stack> stackAt(Stack.At at, Throwable made) {
+    List<Frame> frames =
+        Arrays.stream(made.getStackTrace())
+            .filter(this::isOfLibrary)
+            .limit(FRAMES_MAX)
+            .map(Blame::frameOf)
+            .toList();
+    return frames.isEmpty() ? Optional.empty() : Optional.of(new Stack(at, frames));
+  }
+
+  /** Without the numbers of lambdas and anonymous classes, which change if another is added. */
+  private static Frame frameOf(StackTraceElement frame) {
+    String type = frame.getClassName();
+    int name = type.lastIndexOf('.') + 1;
+    String method = frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "");
+    String file = frame.getFileName() == null ? "" : frame.getFileName();
+    return new Frame(
+        type.substring(name).replaceAll("\\$\\d+", "") + "." + method,
+        type.substring(0, name).replace('.', '/') + file,
+        Math.max(0, frame.getLineNumber()));
   }
 
   private static Throwable rootCause(Throwable thrown) {

@@ -27,6 +27,7 @@ import whitewater.Protocol.MessageKind;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.Report;
 import whitewater.Protocol.Snapshot;
+import whitewater.Protocol.Stack;
 import whitewater.Protocol.Write;
 
 /** The clock, the threads, the disk, the network and the state machine of one node. */
@@ -40,6 +41,9 @@ public final class Host {
   final Scheduler scheduler;
   final Rpc rpc;
   final boolean isProtocol3;
+  private final boolean isProtocol4;
+  private final boolean wantsStacks;
+  private final Blame blame;
   private final List<Report> reports;
   private final Random random;
   private final boolean isVerbose;
@@ -61,13 +65,17 @@ public final class Host {
   private Duration tick;
   private Output out;
   private List<String> log;
+  private List<Stack> stacks;
   private Predicate<String> isShown = line -> true;
 
   /** The last answer of a node that has ended. */
   private Output end;
 
-  Host(About about, Call start, Threads threads) {
+  Host(About about, Call start, Threads threads, Blame blame) {
+    this.blame = blame;
     isProtocol3 = about.protocol >= 3;
+    isProtocol4 = about.protocol >= 4;
+    wantsStacks = Boolean.TRUE.equals(start.stacks);
     reports = about.reports == null ? List.of(Report.values()) : about.reports;
     storedTerm = start.term == null ? 0 : start.term;
     storedVote = start.vote == null ? -1 : start.vote;
@@ -149,11 +157,14 @@ public final class Host {
   public Write write() {
     if (out().write == null) {
       begin(new Write());
+    } else {
+      noteStack(Stack.At.STORE);
     }
     return out.write;
   }
 
   private void begin(Write write) {
+    noteStack(Stack.At.STORE);
     out().write = write;
     lastWrite = new CompletableFuture<>();
     writes.add(lastWrite);
@@ -195,6 +206,7 @@ public final class Host {
 
   /** Sends a message now. Its receiver gets the body in {@link Node#step}. */
   public void send(Message message) {
+    noteStack(Stack.At.SEND);
     out().messages = with(out.messages, message);
   }
 
@@ -205,6 +217,7 @@ public final class Host {
 
   /** Sends a message once all writes so far are durable. */
   public void sendAfterWrite(Message message) {
+    noteStack(Stack.At.SEND);
     out().messagesAfterWrite = with(out.messagesAfterWrite, message);
   }
 
@@ -225,6 +238,7 @@ public final class Host {
       await(nextLimit);
     }
     if (isReported(Report.WRITES)) {
+      noteStack(Stack.At.APPLY);
       lastApplied = entry.index;
       out().committed = with(out.committed, entry);
     } else if (entry.kind == null) {
@@ -234,6 +248,7 @@ public final class Host {
 
   /** Hands a command to the state machine, if {@code reports} lacks {@code writes}. */
   public void applyCommand(String command) {
+    noteStack(Stack.At.APPLY);
     out().applied = with(out.applied, command);
   }
 
@@ -280,7 +295,7 @@ public final class Host {
 
   /** Ends the node with a failure. Use it where the library would swallow an exception. */
   public void panic(String why) {
-    fail(why, false);
+    fail(why, false, new Throwable());
   }
 
   /** Frees real files and the like when the node crashes. What is added last runs first. */
@@ -292,7 +307,16 @@ public final class Host {
     cleanUps.forEach(Runnable::run);
   }
 
-  void fail(String why, boolean isByAdapter) {
+  private void noteStack(Stack.At at) {
+    if (wantsStacks) {
+      blame
+          .stackAt(at, new Throwable())
+          .filter(stack -> stacks == null || !stacks.contains(stack))
+          .ifPresent(stack -> stacks = with(stacks, stack));
+    }
+  }
+
+  void fail(String why, boolean isByAdapter, Throwable cause) {
     if (!scheduler.isStopped()) {
       // An identity hash differs from run to run.
       String text = why.replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
@@ -303,6 +327,7 @@ public final class Host {
         end.adapterError = text;
       } else {
         end.panic = text;
+        end.stacks = isProtocol4 ? blame.stackOfPanic(cause).map(List::of).orElse(null) : null;
       }
       scheduler.stop();
     }
@@ -340,6 +365,9 @@ public final class Host {
       out.panic = end.panic;
       out.stopped = end.stopped;
       out.adapterError = end.adapterError;
+      out.stacks = end.stacks;
+    } else if (stacks != null) {
+      out().stacks = stacks;
     }
     if (log != null) {
       out().log = log;
@@ -351,6 +379,7 @@ public final class Host {
     }
     out = null;
     log = null;
+    stacks = null;
     return taken;
   }
 

@@ -99,6 +99,9 @@ public final class Protocol {
     /** {@code log} and {@code view} will be shown. It must change nothing else. */
     public Boolean verbose;
 
+    /** {@code stacks} will be shown. It must change nothing else. */
+    public Boolean stacks;
+
     public List<Integer> nodes;
 
     /** How many ticks, at least 1. */
@@ -326,6 +329,8 @@ public final class Protocol {
   }
 
   public record Waiver(String rule, String reason) {}
+
+  public record Bound(String rule, int timeouts, String reason) {}
 
   public enum ExcludableFault {
     @SerializedName("reordering") REORDERING,
@@ -708,6 +713,9 @@ public final class Protocol {
     /** Rules that the library breaks safely, each with the reason. */
     public List<Waiver> waivers;
 
+    /** Timing rules for which the library needs longer. They fail after that. */
+    public List<Bound> bounds;
+
     /** The library's fault model. It limits the faults of random runs, and never the rules. */
     public Model model;
 
@@ -752,6 +760,11 @@ public final class Protocol {
 
     public About waivers(List<Waiver> waivers) {
       this.waivers = waivers;
+      return this;
+    }
+
+    public About bounds(List<Bound> bounds) {
+      this.bounds = bounds;
       return this;
     }
 
@@ -995,6 +1008,40 @@ public final class Protocol {
 
   public record Progress(int id, long match, long next) {}
 
+  public record Frame(String function, String file, int line) {}
+
+  /** Where the library was when it called the adapter, or panicked. */
+  public record Stack(At at, List<Frame> frames) {
+    public enum At {
+      @SerializedName("send") SEND,
+      @SerializedName("store") STORE,
+      @SerializedName("apply") APPLY,
+      @SerializedName("panic") PANIC,
+    }
+  }
+
+  /** The parts of a {@code panic} that the adapter itself has detected. */
+  public static final class Diagnosis {
+    /** Such as {@code deadlock}. */
+    public String kind;
+
+    /** What is wrong, without the kind. */
+    public String message;
+
+    /** Such as {@code raft.go:12}. */
+    public String place;
+
+    public Diagnosis(String kind, String message) {
+      this.kind = kind;
+      this.message = message;
+    }
+
+    public Diagnosis place(String place) {
+      this.place = place;
+      return this;
+    }
+  }
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1077,6 +1124,14 @@ public final class Protocol {
 
     /** The message, file and line of a failure in the adapter's own code. */
     public String adapterError;
+
+    /**
+     * The library's stack at a {@code panic}, and others if {@code start} had {@code stacks}.
+     */
+    public List<Stack> stacks;
+
+    /** The parts of a {@code panic} that the adapter itself has detected. */
+    public Diagnosis diagnosis;
 
     public Output() {}
   }

@@ -83,8 +83,8 @@ final class Running {
     } else if (refusal != null) {
       host.out().refused = refusal;
     } else if (current.call == Call.Name.START) {
-      host.fail(
-          "the function that starts it waits: move that part into a task of an executor", true);
+      String why = "the function that starts it waits: move that part into a task of an executor";
+      host.fail(why, true, new Throwable());
     }
     return host.takeOutput();
   }
@@ -246,7 +246,7 @@ final class Running {
     if (!host.scheduler.isStopped()) {
       failure.printStackTrace();
       Optional<String> own = host.isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
-      host.fail(own.orElse(failure.toString()), own.isPresent());
+      host.fail(own.orElse(failure.toString()), own.isPresent(), failure);
     }
   }
 }

@@ -1,10 +1,11 @@
 //! Whether a panic is the library's or the adapter's. If unsure, the library's.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, take_hook};
 use std::sync::Once;
 
-use crate::{Hello, Outcome, Output, STORAGE_ERROR};
+use crate::stacks::Taken;
+use crate::{Hello, Outcome, Output, STORAGE_ERROR, Stack};
 
 /// How the formatted messages of Rust's own checks begin.
 const ACCIDENTS: [&str; 8] = [
@@ -19,10 +20,14 @@ thread_local! {
     static OWN: RefCell<Vec<(String, String)>> = const { RefCell::new(vec![]) };
     /// `None` before protocol 3, which has `adapterError`.
     static FILES: RefCell<Option<Vec<&'static str>>> = const { RefCell::new(None) };
+    /// The panics of this call, each with its stack, which needs protocol 4.
+    static STACKS: RefCell<Vec<(String, Taken)>> = const { RefCell::new(vec![]) };
+    static HAS_STACKS: Cell<bool> = const { Cell::new(false) };
 }
 
 pub fn watch_panics(hello: &Hello) {
     FILES.set((hello.protocol >= 3).then(|| hello.adapter_files.clone()));
+    HAS_STACKS.set(hello.protocol >= 4);
     set_hook();
 }
 
@@ -36,6 +41,9 @@ pub fn set_hook() {
             FIRST.with_borrow_mut(|first| *first = first.take().or_else(|| Some(text.into())));
             if let Some(place) = place_in_adapter(info, text) {
                 OWN.with_borrow_mut(|own| own.push((text.into(), place)));
+            }
+            if let Some(place) = info.location().filter(|_| HAS_STACKS.get()) {
+                STACKS.with_borrow_mut(|all| all.push((text.into(), Taken::here(place))));
             }
         }));
     });
@@ -61,6 +69,7 @@ pub fn mistake(why: &str) -> Output {
 /// Turns refusals and panics into answers.
 pub fn guard(act: impl FnOnce() -> Outcome<Output>) -> Output {
     OWN.with_borrow_mut(Vec::clear);
+    STACKS.with_borrow_mut(Vec::clear);
     let payload = match catch_unwind(AssertUnwindSafe(act)) {
         Ok(Ok(output)) => return output,
         Ok(Err(why)) => return Output { refused: Some(why.to_string()), ..Output::default() },
@@ -73,6 +82,14 @@ pub fn guard(act: impl FnOnce() -> Outcome<Output>) -> Output {
     }
     match OWN.take().into_iter().find(|(own, _)| *own == text) {
         Some((_, place)) => mistake(&format!("{text} at {place}")),
-        None => Output { panic: Some(text), ..Output::default() },
+        None => {
+            let stacks = stack_of(&text).into_iter().collect();
+            Output { panic: Some(text), stacks, ..Output::default() }
+        }
     }
+}
+
+fn stack_of(text: &str) -> Option<Stack> {
+    let (_, taken) = STACKS.take().into_iter().find(|(said, _)| said == text)?;
+    FILES.with_borrow(|files| taken.stack(files.as_deref()?))
 }

@@ -10,6 +10,7 @@ mod output;
 mod protocol;
 mod random;
 mod serve;
+mod stacks;
 #[cfg(feature = "tokio")]
 pub mod tasks;
 

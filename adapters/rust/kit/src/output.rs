@@ -64,6 +64,7 @@ impl Output {
         self.reads.append(&mut later.reads);
         self.failed.append(&mut later.failed);
         self.log.append(&mut later.log);
+        self.stacks.append(&mut later.stacks);
         self.wants_snapshot |= later.wants_snapshot;
         self.transfer_aborted |= later.transfer_aborted;
     }

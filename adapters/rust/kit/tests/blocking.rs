@@ -131,3 +131,11 @@ fn only_a_panic_that_is_surely_the_adapters_is_reported_as_that() {
     let late = answers(3, None, &["store send", "library", "written"]);
     assert_eq!(late[2], json!({"panic": "the library is broken"}));
 }
+
+#[test]
+fn from_protocol_4_on_a_panic_has_the_frames_of_the_library() {
+    let frames = &answers(4, None, &["library"])[0]["stacks"][0]["frames"];
+    assert_eq!(frames.as_array().map(Vec::len), Some(1), "{frames}");
+    assert_eq!(frames[0]["function"], "blocking::toy::fail");
+    assert_eq!(frames[0]["line"], 4);
+}

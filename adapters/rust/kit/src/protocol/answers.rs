@@ -42,6 +42,9 @@ pub struct Output {
     /// these commands.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restored: Option<Vec<String>>,
+    /// From protocol 4 on: the parts of a `panic` that the adapter itself has detected.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub diagnosis: Option<Diagnosis>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -57,6 +60,8 @@ pub struct Output {
     pub panic: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub adapter_error: Option<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub stacks: Vec<Stack>,
     /// Without [`super::Report::Writes`]: the commands in `committed`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub applied: Vec<String>,
@@ -64,6 +69,38 @@ pub struct Output {
     #[doc(hidden)]
     #[serde(skip)]
     pub earlier: Vec<Output>,
+}
+
+/// Where the library was in its own code.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Stack {
+    pub at: Occasion,
+    /// Innermost first.
+    pub frames: Vec<Frame>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Occasion {
+    Send,
+    Store,
+    Apply,
+    Panic,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Frame {
+    pub function: String,
+    pub file: String,
+    pub line: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Diagnosis {
+    pub kind: String,
+    pub message: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub place: Option<String>,
 }
 
 /// The answer to [`super::Call::Tick`].

@@ -158,6 +158,9 @@ pub struct Start {
     /// Whether [`super::Output::log`] will be shown. It must change nothing else.
     #[serde(default, skip_serializing_if = "is_default")]
     pub verbose: bool,
+    /// Whether [`super::Output::stacks`] will be shown. This kit reports only that of a panic.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub stacks: bool,
     /// The state machine is durable and ahead of the snapshot.
     #[serde(default, skip_serializing_if = "is_default")]
     pub applied: Option<Applied>,

@@ -34,6 +34,9 @@ pub struct Hello {
     pub waivers: Vec<Waiver>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub model: Model,
+    /// It needs protocol 4.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub bounds: Vec<Bound>,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -58,6 +61,7 @@ impl Hello {
             fail_on: None,
             waivers: vec![],
             model: Model::default(),
+            bounds: vec![],
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
@@ -88,6 +92,14 @@ pub enum Evidence {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Waiver {
     pub rule: String,
+    pub reason: String,
+}
+
+/// More time for a timing rule, in minimum election timeouts, and why that is safe.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Bound {
+    pub rule: String,
+    pub timeouts: u64,
     pub reason: String,
 }
 

@@ -32,8 +32,10 @@ public final class Main implements Node, Raft.Environment {
 
   /** Declares the library and its capabilities, and then answers calls. */
   public static void main(String[] args) {
+    // As `java -ea` does, this turns on the assertions of classes that are not loaded yet.
+    ClassLoader.getSystemClassLoader().setDefaultAssertionStatus(true);
     List<Setting> options = List.of(Setting.ELECTION_TIMEOUT_TICKS_MAX);
-    About about = new About(3, "Raft.java", "1", List.of(), options);
+    About about = new About(4, "Raft.java", "1", List.of(), options);
     Adapter.run(about.reports(List.of()), Main::new);
   }
 

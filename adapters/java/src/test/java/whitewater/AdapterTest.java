@@ -251,6 +251,15 @@ class AdapterTest {
         answers(null, "{'call':'stepDown','node':1}").get(0).matches(".*adapterError.*lacks.*"));
   }
 
+  @Test
+  void panicHasTheFramesOfTheLibraryFromProtocol4On() {
+    about.protocol = 3;
+    assertTrue(endOf(Library::slip).matches("\\{'panic':'[^']*'}"));
+    about.protocol = 4;
+    String frame = "{'function':'Library.slip','file':'library/Library.java','line':11}";
+    assertTrue(endOf(Library::slip).endsWith("[{'at':'panic','frames':[" + frame + "]}]}"));
+  }
+
   private String endOf(Runnable failing) {
     return answers(host -> failing.run(), PROPOSE).get(0);
   }

@@ -45,7 +45,7 @@ public final class Main {
             .snapshots(Contract.Snapshots.LIBRARY)
             .rpcTimeout(2);
     Adapter.run(
-        new About(3, "Kafka KRaft", "4.4.0", can, options)
+        new About(4, "Kafka KRaft", "4.4.0", can, options)
             .failOn(About.FailOn.CONVENTION)
             .waivers(WAIVERS)
             .settings(List.of(Server.SNAPSHOT_PIECE))

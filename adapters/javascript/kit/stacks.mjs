@@ -1,0 +1,83 @@
+// Where the library is in its own code.
+
+/** @import { Frame, Output, Stack } from './messages.mjs' */
+
+import { basename, dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const FRAMES_MAX = 12;
+/** The files of the kit that call the adapter. Frames below them are not part of the call. */
+const CALLERS = ['plain.mjs', 'promises.mjs'];
+/** It is read from a stack, because source maps change the paths there. */
+const KIT = dirname(framesOf(new Error()).at(0)?.file ?? '');
+
+/**
+ * The file that has called the kit, and others that the adapter names.
+ * @param {(string | URL)[]} others
+ */
+export function adapterFilesOf(others) {
+  const caller = framesOf(new Error()).find(({ file }) => dirname(file) !== KIT);
+  return [...(caller ? [caller.file] : []), ...others.map((other) => pathOf(String(other)))];
+}
+
+/**
+ * @param {Frame} frame
+ * @param {string[]} files Those of the adapter.
+ */
+export const isOfAdapter = ({ file }, files) => files.some((start) => file.startsWith(start));
+
+/**
+ * The frames of the adapter and the library in the call that made an error, innermost first.
+ * @param {Error} error
+ */
+export function foreignFramesOf(error) {
+  const all = framesOf(error);
+  const end = all.findIndex(
+    ({ file }) => dirname(file) === KIT && CALLERS.includes(basename(file)),
+  );
+  return (end < 0 ? all : all.slice(0, end)).filter(({ file }) => dirname(file) !== KIT);
+}
+
+/**
+ * For `stacks`. Undefined if no frame is the library's.
+ * @param {Stack['at']} at
+ * @param {string[]} files Those of the adapter.
+ * @param {Error} error By default, one that is made here.
+ * @returns {Output['stacks']}
+ */
+export function stackAt(at, files, error = deepError()) {
+  const frames = foreignFramesOf(error).filter((frame) => !isOfAdapter(frame, files));
+  return frames.length === 0 ? undefined : [{ at, frames: frames.slice(0, FRAMES_MAX) }];
+}
+
+/** The kit and the adapter alone can fill the ten frames that an error keeps. */
+function deepError() {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 3 * FRAMES_MAX;
+  const error = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
+}
+
+/**
+ * Innermost first, and without those of Node.
+ * @param {Error} error
+ * @returns {Frame[]}
+ */
+function framesOf({ stack = '', message }) {
+  // A message can quote another stack.
+  const start = stack.indexOf(message);
+  const lines = start < 0 ? stack : stack.slice(start + message.length);
+  return [...lines.matchAll(/^ +at (?:async )?(?:(.*?) \()?(.+):(\d+):\d+\)?$/gm)]
+    .map(([, name = '<anonymous>', file, line]) => ({
+      function: name.replace(/ \[as .*\]$/, ''),
+      file: pathOf(file),
+      line: Number(line),
+    }))
+    .filter(({ file }) => !file.startsWith('node:'));
+}
+
+/** @param {string} file */
+function pathOf(file) {
+  return file.startsWith('file:///') ? fileURLToPath(file) : file;
+}

@@ -1,0 +1,39 @@
+"""Where the library is in its own code."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Iterable
+from types import FrameType
+from typing import Literal
+
+from .messages import Frame, Stack
+
+KIT = os.path.dirname(__file__) + os.sep
+STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
+FRAMES_MAX = 12
+
+Occasion = Literal["send", "store", "apply", "panic"]
+
+# The files of the adapter that is running. None before protocol 4, which has stacks.
+adapter_files: Collection[str] | None = None
+
+
+def stack_at(at: Occasion, places: Iterable[tuple[FrameType, int]]) -> list[Stack]:
+    """For `stacks`, from frames and their lines, innermost first. Empty if none is the library's."""
+    if adapter_files is None:
+        return []
+    frames: list[Frame] = []
+    for frame, line in places:
+        file, code = frame.f_globals.get("__file__"), frame.f_code
+        if file is not None and is_foreign(file) and file not in adapter_files:
+            # Only newer versions of Python know the class of a method.
+            name = f"{frame.f_globals.get('__name__')}.{code.co_name}"
+            frames.append({"function": name, "file": code.co_filename, "line": line or 0})
+    return [{"at": at, "frames": frames[:FRAMES_MAX]}] if frames else []
+
+
+def is_foreign(file: str) -> bool:
+    """Whether it is the adapter's or the library's."""
+    is_standard = file.startswith(STANDARD_LIBRARY) and "-packages" + os.sep not in file
+    return not is_standard and not file.startswith(KIT)

@@ -1,0 +1,46 @@
+// Where in its own code a library broke a rule, or panicked.
+
+import { endpointName, type NodeStack, type Panic } from '../../index.ts';
+import { printable } from './printable.ts';
+
+/** A stack in printable lines. */
+export interface ShownStack {
+  /** `n4 stores` */
+  readonly title: string;
+  /** Undefined for a panic, which ends the run. */
+  readonly tick: number | undefined;
+  /** `at raft.(*Raft).appendEntries (raft.go:1480)`, innermost first. */
+  readonly frames: readonly string[];
+}
+
+const DEEDS = { send: 'sends', store: 'stores', apply: 'applies', panic: 'panics' } as const;
+
+export function stacksOf({
+  stacks = [],
+  panic,
+}: {
+  readonly stacks?: readonly NodeStack[] | undefined;
+  readonly panic?: Panic | undefined;
+}): ShownStack[] {
+  const all = panic === undefined ? stacks : [{ ...panic, at: 'panic', tick: undefined } as const];
+  return all
+    .filter(({ frames }) => frames.length > 0)
+    .map(({ node, at, tick, frames }) => ({
+      title: `${endpointName(node)} ${DEEDS[at]}`,
+      tick,
+      frames: frames.map(frameText),
+    }));
+}
+
+/** The title with its tick, and the frames. */
+export function stackLines({ title, tick, frames }: ShownStack): string[] {
+  return [tick === undefined ? title : `${title} in tick ${tick}`, ...frames];
+}
+
+function frameText({ function: name, file, line }: NodeStack['frames'][number]): string {
+  const place = `${file.split(/[\\/]/).at(-1) ?? ''}${line > 0 ? `:${line}` : ''}`;
+  // CI systems obey `##[…]` anywhere, and `::…` wherever a wrapped line happens to begin.
+  return printable(`at ${name} (${place})`)
+    .replace(/(?<=\s)::/g, '∷')
+    .replace(/##(?=\w*\[)/g, '#·');
+}
