@@ -7,6 +7,7 @@ import {
   takeTolerated,
   type World,
 } from '../../sim/index.ts';
+import { verdictOf } from '../run/classify.ts';
 import { noMatch } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
@@ -47,7 +48,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   if (state === 'violated' && violation !== undefined) {
     const { property } = violation;
     const message = `when ${names} ${isOne ? 'recovers' : 'recover'} alone, ${violation.message}`;
-    const verdict = property === 'assertion' ? 'broken' : 'violated';
+    const verdict = verdictOf(violation, world);
     outcome.violate(verdict, property, { ...violation, message }, { place, world: copy });
   }
   return undefined;

@@ -6,6 +6,8 @@ import {
   levelOf,
   type PropertyId,
   type Tolerated,
+  type Violation,
+  type World,
 } from '../../sim/index.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
@@ -43,6 +45,12 @@ export function classify(
   const finding = findingOf({ property: 'statement', rule: statement, facts }, after);
   const { evidence } = problem;
   return { level: 'expectation', ...(evidence && { evidence }), finding, ...earlier };
+}
+
+/** How a violation ends a test. An assertion of the built-in Raft is our error, and so is its livelock, but not a library's. */
+export function verdictOf({ property, rule }: Violation, { raft }: World): Verdict {
+  const isOurs = property === 'assertion' && (raft.library === undefined || rule === 'crash');
+  return isOurs ? 'broken' : 'violated';
 }
 
 /** Which of the equal lines of its test a line is, from 1. Unlike its number, that survives most edits. */

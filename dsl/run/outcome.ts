@@ -26,7 +26,7 @@ import { noteOf } from '../warnings/warning.ts';
 import { Warnings } from '../warnings/warnings.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
-import { classify } from './classify.ts';
+import { classify, verdictOf } from './classify.ts';
 import { explained } from './explained.ts';
 import type { Place } from './frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
@@ -290,9 +290,8 @@ export class Outcome {
     const { world, frames } = this.state;
     const { violation } = world;
     if (violation === undefined) return;
-    const verdict = violation.property === 'assertion' ? 'broken' : 'violated';
     const place = this.placeOfRequest(violation) ?? frames.current();
-    this.violate(verdict, violation.property, violation, {
+    this.violate(verdictOf(violation, world), violation.property, violation, {
       place,
       world: world.failedCopy ?? world,
     });

@@ -25,7 +25,7 @@ import type { Span } from '../syntax/diagnostics.ts';
 
 /**
  * How a test ended. `failed`: a check, wait or statement failed. `violated`: a safety property was violated, or the
- * implementation under test crashed. `stalled`: the cluster did not recover after the last statement, or the implementation
+ * implementation under test crashed or has a livelock. `stalled`: the cluster did not recover after the last statement, or the implementation
  * under test did not answer. `broken`: an assertion of the built-in Raft failed, or a limit was reached.
  * `skipped`: the implementation under test cannot do what the test needs. `interrupted`: the user stopped the test.
  */

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES } from '../../sim/index.ts';
+import { openingOf } from '../../sim/view/index.ts';
 import { takesSnapshotsWith } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { CASES } from './cases/index.ts';
@@ -14,6 +15,14 @@ it('every rule has a case, and every case a rule', () => {
 it.each(Object.entries(CASES))('%s', (code, one) => {
   const sound = runCase({ ...one, bug: {}, hostBug: () => undefined, off: [], isStrict: true });
   expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
+});
+
+it('a livelock of a library is its failure, and no error of Whitewater', () => {
+  const result = runCase(CASES['endless-exchange'], 'adapter');
+  expect([result.verdict, outcomeOf(result)]).toEqual(['violated', 'endless-exchange']);
+  const { title, facts } = openingOf(result.failure!, { columns: Infinity });
+  expect(title).toBe('Livelock');
+  expect(facts.join()).not.toContain('assertion');
 });
 
 it('a snapshot with no voters is a wrong one', () => {

@@ -39,7 +39,7 @@ export const endlessCall = rule({
 export const endlessTick = rule({
   property: 'assertion',
   code: 'endless-tick',
-  headline: 'Tick does not end',
+  headline: 'Livelock within one tick',
   evidence: 'outcome',
   says: 'One tick has no more events than the cluster and its logs explain.',
   source: 'the bounds of a run',
@@ -61,7 +61,7 @@ export const endlessTick = rule({
 export const endlessExchange = rule({
   property: 'assertion',
   code: 'endless-exchange',
-  headline: 'Messages go in circles',
+  headline: 'Livelock',
   evidence: 'outcome',
   says: 'While no time passes, nodes stop answering each other.',
   source: 'the bounds of a run',

@@ -2,6 +2,7 @@
 
 import {
   type Ending,
+  findRule,
   type Level,
   type NodeStack,
   type Panic,
@@ -180,7 +181,7 @@ export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): 
   const facts: readonly Fact[] = [
     property === undefined
       ? [`line ${span.line}`, statement]
-      : ['violates', `${property.name} (${property.source.split(';', 1).join()})${place}`],
+      : ['violates', `${violatedText(property, failure.finding?.rule)}${place}`],
     ['level', failure.level === undefined ? '' : LEVELS[failure.level]],
     ...(failure.after ?? []).map(({ tick, message }): Fact => [
       'after',
@@ -192,6 +193,13 @@ export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): 
     ...(cause?.facts ?? []),
   ];
   return facts.filter(([, text]) => text !== '');
+}
+
+/** The bounds of a run belong to the property `assertion`, but no assertion fails at them. */
+function violatedText({ name, source }: { name: string; source: string }, code?: string): string {
+  const bound = name === 'assertion' && code !== 'crash' ? findRule(code) : undefined;
+  if (bound === undefined) return `${name} (${source.split(';', 1).join()})`;
+  return `${bound.source}: ${bound.says[0].toLowerCase()}${bound.says.slice(1, -1)}`;
 }
 
 /** The reasons of a report. Beside a cause, they are few, and repeat neither it nor each other. */
