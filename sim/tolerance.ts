@@ -24,11 +24,12 @@ function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boo
 function warns(world: World, violation: Violation): boolean {
   const evidence = evidenceOf(violation);
   const declared = findRule(violation.rule);
-  if (declared === undefined || fails(evidence, world.failOn)) return false;
+  if (declared === undefined) return false;
   const { code: rule } = declared;
-  const { property, tick, message } = violation;
+  const { property, tick, message, onlyWarns } = violation;
   const { expected } = world.setup;
-  if (expected !== undefined && answersTo(property, expected)) return false;
+  const isExpected = expected !== undefined && answersTo(property, expected);
+  if (!onlyWarns && (isExpected || fails(evidence, world.failOn))) return false;
   // A known user-visible failure ends its run as it did when it was listed, so that nothing behind it comes up.
   if (levelOf(property, rule) === 'harm' && isListed(world, violation)) return false;
   const hasLeases = world.nodes.some(({ options }) => options.leaseReads);
@@ -39,6 +40,7 @@ function warns(world: World, violation: Violation): boolean {
     guardsSafety: guardsSafety(declared, hasLeases),
     tick,
     message,
+    ...(onlyWarns && { onlyWarns }),
   };
   if (addWarning(world, warning)) world.remark('note', `warning (${rule}): ${message}`);
   return true;
@@ -85,6 +87,8 @@ function isKnown(world: World, violation: Violation): boolean {
   const { name } = propertyOf(violation.property);
   const level = levelOf(violation.property, violation.rule);
   if (setup.known === undefined || level === 'harm' || world.halted) return false;
+  // What cannot fail needs no entry, and must not show among the findings that a later one comes after.
+  if (violation.onlyWarns) return false;
   const finding = findingOf(violation, tolerated);
   const acceptors = acceptorsOf(setup.known, [...tolerated, finding]);
   const own = acceptors[tolerated.length];

@@ -212,6 +212,8 @@ export interface RuleEvents {
   overran(overrun: Overrun): void;
   /** Every few ticks, and in every busy one. */
   logsDue(): void;
+  /** In the final check, a leader has kept a committed joint configuration for so many idle ticks. A write would end it. */
+  idledInJoint(server: Server, node: NodeView, ticks: number): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */
@@ -299,6 +301,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   crashed: false,
   overran: false,
   logsDue: false,
+  idledInJoint: false,
   stalled: false,
   answeredWrongly: false,
 };

@@ -4,7 +4,7 @@ import type { PropertyId } from './properties.ts';
 
 /**
  * The strongest first. `outcome`: an application or operator sees it. `act`: a node sent, stored or applied
- * something that is unsafe in every known design. `convention`: it is read from the status, is a timing
+ * something that the paper's safety argument rules out. `convention`: it is read from the status, is a timing
  * bound, or is only the paper's way.
  */
 export const EVIDENCE_KINDS = ['outcome', 'act', 'convention'] as const;
@@ -26,6 +26,8 @@ export interface RuleWarning {
   readonly guardsSafety: boolean;
   readonly tick: number;
   readonly message: string;
+  /** Set if no `failOn` makes it fail. */
+  readonly onlyWarns?: true;
 }
 
 /** A rule that does not apply to a library, and why that is safe. */

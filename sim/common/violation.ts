@@ -23,6 +23,8 @@ export interface Violation {
   readonly details?: readonly string[];
   /** Absent if it is that of the rule. */
   readonly evidence?: EvidenceKind;
+  /** Set if it is a warning whatever `failOn` says. */
+  readonly onlyWarns?: true;
   readonly tick: number;
   readonly node: NodeId;
   /** What happened, in a few words. Absent if it is the headline of the rule. */

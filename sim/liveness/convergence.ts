@@ -1,8 +1,9 @@
 // The liveness check at the end of a test. All faults end and crashed nodes restart, except those
 // whose disk is wiped or damaged. In time, the cluster must have one leader, and its members must
-// catch up while it is idle (catch-up.ts). Then a new write must succeed and reach them all. Where a
-// fault or the settings make that impossible, the result is not a stall. This is checked at the
-// start and at the end, because damage may be discovered in between.
+// catch up and leave a joint configuration while it is idle (catch-up.ts, idle-joint.ts). Then a new
+// write must succeed and reach them all. Where a fault or the settings make that impossible, the
+// result is not a stall. This is checked at the start and at the end, because damage may be
+// discovered in between.
 
 import type { NodeId } from '../../core/index.ts';
 import { checkClientHistory } from '../checks/facts/client-history.ts';
@@ -13,7 +14,7 @@ import { PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { checkGap, type Excuse } from '../common/gaps.ts';
 import { ImplementationFailure } from '../common/implementation.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
-import { hasMajority, isJoint, isMember } from '../common/majority.ts';
+import { hasMajority, isMember } from '../common/majority.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
@@ -24,6 +25,7 @@ import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
 import { findRule } from '../checks/catalogue.ts';
 import { CatchUp } from './catch-up.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
+import { IdleJoint, isChanging, owesEnd } from './idle-joint.ts';
 import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
@@ -79,6 +81,9 @@ export class Convergence {
   private mustCatchUp: boolean;
   /** Whether a write would have ended the stall of that step. */
   private isCuredByWrite = false;
+  /** The same as `catchUp` and `mustCatchUp`, for the step after that one. */
+  private idleJoint: IdleJoint | null = null;
+  private mustLeaveJoint: boolean;
   private readonly longestTimeout: number;
   private state: ConvergenceState = 'running';
   /** Why it is impossible; empty otherwise. */
@@ -110,6 +115,7 @@ export class Convergence {
     this.longestTimeout = longestTimeout(this.servers);
     this.limit = new Deadline(world, among);
     this.mustCatchUp = among === null && from !== 'write';
+    this.mustLeaveJoint = this.mustCatchUp;
     if (from === 'write') return;
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
@@ -177,11 +183,13 @@ export class Convergence {
   /** Moves the world by one tick and checks it. */
   advance(): ConvergenceState {
     if (this.state !== 'running') return this.state;
-    if (this.catchUp === null) this.limit.tick();
+    if (this.idleJoint !== null) {
+      if (this.idleJoint.advance()) this.endIdleJoint(this.idleJoint);
+    } else if (this.catchUp === null) this.limit.tick();
     else if (this.catchUp.advance()) this.endCatchUp(this.catchUp);
     // A violation halts the world, so it can no longer converge. The report is about the violation.
     if (this.world.halted) this.state = 'stalled';
-    else if (this.catchUp === null) this.checkProgress();
+    else if (this.catchUp === null && this.idleJoint === null) this.checkProgress();
     return this.state;
   }
 
@@ -231,8 +239,8 @@ export class Convergence {
   }
 
   /** How the check ends if it writes now. Tried in a copy. Any other failure counts as a stall. */
-  private tryWrite(): ConvergenceState {
-    const copy = this.world.copy();
+  private tryWrite(world = this.world): ConvergenceState {
+    const copy = world.copy();
     const rest = new Convergence(copy, null, 'write');
     return unlessCrashed('stalled', () => {
       rest.checkProgress();
@@ -253,6 +261,43 @@ export class Convergence {
     }
     this.isCuredByWrite = withWrite === 'converged';
     this.state = 'stalled';
+  }
+
+  /**
+   * Whether the new write must wait, because the leader has a joint configuration to end first. Older editions
+   * write at once, and wait in a copy.
+   */
+  private beginsIdleJoint(leader: NodeView): boolean {
+    const { world } = this;
+    if (!this.mustLeaveJoint) return false;
+    this.mustLeaveJoint = false;
+    if (!owesEnd(leader) || !world.checker.checks('convergence')) return false;
+    if (world.edition.failsOnIdleJoint) {
+      this.idleJoint = new IdleJoint(world);
+      this.limit = this.idleJoint.deadline;
+      return true;
+    }
+    const copy = world.copy();
+    const idleJoint = new IdleJoint(copy);
+    unlessCrashed(undefined, () => {
+      while (!idleJoint.advance()) continue;
+      this.judgeIdleJoint(idleJoint, copy);
+    });
+    return false;
+  }
+
+  private endIdleJoint(idleJoint: IdleJoint): void {
+    this.judgeIdleJoint(idleJoint, this.world);
+    this.idleJoint = null;
+    this.limit = new Deadline(this.world);
+  }
+
+  /** If a write would not help either, the cluster is not healthy, or has a worse failure that comes next. */
+  private judgeIdleJoint({ stuck }: IdleJoint, idle: World): void {
+    if (stuck === undefined || this.tryWrite(idle) !== 'converged') return;
+    // No message has caused it.
+    this.world.cause = -1;
+    this.world.checks.rules.idledInJoint(stuck.leader, stuck.leader.core, stuck.ticks);
   }
 
   private checkStall(): void {
@@ -331,7 +376,8 @@ export class Convergence {
     if (isOutside(world.raft.about, 'clients')) return this.hasEqualLogs();
     if (world.checks.commands !== null) return this.hasAppliedAll();
     const leader = world.currentLeader();
-    if (leader === undefined || this.beginsCatchUp()) return false;
+    if (leader === undefined || this.beginsCatchUp() || this.beginsIdleJoint(leader.core))
+      return false;
     if (this.needsOtherWrite(leader.core)) this.writeAgain(leader.id);
     // By following redirects alone, the probe might reach every leader too late.
     if (this.leadersTakeTurns && leader.roleSince === world.now) {
@@ -476,9 +522,4 @@ function unlessCrashed<Result>(otherwise: Result, trial: () => Result): Result {
     if (error instanceof ImplementationFailure) return otherwise;
     throw error;
   }
-}
-
-/** Whether a leader has a joint configuration to end. */
-function isChanging({ configuration }: NodeView): boolean {
-  return isJoint(configuration) && configuration.staysJoint !== true;
 }

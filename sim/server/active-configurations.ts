@@ -1,8 +1,9 @@
 // Configurations whose quorums may still matter: the newest that was committed, and those that
 // follow it in some log, where they are in force although they may be rolled back.
 
-import type { Configuration, ConfigurationAt, NodeId } from '../../core/index.ts';
+import type { Configuration, ConfigurationAt, Entry, NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 
@@ -46,6 +47,13 @@ export function hasLeft({ checker }: World, members: Configuration, id: NodeId):
     !isMember(members, id) &&
     checker.configurations.some(({ configuration }) => isMember(configuration, id))
   );
+}
+
+/** The configuration entries in a log after the one in use. Only a library that waits until it applies them has any. */
+export function changesNotInEffect({ log, configurationIndex }: NodeView): readonly Entry[] {
+  const from = Math.max(configurationIndex, log.baseIndex) + 1;
+  if (from > log.lastIndex) return [];
+  return log.entriesFrom(from).filter(({ kind }) => kind === 'configuration');
 }
 
 function configurationsIn({ core, configurations, disk }: Server): readonly {

@@ -233,7 +233,7 @@ describe('in a search', () => {
           'served',
         ],
         'no voter here answers in a term below its vote': ['answersBelowVote'],
-        'they come at the end of a test': ['stalled', 'answeredWrongly'],
+        'they come at the end of a test': ['stalled', 'idledInJoint', 'answeredWrongly'],
       },
       [...steps, ...failing].map(({ worlds }) => worlds.all),
     );

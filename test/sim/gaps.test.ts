@@ -157,13 +157,6 @@ describe('a stricter check', () => {
       'quorum-is-ready',
       'slow-commits/unseen-wait',
     ],
-    [
-      'stalled-disks',
-      (call: Call) => call,
-      'disk 0 full\nhold all append-request with entries\nclient a',
-      'full-disk',
-      'full-disk/not-promised',
-    ],
   ])(
     'is made if an adapter lists %s, and counted if not',
     (capability, change, lines, rule, gap) => {

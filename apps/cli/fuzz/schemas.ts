@@ -174,6 +174,7 @@ const WarningSchema = closed({
   runs: Count,
   index: Count,
   after: Type.Array(oneOf(WAIVABLE)),
+  onlyWarns: Type.Optional(Type.Literal(true)),
 } satisfies FieldsOf<CountedWarning>);
 
 const TotalsSchema = closed({

@@ -19,14 +19,14 @@ const RULE_GROUPS = {
 export function warningSection({ account: { ruleWarnings = [] }, warnings }: Overview): Section {
   const rest = warnings.length - WARNINGS_MAX;
   const rows = [
-    ...ruleWarnings.map(({ rule, guardsSafety, runs, message, command: line }) =>
+    ...ruleWarnings.map(({ rule, guardsSafety, runs, message, command: line, onlyWarns }) =>
       pair(
         [
           markup`<code>${rule}</code>`,
           tag(counted(runs, 'run')),
           guardsSafety && tag('guards safety', 'known'),
         ],
-        markup`<p>${message}</p><small>To make it fail</small>${command(line)}`,
+        markup`<p>${message}</p><small>${onlyWarns ? 'To see it' : 'To make it fail'}</small>${command(line)}`,
       ),
     ),
     ...warnings.slice(0, WARNINGS_MAX).map((text) => markup`<li><p>${prose(text)}</p></li>`),

@@ -9,7 +9,7 @@ import type { Account } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
 import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
 import { type Diagnosed, isFailure, type Reporter, type TestOutcome } from './reporter.ts';
-import { warningLabel, warningText } from './warnings.ts';
+import { commandLabel, warningLabel, warningText } from './warnings.ts';
 
 /** Lines and columns count from 1. */
 interface Annotation {
@@ -45,7 +45,7 @@ export function annotateAccount(host: Host, { commonCause, ruleWarnings = [] }: 
   if (commonCause !== undefined)
     annotate(host, { severity, title: 'one cause', lines: commonCauseSentences(commonCause) });
   for (const warning of ruleWarnings) {
-    const lines = [warningText(warning), `to make it fail: ${warning.command}`];
+    const lines = [warningText(warning), `${commandLabel(warning)}: ${warning.command}`];
     annotate(host, { severity, title: `${warningLabel(warning)}: ${warning.rule}`, lines });
   }
 }

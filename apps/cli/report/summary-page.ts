@@ -7,7 +7,7 @@ import { type Account, accountLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
 import { staleIn } from './known-lines.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
-import { warningParts, warningText } from './warnings.ts';
+import { commandLabel, warningParts, warningText } from './warnings.ts';
 
 const SUMMARY_BYTES_MAX = 1024 * 1024;
 /** A report takes this share of the room that is left, because a step may append many. */
@@ -58,7 +58,7 @@ function warningBlocks({ ruleWarnings }: Account): string[] {
       `<details><summary>⚠ ${title}: ${escaped(warnings.map(({ rule }) => rule).join(', '))}</summary>`,
       '',
       ...warnings.map(
-        (one) => `- ${escaped(warningText(one))}; to make it fail: ${code(one.command)}`,
+        (one) => `- ${escaped(warningText(one))}; ${commandLabel(one)}: ${code(one.command)}`,
       ),
       '',
       '</details>',

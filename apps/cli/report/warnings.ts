@@ -23,7 +23,7 @@ export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
 
 /** What a summary says about such a rule. */
 export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
-  /** Makes the example fail by this rule. */
+  /** Makes the example fail by this rule. With `onlyWarns`, it repeats the example. */
   readonly command: string;
 }
 
@@ -31,7 +31,9 @@ export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
 export function countedWarnings(result: TestResult, index: number): CountedWarning[] {
   const warnings = result.skipped === undefined ? (result.warnings ?? []) : [];
   return warnings.map(({ tick: _tick, ...warning }, at) => {
-    const earlier = warnings.slice(0, at).filter((one) => fails(one.evidence, warning.evidence));
+    const earlier = warnings
+      .slice(0, at)
+      .filter((one) => !one.onlyWarns && fails(one.evidence, warning.evidence));
     const after = earlier
       .map(({ rule }) => rule)
       .filter((rule) => waiverProblem(rule) === undefined);
@@ -58,22 +60,26 @@ export function joinedWarnings<Counted extends CountedWarning>(all: readonly Cou
 
 /** `replay` repeats the example. */
 export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarning {
-  const { property, rule, evidence, guardsSafety, message, runs, after } = warning;
+  const { property, rule, evidence, guardsSafety, message, runs, after, onlyWarns } = warning;
+  const shown = { property, rule, evidence, guardsSafety, message, runs };
+  if (onlyWarns) return { ...shown, command: reproduceLine(replay), onlyWarns };
   const waive = [...(replay.tested?.waive ?? []), ...after];
   const command = reproduceLine({
     ...replay,
     tested: { ...replay.tested, failOn: evidence, waive },
   });
-  return { property, rule, evidence, guardsSafety, message, runs, command };
+  return { ...shown, command };
 }
 
-/** The warnings that guard safety and the others, each with a title. Leaves out an empty part. */
+/** The warnings that guard safety, the others that can fail, and the rest, each with a title. Leaves out an empty part. */
 export function warningParts(all: readonly ShownWarning[] = []) {
   const safety = all.filter(({ guardsSafety }) => guardsSafety);
-  const others = all.filter(({ guardsSafety }) => !guardsSafety);
+  const others = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && !onlyWarns);
+  const rest = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && onlyWarns);
   return [
     { title: 'warnings from rules that guard safety', warnings: safety },
     { title: safety.length === 0 ? 'warnings' : 'other warnings', warnings: others },
+    { title: 'warnings that --fail-on does not make fail', warnings: rest },
   ].filter(({ warnings }) => warnings.length > 0);
 }
 
@@ -88,7 +94,10 @@ export function warningLines(
   width: number,
 ): string[] {
   return warningParts(all).flatMap(({ title, warnings }) => [
-    ...hanging(`${title}, each with a command that makes it fail:`, width).map(style.remark),
+    ...hanging(
+      `${title}, each with a command ${warnings[0].onlyWarns ? 'that shows it' : 'that makes it fail'}:`,
+      width,
+    ).map(style.remark),
     ...indented(
       warnings.flatMap((warning) => [
         ...hanging(printable(warningText(warning)), width - 2),
@@ -103,8 +112,13 @@ export function warningLines(
 export function warningSentences(all: readonly ShownWarning[] = []): string[] {
   return all.map(
     (warning) =>
-      `${warningLabel(warning)}: ${warningText(warning)}; to make it fail: ${warning.command}`,
+      `${warningLabel(warning)}: ${warningText(warning)}; ${commandLabel(warning)}: ${warning.command}`,
   );
+}
+
+/** What its command is for. */
+export function commandLabel({ onlyWarns }: ShownWarning): string {
+  return onlyWarns ? 'to see it' : 'to make it fail';
 }
 
 export function warningLabel({ guardsSafety }: ShownWarning): string {

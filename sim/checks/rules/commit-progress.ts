@@ -3,11 +3,12 @@ import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { checkGap } from '../../common/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
 import { rpcTicksOf, waitsForDisk } from '../design.ts';
 import { clearTicks, INTERVAL, isClear } from '../facts/clear-link.ts';
 import { type CommitStall, IDLE_TRIPS } from '../facts/commit-stalls.ts';
 import { commitFacts } from '../facts/lag.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 /** How long a leader with a full disk may block the others, in longest election timeouts. */
 const FULL_DISK_TIMEOUTS = 3;
@@ -36,7 +37,7 @@ export const fullDisk = rule({
   code: 'full-disk',
   headline: 'Leader with a full disk blocks all commits',
   evidence: 'convention',
-  says: 'With check-quorum, a leader with a full disk steps down if a quorum can write.',
+  says: 'With check-quorum, a leader with a full disk steps down if a quorum can write. Without `stalled-disks`, this only warns.',
   source: 'thesis 6.2',
   needs: ['check-quorum'],
   waivers: ['not-promised'],
@@ -55,14 +56,16 @@ export const fullDisk = rule({
         return other?.isLive === true && other.disk.fullSince < 0;
       };
       if (!hasMajority(stall.configuration, canWrite)) return;
+      const quorum = { bound, counts: canWrite, does: 'is running and can write' };
       if (world.raft.about.can.has('stalled-disks'))
-        return reportStall(check, server, stall, {
-          bound,
-          counts: canWrite,
-          does: 'is running and can write',
-        });
-      world.noteGap(checkGap('full-disk', 'not-promised'));
+        return reportStall(check, server, stall, quorum);
       check.waive('not-promised');
+      // A library that is blocked in its write still says that it leads when the others have replaced it.
+      if (world.leader() !== server) return world.noteGap(checkGap('full-disk', 'not-promised'));
+      if (world.warnings.some(({ rule }) => rule === 'full-disk')) return;
+      const breach = stallBreach(world, server, stall, quorum);
+      const message = `${breach.message}; its own disk has been full since tick ${disk.fullSince}`;
+      check.fail(server.id, { ...breach, message, onlyWarns: true });
     },
   },
 });
@@ -129,23 +132,26 @@ interface Quorum {
   readonly does: string;
 }
 
-function reportStall(
-  check: Check,
+function reportStall(check: Check, server: Server, stall: CommitStall, quorum: Quorum): void {
+  check.world.checks.commitStalls.restart(server.id);
+  check.fail(server.id, stallBreach(check.world, server, stall, quorum));
+}
+
+function stallBreach(
+  world: World,
   server: Server,
   stall: CommitStall,
   { bound, counts, does }: Quorum,
-): void {
-  const { world } = check;
-  const { id, name, disk } = server;
-  world.checks.commitStalls.restart(id);
+): Breach {
+  const { name, disk } = server;
   const voters = [...world.nodes.keys()].filter(
     (other) => mayVote(stall.configuration, other) && counts(other),
   );
   const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
-  check.fail(id, {
+  return {
     facts: commitFacts(world, server, stall.lastIndex),
     message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although a quorum (${endpointNames(voters)}) ${does}`,
     expected: `it commits or steps down within ${bound} ticks`,
     observed: `its commitIndex stays at ${stall.commitIndex}${full}`,
-  });
+  };
 }

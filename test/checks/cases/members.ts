@@ -87,6 +87,20 @@ export const MEMBERS = {
       if (core.isJoint(configuration)) node.configuration = configuration;
     }),
   },
+  'idle-joint': {
+    given: `edition 0.8; ${LED}`,
+    lines: 'reconfigure to {0 1}; tick 30',
+    // The leader forgets to end it, and a write reminds it.
+    bug: around((node, _out, call) => {
+      const { configuration, configurationIndex, log } = node;
+      const forgets = core.isJoint(configuration) && configurationIndex === log.lastIndex;
+      if (forgets) node.configuration = { ...configuration, staysJoint: true };
+      call();
+      if (!forgets) return;
+      node.configuration = configuration;
+      if (node.role.kind === 'leader') node.role.settledIndex = 0;
+    }),
+  },
   'quorums-do-not-meet': {
     given: `${SINGLY}; ${ELECT}; isolate 0; remove 2 through 0; tick 2`,
     declares: { design: { ...designOf(CORE.about), commitQuorum: 'half' } },

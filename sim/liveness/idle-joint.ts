@@ -1,0 +1,61 @@
+// A step of the final check before its write: the leader must end a committed joint configuration by
+// itself. A write would make a leader try again that has given up, and so hide that.
+// Source: paper section 6, "it is now safe for the leader to create a log entry describing C-new".
+
+import { isJoint } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
+import { changesNotInEffect } from '../server/active-configurations.ts';
+import type { RunningServer } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { Deadline } from './deadline.ts';
+
+/** A leader that came later has had too little time, in longest election timeouts. */
+const LED_TIMEOUTS = 4;
+
+/** Lets an idle world end its joint configuration. Call `advance` until it returns true. */
+export class IdleJoint {
+  readonly deadline: Deadline;
+  /** After the end: the leader that has not begun to end it, and for how many idle ticks. */
+  stuck: { readonly leader: RunningServer; readonly ticks: number } | undefined;
+  private readonly world: World;
+  private readonly startedAt: number;
+
+  constructor(world: World) {
+    this.world = world;
+    this.deadline = new Deadline(world);
+    this.startedAt = world.now;
+  }
+
+  /** Moves the world by one tick. Returns whether the step has ended. */
+  advance(): boolean {
+    const { world, deadline } = this;
+    deadline.tick();
+    const leader = world.currentLeader();
+    if (world.halted || (leader !== undefined && !owesEnd(leader.core))) return true;
+    if (!deadline.hasPassed()) return false;
+    if (leader === undefined) return true;
+    const { configurationIndex, commitIndex, options } = leader.core;
+    const ticks = world.now - Math.max(this.startedAt, leader.roleSince);
+    const hadTime = ticks >= LED_TIMEOUTS * options.electionTimeoutTicksMax;
+    if (hadTime && configurationIndex <= commitIndex) this.stuck = { leader, ticks };
+    return true;
+  }
+}
+
+/** Whether a leader has a joint configuration to end. */
+export function isChanging({ configuration }: NodeView): boolean {
+  return isJoint(configuration) && configuration.staysJoint !== true;
+}
+
+/**
+ * Whether a leader has yet to append the entry that ends its joint configuration. Without a no-op, it may
+ * wait for a write, because it changes no members before it has committed in its term (thesis 4.1).
+ */
+export function owesEnd(leader: NodeView): boolean {
+  const { options, log, currentTerm } = leader;
+  return (
+    isChanging(leader) &&
+    (options.noOp || log.lastTerm === currentTerm) &&
+    changesNotInEffect(leader).length === 0
+  );
+}
