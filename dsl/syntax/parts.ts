@@ -31,7 +31,7 @@ interface ValueLeaf {
 
 /** What a part consists of: fixed words, a value, lines of text below the statement, or other statements. */
 export type Leaf =
-  | { readonly words: string }
+  | { readonly words: string; readonly singular?: string }
   | ValueLeaf
   | { readonly lines: readonly string[] }
   | { readonly statement: Statement }
@@ -79,7 +79,7 @@ export function laterValue<T>(part: Part<T>): Part<T | null> & { readonly isLate
 
 /**
  * Fixed words and signs. A word with a question mark may be left out. A word can have a synonym, as in `entries/entry`;
- * the first of them is the one that is printed.
+ * the first of them is the one that is printed, unless the second is its singular and there is only one.
  */
 export function phrase<const P extends string>(words: P): Part<P> {
   const all = words.split(' ');
@@ -88,7 +88,11 @@ export function phrase<const P extends string>(words: P): Part<P> {
   const text = all
     .flatMap((word) => (word.endsWith('?') ? [] : word.replace(/\/.+/, '')))
     .join(' ');
-  const leaf = { words: text };
+  const [first, singular] = words.split('/');
+  const leaf = {
+    words: text,
+    ...((first === `${singular}s` || words === 'have/has') && { singular }),
+  };
   return {
     form: text,
     ...(text === words ? { tokens: all.map(typeOf) } : {}),

@@ -10,12 +10,17 @@ export function printStatements(statements: readonly Statement[], indent = ''): 
   return statements.flatMap(({ action }) => printAction(action, indent));
 }
 
+/** Whether the words so far end in a count of one, as in `1` or `at least 1 node`. */
+function isOne(words: readonly string[]): boolean {
+  return /(^| )(1|one|no)( [a-z-]*[a-rt-z])?$/.test(words.slice(-2).join(' '));
+}
+
 /** One statement. Blocks and golden lines take lines of their own. */
 function printAction(action: Action, indent: string): string[] {
   const words: string[] = [];
   const below: string[] = [];
   for (const leaf of leavesOf(action)) {
-    if ('words' in leaf) words.push(leaf.words);
+    if ('words' in leaf) words.push((isOne(words) ? leaf.singular : undefined) ?? leaf.words);
     else if ('write' in leaf) words.push(leaf.write(leaf.value));
     else if ('lines' in leaf) below.push(...leaf.lines.map((line) => `${indent}${line}`));
     else if ('statement' in leaf) words.push(...printAction(leaf.statement.action, ''));

@@ -154,7 +154,7 @@ function randomLines(profile: RandomProfile, ticks: number, branches: readonly B
 function learnersOption(dice: Streams, given: number | undefined): string[] {
   const drawn = dice('learners').chance(12) ? dice('count').between(1, 2) : 0;
   const learners = given ?? drawn;
-  return learners > 0 ? [`${learners} learners`] : [];
+  return learners > 0 ? [learners === 1 ? '1 learner' : `${learners} learners`] : [];
 }
 
 /** Extensions of the basic protocol are sometimes off. Some clusters have hardly any. */

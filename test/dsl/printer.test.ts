@@ -25,6 +25,15 @@ describe('the printer', () => {
   });
 
   it.each([
+    'cluster of 3 with 1 learner',
+    'cluster of 3 with 2 learners',
+    'check at least 1 node has committed a',
+    'check at least 2 nodes have committed a',
+  ])('keeps the number of nouns and verbs: %s', (line) => {
+    expect(printed(line)).toBe(`${line}\n`);
+  });
+
+  it.each([
     'cluster of 3 with logs [1 1] [] [2], unsafe rejoin, batchSizeMax 9, 2 learners',
     'check not (one leader and not (0.term is 1 or no candidate)) or all.log match',
     'check {0 $n}.stateMachine.Key is not "a \\"b\\" \\\\ \\n"',
