@@ -126,6 +126,7 @@ export {
   endpointNames,
   isClient,
   isProbe,
+  probeRequestOf,
   NODES_MAX,
   positionName,
   requestName,

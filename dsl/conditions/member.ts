@@ -15,6 +15,7 @@ import {
   NODES_EXPLAINED,
   nodesIn,
   noMatchSentence,
+  whyNotNewest,
 } from './paths.ts';
 import { compares, itemsOf, kindOf, type Reading, readPath, rightValues } from './readings.ts';
 import { predicate } from './predicate-kind.ts';
@@ -80,9 +81,18 @@ export const member = predicate({
       ? sentences
       : [`the left side is ${namesOf(nodesOf(selector, scope))}`];
   },
-  explain({ selector }, scope) {
+  explain({ selector, group }, scope) {
     const ids = nodesOf(selector, scope).slice(0, NODES_EXPLAINED);
-    return { facts: ids.flatMap((id) => whyNode(scope.world, id, 'role')), cause: 'elections' };
+    const design =
+      group.kind === 'path'
+        ? whyNotNewest(
+            group,
+            nodesIn(group, scope).filter((id) => id !== undefined),
+            scope.world,
+          )
+        : [];
+    const roles = ids.flatMap((id) => whyNode(scope.world, id, 'role'));
+    return { facts: [...design, ...roles], cause: 'elections' };
   },
 });
 

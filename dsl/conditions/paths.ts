@@ -1,6 +1,15 @@
 // The paths of conditions, such as `leader.commitIndex`: what can be wrong with them, what they are now, and why.
 
-import { endpointName, endpointNames, whyValue, whyMembers, whyNode } from '../../sim/index.ts';
+import {
+  endpointName,
+  endpointNames,
+  whyValue,
+  whyMembers,
+  whyNode,
+  whyOldConfiguration,
+  type Reason,
+  type World,
+} from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import { nearest, nearestHint } from '../syntax/diagnostics.ts';
@@ -160,7 +169,24 @@ export function explainPath(
   }
   const { topic } = property;
   if (topic === undefined) return { facts: [], cause: null };
-  if (topic === 'members') return { facts: whyMembers(world), cause: 'replication' };
+  if (topic === 'members')
+    return {
+      facts: [...whyNotNewest(path, ids, world), ...whyMembers(world)],
+      cause: 'replication',
+    };
   const facts = ids.flatMap((id) => whyNode(world, id, topic));
   return { facts, cause: topic === 'log' || topic === 'commit' ? 'replication' : 'elections' };
+}
+
+/** The properties that follow a node's log, unless its library waits until an entry is applied. */
+const OF_NEWEST_CONFIGURATION: ReadonlySet<string | undefined> = new Set([
+  'config',
+  'oldConfig',
+  'learners',
+]);
+
+/** Why a path does not show the newest configuration in the logs of its nodes. Empty for other paths. */
+export function whyNotNewest(path: Path, ids: readonly number[], world: World): readonly Reason[] {
+  const property = nodeProperty(path.names.at(0)?.text ?? '');
+  return OF_NEWEST_CONFIGURATION.has(property?.name) ? whyOldConfiguration(world, ids) : [];
 }

@@ -24,10 +24,19 @@ export const PROBES_LAST = OPERATORS_FIRST + OPERATORS_MAX - 1;
 const PROBES_MAX = 64;
 /** The lowest number of a probe among them. */
 export const PROBES_FIRST = PROBES_LAST - PROBES_MAX + 1;
+/** The probes after the first, up to this one, send the reads of the final check. */
+export const READS_LAST = PROBES_FIRST + 5;
 
 /** Whether a client is a probe. */
 export function isProbe(client: number): boolean {
   return client === PROBE || client > PROBES_LAST - PROBES_MAX;
+}
+
+/** What the client with a name asks for in the final check; undefined if it is no probe. */
+export function probeRequestOf(name: string): 'read' | 'write' | undefined {
+  const client = clientNamed(name) ?? 0;
+  if (!isProbe(client)) return undefined;
+  return client > PROBES_FIRST && client <= READS_LAST ? 'read' : 'write';
 }
 
 /** Nodes a cluster may have at most. */

@@ -1,9 +1,11 @@
 // Why clients have no answer yet, and how far the operators' membership changes have come.
 
 import type { Client, Ended, Outstanding } from '../../core/client/index.ts';
+import type { NodeId } from '../../core/index.ts';
 import { clientEndpoint, OPERATORS_FIRST } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
+import { changesNotInEffect } from '../server/active-configurations.ts';
 import type { World } from '../world.ts';
 import { cutEvent, nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
@@ -62,9 +64,33 @@ export function whyMembers(world: World): readonly Reason[] {
     .sort((one, other) => one.endedAt - other.endedAt);
   return [
     ...(leader === undefined ? [] : membersAt(world, leader.core)),
-    ...separately(...ended.slice(-ENDED_LISTED).map(endOf)),
+    ...ended.slice(-ENDED_LISTED).map((each) => [endOf(each), ...givenUp(world, each)]),
     ...whyWaiting(world, operators),
   ];
+}
+
+/** That a leader has given up the transfer that a request began. */
+function givenUp({ nodes }: World, { operation: { ask }, outcome, submittedAt }: Ended): Reason {
+  if (ask.kind !== 'transfer' || outcome.status !== 'ok') return [];
+  return nodes.flatMap(({ id, transferAborted: aborted }) =>
+    aborted?.target === ask.target && aborted.tick >= submittedAt
+      ? clause('transfer-given-up', [id, ask.target], aborted)
+      : [],
+  );
+}
+
+/** That nodes have a configuration entry which their library does not use yet. */
+export function whyOldConfiguration(world: World, ids: readonly NodeId[]): readonly Reason[] {
+  if (world.raft.about.membersCountOn !== 'apply') return [];
+  const facts = ids.flatMap((node) => {
+    const { core } = world.node(node);
+    const entry = core === null ? undefined : changesNotInEffect(core).at(-1);
+    if (entry === undefined) return [];
+    const { index, term } = entry;
+    return clause('change-not-applied', [node], { index, term }, { kind: 'append', node, index });
+  });
+  // The same holds for the others, and the table shows their entries.
+  return separately(facts.at(0));
 }
 
 function membersAt(world: World, leader: NodeView): readonly Reason[] {
@@ -91,7 +117,8 @@ function membersAt(world: World, leader: NodeView): readonly Reason[] {
 
 /** How a request ended. */
 export function endOf(ended: Ended): Clause {
-  return clause('ended', [], ended, {
+  const isTransfer = ended.operation.ask.kind === 'transfer' && ended.outcome.status === 'ok';
+  return clause(isTransfer ? 'transfer-began' : 'ended', [], ended, {
     kind: 'client',
     node: clientEndpoint(ended.request.client),
     tick: ended.endedAt,

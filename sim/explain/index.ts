@@ -1,6 +1,6 @@
 // Why a cluster is in its state, as data. reason.ts has the types, and wording.ts the sentences.
 
-export { whyMembers, whyWaiting } from './clients.ts';
+export { whyMembers, whyOldConfiguration, whyWaiting } from './clients.ts';
 export { whereIsCommand, whyValue } from './data.ts';
 export { whyNoLeader } from './elections.ts';
 export { whyLeading, whyNode } from './facts.ts';

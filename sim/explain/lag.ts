@@ -85,6 +85,8 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
     return separately(clause('leads', [id], { term: leader.core.currentTerm }));
   if (isBeforeLog(server.core, leader.core)) return [];
   const { log, snapshot } = leader.core;
+  const { baseIndex: base } = log;
+  const isInexact = leader.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
   const isFromLog =
     !server.eventCounts.has('snapshot-installed') &&
     server.core.log.lastIndex > 0 &&
@@ -94,7 +96,9 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
       isFromLog
         ? clause('caught-up-by-log', [id], { index: server.core.log.lastIndex })
         : clause('needs-no-snapshot', [id]),
-      clause('keeps-log', [leader.id, id], { base: log.baseIndex, covered: snapshot?.index ?? 0 }),
+      isInexact
+        ? clause('compacts-inexactly', [leader.id], { base, index: leader.toldToDrop })
+        : clause('keeps-log', [leader.id, id], { base, covered: snapshot?.index ?? 0 }),
     ],
   ];
 }

@@ -6,9 +6,14 @@ import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/model.ts';
+import {
+  type ConfigurationCells,
+  configurationCells,
+  hasMembershipChange,
+} from './configuration-cells.ts';
 
 /** One node, as text. What its adapter does not report is empty. */
-export interface StateRow {
+export interface StateRow extends ConfigurationCells {
   readonly node: string;
   /** Role or condition; `paused` is added where it applies. */
   readonly state: string;
@@ -35,8 +40,13 @@ export interface StateRow {
 export function stateRows(world: World): readonly StateRow[] {
   const { about } = world.raft;
   const servers = world.nodes.filter(({ condition }) => condition !== 'absent');
-  if (isReported(about, 'writes')) return servers.map(stateRow);
-  return servers.map((server) => opaqueRow(server, isReported(about, 'status')));
+  if (!isReported(about, 'writes'))
+    return servers.map((server) => opaqueRow(server, isReported(about, 'status')));
+  const hasChange = hasMembershipChange(world);
+  return servers.map((server) => ({
+    ...stateRow(server),
+    ...configurationCells(world, server, hasChange),
+  }));
 }
 
 /** The state of a row, in which a learner is not called a follower. */

@@ -215,13 +215,15 @@ const REPLICATION = {
     `${node} got the entries up to ${index} from the log, so it needed no snapshot`,
   'needs-no-snapshot': ([node]: Names) => `${node} needs no snapshot now`,
   'keeps-log': ([leader, node]: Names, { base, covered }: Numbers<'base' | 'covered'>) => {
-    const kept = base === 0 ? 'its whole log' : `its log after entry ${base}`;
+    const kept = keptText(base);
     const fact =
       covered > base
         ? `has a snapshot up to entry ${covered}, but keeps ${kept}: \`snapshot\` drops no entries`
         : `keeps ${kept}: a follower needs a snapshot only for dropped entries`;
     return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind`;
   },
+  'compacts-inexactly': ([leader]: Names, { base, index }: Numbers<'base' | 'index'>) =>
+    `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${keptText(base)}: this library does not compact exactly as told, so add \`needs exact-snapshots\` to skip the test on it`,
   'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
     `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,
   'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
@@ -254,6 +256,8 @@ const REPLICATION = {
     }: { members: Configuration; index: number; isCommitted: boolean },
   ) =>
     `${leader}, the leader, uses the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
+  'change-not-applied': ([node]: Names, { index, term }: Place) =>
+    `${node} has the configuration entry ${positionName(index, term)}, but has not applied it: this library uses a configuration only once it is applied, so add \`needs members-on-append\` if the test relies on an earlier effect`,
   learner: ([node]: Names, { count, last }: Numbers<'count' | 'last'>) =>
     `learner ${node} is known to have ${count} of ${last} entries`,
   'catch-up': (
@@ -284,6 +288,10 @@ const REQUESTS = {
     `${node} proposed it as entry ${index}, and has not applied that yet`,
   ended: (_: Names, { request, operation, outcome, endedAt }: Ended) =>
     `${requestText(request, operation.ask)} ${outcome.status === 'ok' ? `succeeded in tick ${endedAt}` : `ended in tick ${endedAt}: ${outcome.reason}`}`,
+  'transfer-began': (_: Names, { request, operation, endedAt }: Ended) =>
+    `${requestText(request, operation.ask)} was accepted in tick ${endedAt}, which means only that the transfer began`,
+  'transfer-given-up': ([node, target]: Names, { tick }: Tick) =>
+    `${node} gave up transferring leadership to ${target} in tick ${tick}`,
   queued: (_: Names, { request, ask }: { request: RequestId; ask: Ask }) =>
     `${requestText(request, ask)} waits for the end of an earlier request from ${clientName(request.client)}`,
   unsent: (_: Names, { command }: { command: string }) => `no client has sent ${command}`,
@@ -371,6 +379,10 @@ type Open = Place & { readonly own: number; readonly isCommitted: boolean };
 
 function openText(leader: string, { index, term, isCommitted }: Open): string {
   return `${leader}’s entry ${positionName(index, term)} is not committed${isCommitted ? ` at ${leader}` : ''}`;
+}
+
+function keptText(base: number): string {
+  return base === 0 ? 'its whole log' : `its log after entry ${base}`;
 }
 
 function halfText({ voters, half }: Voters): string {

@@ -35,6 +35,7 @@ export function compact(world: World, id: NodeId, index: LogIndex): boolean {
   const { core } = server;
   if (core === null || !server.isLive || core.lastApplied < index) return false;
   world.noteFault(id, `compact ${index}`, `is instructed to drop its log up to entry ${index}`);
+  server.toldToDrop = index;
   world.guarded(() => {
     if ((core.snapshot?.index ?? 0) < index) snapshotNow(world, server, core);
     if (server.core === core) compactNow(world, server, core, index);

@@ -4,7 +4,7 @@
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
-import { endpointName, PROBES_FIRST } from '../common/endpoint.ts';
+import { endpointName, PROBES_FIRST, READS_LAST } from '../common/endpoint.ts';
 import { checkGap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
@@ -13,7 +13,7 @@ import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';
 
 /** The most members that get a read, besides the leader. */
-const MEMBERS_MAX = 4;
+const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
 
 /** A read that was not served. */
 export interface MissingRead {

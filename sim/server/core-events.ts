@@ -20,6 +20,8 @@ export function rememberEvent(server: Server, event: CoreEvent, now: number): vo
     server.appendRefused = { tick: now, leader, reason, index };
   } else if (kind === 'stepped-down') {
     server.steppedDown = { tick: now, reason: event.reason };
+  } else if (kind === 'transfer-aborted') {
+    server.transferAborted = { tick: now, target: event.target };
   } else if (kind === 'campaign-started') {
     server.campaigns = withLatest(server.campaigns, now, CAMPAIGNS_KEPT);
     server.campaigned = { tick: now, term: event.term, pre: event.pre, isOrdered: false };

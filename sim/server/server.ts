@@ -190,6 +190,9 @@ export class Server {
   voteRefusals = new Map<NodeId, VoteRefused>();
   appendRefused: AppendRefused | null = null;
   steppedDown: { tick: number; reason: StepDownReason } | null = null;
+  transferAborted: { tick: number; target: NodeId } | null = null;
+  /** The entry up to which the test last told it to drop its log; 0 for none. */
+  toldToDrop: LogIndex = 0;
   campaigned: Campaigned | null = null;
   /** Ticks in which it asked for votes or pre-votes lately, the last one last. */
   campaigns: readonly number[] = [];

@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { NO_CONFIGURATION } from '../../core/index.ts';
-import { RULES } from '../../sim/index.ts';
+import { RULES, type World } from '../../sim/index.ts';
 import { openingOf } from '../../sim/view/index.ts';
-import { takesSnapshotsWith } from './bugs.ts';
+import { LED, takesSnapshotsWith } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { CASES } from './cases/index.ts';
 
@@ -23,6 +23,26 @@ it('a livelock of a library is its failure, and no error of Whitewater', () => {
   const { title, facts } = openingOf(result.failure!, { columns: Infinity });
   expect(title).toBe('Livelock');
   expect(facts.join()).not.toContain('assertion');
+});
+
+it('an entry that is on disk without its term is not said to be on no disk', () => {
+  const hostBug = ({ nodes }: World): void => {
+    for (const { disk } of nodes)
+      Object.defineProperty(disk, 'term', { get: () => 0, set: Number });
+  };
+  const lines = 'client a; tick 9';
+  const { failure } = runCase({
+    given: LED,
+    lines,
+    hostBug,
+    off: ['durable-promises', 'term-and-vote-monotone'],
+  });
+  expect([failure?.finding?.rule, failure?.observed]).toMatchInlineSnapshot(`
+    [
+      "no-quorum",
+      "n0, n1 and n2 have stored the entry, but not term 1; no disk has both",
+    ]
+  `);
 });
 
 it('a snapshot with no voters is a wrong one', () => {

@@ -545,6 +545,16 @@ const ENTRIES: readonly Claim[] = [
         (words[3] ? w.node(id).commit < index : w.firstCommit(index) !== undefined)),
   ],
   [
+    'n# has the configuration entry #@#, but has not applied it: .*',
+    (w, [id, index, term]) =>
+      has(w, id, index, term) &&
+      w.changes('apply', id).every((each) => each.index !== index || each.i < w.node(id).startedAt),
+  ],
+  [
+    'the leader n# was told to drop its log up to entry #, but keeps .*',
+    (w, [id, index]) => w.faults(new RegExp(`^compact ${index}$`), id).length > 0,
+  ],
+  [
     'learner n# is known to have # of # entries',
     (w, [id, count, last]) =>
       [...w.nodes].some(
@@ -596,6 +606,20 @@ const REQUESTS: readonly Claim[] = [
     '(\\S+) \\(.*\\) (?:succeeded|ended) in tick #(?:: (.*))?',
     (w, [, tick], [name, , reason = 'done']) =>
       endOf(w, name).some((each) => each.tick === tick && each.reason === reason),
+  ],
+  [
+    '(\\S+) \\(transfer .*\\) was accepted in tick #, .*',
+    (w, [, tick], [name]) => endOf(w, name).some((each) => each.tick === tick),
+  ],
+  [
+    'n# gave up transferring leadership to n# in tick #',
+    (w, [id, target, tick]) =>
+      w
+        .changes('core', id)
+        .some(
+          ({ event, tick: at }) =>
+            event.kind === 'transfer-aborted' && event.target === target && at === tick,
+        ),
   ],
   [
     '(\\S+) \\(.*\\) waits for the end of an earlier request .*',

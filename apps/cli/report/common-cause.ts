@@ -113,7 +113,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
     return offer('Add this to the adapter’s answer to `hello`:', hello);
   if (rule !== undefined && waivableRuleOf({ rule }) !== undefined) {
     const defect =
-      'That is unsafe in every known design, so look for a defect first. `--fail-on outcome` searches for its damage.';
+      'The paper’s design needs this rule for safety, so look for a defect first. `--fail-on outcome` searches for actual damage.';
     return [
       ...(evidence === 'act' ? offer(defect, '') : []),
       ...offer(

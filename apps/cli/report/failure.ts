@@ -1,6 +1,6 @@
 // Why a test did not pass, for people: what happened, what explains it, and the commands to type next.
 
-import { isInconclusive } from '../../../dsl/index.ts';
+import { isInconclusive, type TestResult } from '../../../dsl/index.ts';
 import { type Output, sentenceWidth } from '../../system/host.ts';
 import {
   counted,
@@ -70,13 +70,13 @@ export function renderFailure(
   details: readonly string[] = [],
 ): string[] {
   const { result, difference, replay } = outcome;
-  const { failure, test, verdict, seed, ticks, hash } = result;
+  const { failure, test, verdict, seed, hash } = result;
   const { style, columns, width = Infinity } = look;
   const opening = failure && openingOf(failure, look);
   const headline = difference?.message ?? opening?.title;
   if (headline === undefined) return [];
   const mark = difference !== undefined || verdict === 'broken' ? '!' : '✗';
-  const run = `${test} (seed ${seed}, ${counted(ticks, 'tick')}, hash ${hash})`;
+  const run = `${test} (seed ${seed}, ${ticksText(result)}, hash ${hash})`;
   const source = outcome.suite?.source;
   const runs = difference && [
     `first run   ${difference.first}`,
@@ -112,6 +112,13 @@ export function renderFailure(
       .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
       .slice(1),
   ];
+}
+
+/** The reads of the final check and `recover alone` run in a copy, whose steps can lie after the end of the run. */
+function ticksText({ ticks, failure }: TestResult): string {
+  const more = (failure?.events.at(-1)?.tick ?? 0) - ticks;
+  if (more <= 0) return counted(ticks, 'tick');
+  return `${counted(ticks + more, 'tick')}, the last ${grouped(more)} in a copy of the cluster`;
 }
 
 /** On a library, the rule may be what is wrong. */

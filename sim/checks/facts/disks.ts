@@ -14,6 +14,12 @@ export function stores(server: Server | undefined, entry: Entry): boolean {
   return stored !== undefined && isSameEntry(stored, entry);
 }
 
+/** Whether a disk has an entry, but an earlier term, so that it does not count. */
+export function storesWithoutTerm({ disk }: Server, entry: Entry): boolean {
+  const written = disk.term < entry.term ? disk.writtenAt(entry.index) : undefined;
+  return written !== undefined && isSameEntry(written, entry);
+}
+
 /** The first entry of a leader's term from a configuration to `upTo`, if a majority of that has it on disk (5.4.2). Otherwise 0. */
 export function provenCommit(
   nodes: readonly Server[],

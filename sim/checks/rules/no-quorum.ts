@@ -1,10 +1,11 @@
 import { configurationText } from '../../common/describe-requests.ts';
-import { endpointName, positionName } from '../../common/endpoint.ts';
+import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { type DoubtfulCommit, quorumFacts } from '../facts/commits.ts';
+import { storesWithoutTerm } from '../facts/disks.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const noQuorum = rule({
@@ -55,6 +56,10 @@ function reportCommit(
   const { id, name } = server;
   const holders = [...check.world.nodes.keys()].filter(isStored);
   const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
+  const termless = check.world.nodes.flatMap((one) =>
+    storesWithoutTerm(one, entry) ? one.id : [],
+  );
+  const have = termless.length === 1 ? 'has' : 'have';
   check.fail(id, {
     facts: isSoleVoter(configuration, id) ? ['sole-voter'] : quorumFacts(configuration, holders),
     details: otherQuorum(check.ledger, server, isStored),
@@ -62,5 +67,9 @@ function reportCommit(
     message: `${name} commits ${positionName(entry.index, entry.term)} in term ${term}, but no quorum has it on disk`,
     expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,
     observed: `it is on ${holders.length === 0 ? 'no disk' : disks}`,
+    ...(termless.length > 0 && {
+      expected: `it and its term are on the disks of a quorum of ${configurationText(configuration)}`,
+      observed: `${endpointNames(termless)} ${have} stored the entry, but not term ${entry.term}; ${holders.length === 0 ? 'no disk has both' : `both are on ${disks}`}`,
+    }),
   });
 }

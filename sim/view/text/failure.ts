@@ -3,6 +3,7 @@
 import {
   type Ending,
   findRule,
+  isProbe,
   type Level,
   type NodeStack,
   type Panic,
@@ -12,7 +13,7 @@ import {
   type ToldClause,
   type Tolerated,
 } from '../../index.ts';
-import { inFieldTerms } from './field-terms.ts';
+import { inFieldTerms, withFinalRequests } from './field-terms.ts';
 import { type Fact, renderFacts } from './facts.ts';
 import { stackLines, stacksOf } from './frames.ts';
 import { allLogs, lastWords, logLine, logsBeside, logText } from './library-lines.ts';
@@ -93,7 +94,7 @@ export const LEVELS: Readonly<Record<Level, string>> = {
 /** A failure in one line: the place to look at, and the cause if it is known. */
 export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
   const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
-  const sentence = printable(cause?.sentence ?? symptom ?? message);
+  const sentence = printable(withFinalRequests(cause?.sentence ?? symptom ?? message));
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
 }
 
@@ -106,14 +107,22 @@ export function symptomOf({
   unexpected = observed,
 }: ShownFailure): string {
   if (refusal !== undefined && symptom === undefined) return inFieldTerms(message);
-  if (symptom === undefined) return message;
+  if (symptom === undefined) return withFinalRequests(message);
   return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
 
 /** The way to a failure, in at most five steps. */
 export function stepsOf(failure: ShownFailure): readonly Step[] {
   const steps = failure.cause?.steps ?? stepsTo(failure);
-  return steps.map((step) => ({ ...step, text: inFieldTerms(step.text) }));
+  const { events } = failure;
+  return steps.map((step) => {
+    // A test may have its own command with the text of the final check's write.
+    const client = events[step.event - (events.at(0)?.i ?? 0)]?.request?.client ?? 0;
+    const text = isProbe(client)
+      ? step.text.replace(/(@\d+) converged\b/, '$1, the final check’s write')
+      : step.text;
+    return { ...step, text: inFieldTerms(text) };
+  });
 }
 
 /**

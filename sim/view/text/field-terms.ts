@@ -1,5 +1,7 @@
 // `show trace` prints the texts of events, and scenarios compare its output. So those keep their words, and reports translate them.
 
+import { probeRequestOf } from '../../index.ts';
+
 const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
   [/\brefuses (entries|a snapshot) of (?=n\d)/g, 'rejects $1 from '],
   [/\brefuses (n\d+) its ((?:pre-)?vote)\b/g, 'rejects $1’s $2 request'],
@@ -13,5 +15,20 @@ const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
 
 /** The text of an event in the terms of the field. */
 export function inFieldTerms(text: string): string {
-  return TERMS.reduce((said, [inTrace, inReports]) => said.replace(inTrace, inReports), text);
+  return TERMS.reduce(
+    (said, [inTrace, inReports]) => said.replace(inTrace, inReports),
+    withFinalRequests(text),
+  );
+}
+
+/** Names the requests of the final check by what they are, instead of `probe.1` or `operator1986.1`. */
+export function withFinalRequests(text: string): string {
+  const named = text.replace(
+    /\b(?:the read )?(probe|operator\d+)\.\d+\b/g,
+    (request, name: string) => {
+      const kind = probeRequestOf(name);
+      return kind === undefined ? request : `the final check’s ${kind}`;
+    },
+  );
+  return named === text ? text : named.replace(/^when the final check tries new reads, /, '');
 }

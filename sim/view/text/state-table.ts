@@ -43,6 +43,9 @@ const DISK: Relevance = {
   words: /disk|durable/i,
 };
 
+/** It is also shown for any failure after a membership change. */
+const CONFIGURATION: Relevance = { properties: [], words: /config|voter|learner/i };
+
 const COLUMNS: readonly (Column<StateRow> & { readonly only?: Relevance })[] = [
   { title: 'node', cell: (row) => row.node },
   { title: 'state', cell: roleText, mark: markState },
@@ -54,6 +57,8 @@ const COLUMNS: readonly (Column<StateRow> & { readonly only?: Relevance })[] = [
   { title: 'applied', cell: (row) => row.applied, only: APPLIED, align: 'right' },
   { title: 'timer', cell: (row) => row.timer, only: TIMER },
   { title: 'disk', cell: (row) => row.disk, only: DISK },
+  { title: 'configuration', cell: (row) => row.configuration ?? '', only: CONFIGURATION },
+  { title: 'its entry', cell: (row) => row.configurationEntries ?? '' },
 ];
 
 function bearsOn({ properties, words }: Relevance, topic: Topic): boolean {
@@ -79,10 +84,12 @@ export function renderState(
   const shown = rows.slice(0, ROWS_MAX);
   // Without a log, the commands that were applied are all that shows progress.
   const hasLog = shown.some(({ log }) => log !== '');
+  const hasChange = shown.some((row) => row.configurationEntries !== undefined);
+  const isNeeded = (only: Relevance): boolean =>
+    bearsOn(only, topic) || (only === APPLIED && !hasLog) || (only === CONFIGURATION && hasChange);
   const columns = COLUMNS.filter(
     ({ only, cell }) =>
-      shown.some((row) => cell(row) !== '') &&
-      (only === undefined || bearsOn(only, topic) || (only === APPLIED && !hasLog)),
+      shown.some((row) => cell(row) !== '') && (only === undefined || isNeeded(only)),
   );
   const fits = renderTable(columns, shown).every((line) => cellsOf(line) <= width);
   const lines = fits

@@ -1,0 +1,89 @@
+// What the table of nodes says about configurations.
+
+import type { Configuration, Entry } from '../../core/index.ts';
+import { configurationText } from '../common/describe-requests.ts';
+import { positionName } from '../common/endpoint.ts';
+import { haveSameMembers, isJoint } from '../common/majority.ts';
+import type { NodeView } from '../common/node-view.ts';
+import { changesNotInEffect } from '../server/active-configurations.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+export interface ConfigurationCells {
+  /** The one that the node uses: `{0 1 2}`, `joint {0 1 2} to {1 2 3}`. `-` if it has none, or that is not known. */
+  readonly configuration?: string;
+  /**
+   * The entry of that configuration, and later ones in the log: `2@1 committed, 4@2 committed (not applied)`; `-` for none.
+   * Absent unless the run has had a membership change.
+   */
+  readonly configurationEntries?: string;
+}
+
+/** Whether a membership change was committed, or is in the log of a node. */
+export function hasMembershipChange({ checker, nodes, initialConfiguration }: World): boolean {
+  // Some libraries begin each log with an entry that names the first members.
+  const isChange = ({ configuration }: Pick<Entry, 'configuration'>): boolean =>
+    configuration === null || !haveSameMembers(configuration, initialConfiguration);
+  const inLog = ({ core, disk }: Server): readonly Pick<Entry, 'configuration'>[] => {
+    if (core === null) return changesIn(disk.read().entries);
+    return [...(core.configurationIndex > 0 ? [core] : []), ...changesNotInEffect(core)];
+  };
+  return checker.configurations.some(isChange) || nodes.some((one) => inLog(one).some(isChange));
+}
+
+export function configurationCells(
+  world: World,
+  server: Server,
+  hasChange: boolean,
+): ConfigurationCells {
+  const { configuration, entries } =
+    server.core === null ? onDisk(world, server) : inUse(server.core);
+  return {
+    configuration: cellOf(configuration),
+    ...(hasChange && { configurationEntries: entries.join(', ') || '-' }),
+  };
+}
+
+interface Known {
+  readonly configuration: Configuration | null;
+  readonly entries: readonly string[];
+}
+
+function inUse(node: NodeView): Known {
+  const { configuration, configurationIndex: index, commitIndex, log } = node;
+  const stage = (at: number): string => (at <= commitIndex ? 'committed' : 'not committed');
+  const entry = log.entryAt(index);
+  const own =
+    entry === undefined ? 'committed, in its snapshot' : `${placeOf(entry)} ${stage(index)}`;
+  const later = changesNotInEffect(node).map(
+    (each) => `${placeOf(each)} ${stage(each.index)} (not applied)`,
+  );
+  return { configuration, entries: [...(index > 0 ? [own] : []), ...later] };
+}
+
+/** A node that is down knows of no commit. If entries count only once applied, its disk does not say what it will use. */
+function onDisk({ raft }: World, { disk, condition, initialConfiguration }: Server): Known {
+  const { snapshot, entries } = disk.read();
+  const last = changesIn(entries).at(-1);
+  const isKnown = raft.about.membersCountOn === 'append' && condition === 'down';
+  const configuration = last?.configuration ?? snapshot?.configuration ?? initialConfiguration;
+  return {
+    configuration: isKnown ? configuration : null,
+    entries: last === undefined ? [] : [`${placeOf(last)} on its disk`],
+  };
+}
+
+function changesIn(entries: readonly Entry[]): readonly Entry[] {
+  return entries.filter(({ kind }) => kind === 'configuration');
+}
+
+function placeOf({ index, term }: Entry): string {
+  return positionName(index, term);
+}
+
+function cellOf(configuration: Configuration | null): string {
+  if (configuration === null) return '-';
+  if (isJoint(configuration)) return `joint ${configurationText(configuration)}`;
+  const isEmpty = configuration.voters.length + configuration.learners.length === 0;
+  return isEmpty ? '-' : configurationText(configuration);
+}
