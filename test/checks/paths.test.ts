@@ -65,6 +65,7 @@ const SHOWING: readonly RuleCode[] = [
   'unanswered-read',
   'quorum-is-ready',
   'nothing-to-leave',
+  'idle-joint',
   'no-leader',
   'unexplained-answer',
   'two-votes',
