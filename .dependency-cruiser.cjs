@@ -236,6 +236,21 @@ module.exports = {
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
     {
+      name: 'fuzz-stands-alone',
+      severity: 'error',
+      comment:
+        'Shards and the queue build on a fuzz session, which knows neither, not even their types.',
+      from: { path: '^apps/cli/fuzz/' },
+      to: { path: '^apps/cli/(shards|fleet)/', reachable: true },
+    },
+    {
+      name: 'below-fuzz',
+      severity: 'error',
+      comment: 'A fuzz session builds on common causes and the overview, which do not know it.',
+      from: { path: '^apps/cli/(causes|overview)/' },
+      to: { path: '^apps/cli/fuzz/', reachable: true },
+    },
+    {
       name: 'no-orphans',
       severity: 'error',
       comment: 'Nothing reaches this file and it reaches nothing.',

@@ -79,6 +79,8 @@ const faults: [file: string, code: string, rule: string][] = [
   ['core/files.ts', "import 'node:fs';", 'builtins-in-pure-folders'],
   ['sim/path.ts', "import 'path';", 'builtins-in-pure-folders'],
   ['core/circle-a.ts', "import './circle-b.ts';", 'no-circles'],
+  ['apps/cli/fuzz/up.ts', "import type {} from '../shards/low.ts';", 'fuzz-stands-alone'],
+  ['apps/cli/causes/up.ts', "import type {} from '../fuzz/up.ts';", 'below-fuzz'],
   ['core/alone.ts', 'export const alone = 1;', 'no-orphans'],
   ['core/nowhere.ts', "import './missing.ts';", 'resolvable'],
 ];
@@ -121,6 +123,7 @@ beforeAll(() => {
   const planted = Object.fromEntries(faults.map(([file, code]) => [file, code]));
   // The other half of the cycle, because a cycle is reported once.
   planted['core/circle-b.ts'] = "import './circle-a.ts';";
+  planted['apps/cli/shards/low.ts'] = 'export {};';
   violations = violationsIn(writeProject({ ...sound, ...planted }));
 });
 

@@ -1,9 +1,9 @@
 // The failures of `run` and `suite`, grouped by their cause.
 
 import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
-import { findingName } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
+import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
 import { signatureOf } from '../../system/failures/signature.ts';
 import { bySize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
@@ -67,9 +67,8 @@ function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
   if (isAccepted(outcome)) return undefined;
   if (failure === undefined) return unreached && signatureOf('inconclusive', messageOf(unreached));
   if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
-  const { property, finding, message } = failure;
-  if (property !== undefined)
-    return waivableRuleOf(finding) ?? signatureOf(finding ? findingName(finding) : '', message);
+  const { property, finding } = failure;
+  if (property !== undefined) return waivableRuleOf(finding) ?? keyOf(symptomOf(outcome.result));
   return isLibrary ? signatureOf('', messageOf(failure)) : undefined;
 }
 

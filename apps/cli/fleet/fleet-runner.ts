@@ -1,13 +1,14 @@
 // `fuzz --queue`: the workers of a queue make the runs and shrink the plans.
 
 import { UsageError } from '../../system/exit.ts';
+import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Dispatcher } from '../../system/queue/dispatcher.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { checksumOf } from '../fuzz/progress-file.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import type { Range, ShrinkOrder, Summary } from '../fuzz/schemas.ts';
-import { summaryOf } from '../fuzz/summary.ts';
+import { shrinkAnswerOf, summaryOf } from '../fuzz/summary.ts';
 import { JOB_RUNS_MAX, type JobHead, problemInResult, type Result, type Work } from './jobs.ts';
 
 /** Jobs in Redis: for each job that the workers do at once, at least, and at most. */
@@ -55,10 +56,11 @@ export class FleetRunner implements Runner {
     return summaryOf(range, this.head, (part) => this.attempt(part));
   }
 
-  async shrink(shrink: ShrinkOrder, index: number): Promise<string | null> {
+  async shrink(shrink: ShrinkOrder, index: number): Promise<ShrinkAnswer> {
     const answered = await this.ask(`shrink-${index}-${checksumOf(shrink)}`, { shrink });
-    const result = answered.kind === 'answer' ? answered.answer : null;
-    return result !== null && 'text' in result ? result.text : null;
+    if (answered.kind !== 'answer') return shrinkAnswerOf(answered);
+    const { answer } = answered;
+    return answer !== null && 'text' in answer ? answer : { text: null };
   }
 
   withdraw(): void {

@@ -20,6 +20,7 @@ import {
   Count,
   type Data,
   type FieldsOf,
+  optional,
   orNull,
   Text,
   Texts,
@@ -49,7 +50,7 @@ const HeadSchema = closed({
 const RangeWork = closed({ range: RangeSchema });
 const ShrinkWork = closed({ shrink: ShrinkOrderSchema });
 const RangeResult = closed({ version, summary: SummarySchema });
-const ShrinkResult = closed({ version, text: orNull(Text) });
+const ShrinkResult = closed({ version, text: orNull(Text), problem: optional(Text) });
 
 /** What all jobs of a fuzz session have in common. */
 export type JobHead = Data<typeof HeadSchema>;

@@ -45,9 +45,11 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
       { workers, auditors, jobs, signal },
     );
     if ('shrink' in job) {
-      const text = await runner.shrink(job.shrink);
-      if (text !== null) done.shrunk += 1;
-      return { version: VERSION, text };
+      const answer = await runner.shrink(job.shrink);
+      // Another worker can finish what this one has begun.
+      if (signal.aborted) return null;
+      if (answer.text !== null) done.shrunk += 1;
+      return { version: VERSION, ...answer };
     }
     const summary = await runner.make(job.range);
     done.runs += summary?.totals.runs ?? 0;

@@ -13,6 +13,7 @@ import {
   titleOf,
   wrapped,
 } from '../../../sim/view/index.ts';
+import { needsSeed } from '../../system/failures/remarks.ts';
 import type { ReportLook } from '../report/failure.ts';
 import type { FailedRun } from './schemas.ts';
 import { isStatement } from '../../system/failures/statements.ts';
@@ -42,7 +43,13 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   const { failure, tags, scenario, facts = [], commands } = bug;
   const { style, columns, width = Infinity } = look;
   const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure, scenario);
-  const title = firstLines(hanging(`✗ ${titleOf(short, ...tags)}`, width + 2), TITLE_MAX);
+  const title = firstLines(
+    hanging(
+      `✗ ${titleOf(short, ...tags, ...(needsSeed(scenario ?? '') ? ['may need its seed'] : []))}`,
+      width + 2,
+    ),
+    TITLE_MAX,
+  );
   const story = [...short.story, ...stackOf(failure)]
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => hanging(line, width));
@@ -59,6 +66,19 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   ];
 }
 
+/** The headline of a run, with what tells its bug from others of that rule. */
+export function labelOf(run: FailedRun): string {
+  const { rule, facts = [], site } = run.finding ?? {};
+  // The fact of a panic is its message, which the headline has.
+  const more = rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`];
+  return `${headlineOf(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
+}
+
+function headlineOf({ headline, finding, property, verdict }: FailedRun): string {
+  const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
+  return printable(headline ?? findRule(finding?.rule)?.headline ?? plain);
+}
+
 /** Where a library crashed. */
 function stackOf(failure: Failure | FailedRun): string[] {
   const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
@@ -67,10 +87,9 @@ function stackOf(failure: Failure | FailedRun): string[] {
 
 /** The nodes and numbers in its message are those of the whole run, and not of its scenario. */
 function shortFormOfRun(run: FailedRun, scenario: string | null): ShortForm {
-  const { finding, property, verdict, message } = run;
-  const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
+  const { message } = run;
   return {
-    headline: findRule(finding?.rule)?.headline ?? plain,
+    headline: headlineOf(run),
     story: [
       printable(`${scenario === null ? '' : 'before shrinking: '}${message.split('\n', 1)[0]}`),
     ],

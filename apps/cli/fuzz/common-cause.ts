@@ -4,6 +4,7 @@ import { testedIn } from '../../../sim/view/index.ts';
 import { runToEnd } from '../../system/execute.ts';
 import type { Tools } from './run-session.ts';
 import type { Totals } from './schemas.ts';
+import { groupOf } from './totals.ts';
 import { waivableRuleOf } from '../report/common-cause.ts';
 import { type Case, findCommonCause } from '../causes/common-cause.ts';
 
@@ -22,7 +23,7 @@ export function commonCauseOfRuns(totals: Totals, tools: Tools) {
         const test = engine.parseFile('plan', plan, { read: () => undefined }).tests.at(0);
         return test && runToEnd(engine.start(test, { seed: '1', trace: false, raft }), signal, {});
       };
-      const group = waivableRuleOf(finding) ?? bug.signature;
+      const group = waivableRuleOf(finding) ?? groupOf(bug);
       return { bug, group, count: bug.runs, message, finding, evidence, runOn };
     });
   const [total, tested] = [totals.runs - totals.skipped, testedIn(options)];

@@ -9,8 +9,14 @@ import { isFailure } from '../report/reporter.ts';
 import { listedFailures } from '../run/listed-failures.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
-import { failingIn, runSaved, type SavedOutcome, type SavedRun } from './saved.ts';
-import type { Bug, FuzzSession, Totals } from './schemas.ts';
+import {
+  failingIn,
+  runSaved,
+  type SavedOptions,
+  type SavedOutcome,
+  type SavedRun,
+} from './saved.ts';
+import type { FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { signatureIn } from '../../system/failures/signature.ts';
 import type { Subject } from './subject.ts';
 import { updateKnown } from './update-known.ts';
@@ -22,9 +28,13 @@ export interface Examiner {
   readonly engine?: Engine;
   /** The adapter of that engine. */
   readonly raft?: RaftFactory | undefined;
-  run(file: string): Promise<SavedRun>;
+  run(file: string, options?: SavedOptions): Promise<SavedRun>;
   /** How the saved scenario of a bug fails. */
-  examine(file: string, bug: Bug): Promise<{ outcome: SavedOutcome | null; signature: string }>;
+  examine(
+    file: string,
+    run: FailedRun,
+    skipsCause: boolean,
+  ): Promise<{ outcome: SavedOutcome | null; signature: string }>;
   /** Writes the page of a failure, if pages are wanted. */
   withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
   /** The scenarios of known findings that have run, and have ended in a user-visible failure that is not known. */
@@ -42,16 +52,17 @@ export async function localExaminer(
   const { session, options, workers, host } = tools;
   const { known, raft } = modules;
   const keepPage = await pageKeeper(options, engineOf(modules), host);
-  const run = (file: string): Promise<SavedRun> =>
-    runSaved(file, { modules, workers, host, tested: options });
+  const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
+    runSaved(file, { modules, workers, host, tested: options, ...more });
   return {
     reach: reachOf(raft?.about),
     engine: engineOf(modules),
     raft,
     run,
-    async examine(file, bug) {
-      const ran = await run(file);
-      const [signature = bug.signature] = signaturesOf(ran, session);
+    async examine(file, failed, skipsCause) {
+      const ran = await run(file, { skipsCause });
+      const failing = failingIn(ran).at(0);
+      const signature = failing ? signatureIn(session, failing.result) : failed.signature;
       return { signature, outcome: ran.kind === 'ran' ? (ran.outcomes[0] ?? null) : null };
     },
     async withPage(outcome) {
@@ -64,9 +75,4 @@ export async function localExaminer(
       known !== undefined && options.updateKnown === true && updateKnown(known, failures, host),
     knownSummary: ({ seen }) => known?.summary(seen),
   };
-}
-
-/** The ways in which the tests of a file fail. */
-export function signaturesOf(run: SavedRun, session: FuzzSession): string[] {
-  return failingIn(run).map(({ result }) => signatureIn(session, result));
 }

@@ -1,230 +1,239 @@
-// The scenarios in the folder of a fuzz session: runs those that were there, and saves, shrinks and shows new ones.
+// The bugs of a fuzz session on their way to the report. `apps/system/failures/` groups, saves and shrinks them.
 
 import { basename } from 'node:path';
-import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { type Progress, secondsText, whileShowing } from '../../system/progress.ts';
-import { commonCauseOfRuns } from './common-cause.ts';
-import type { CommonCause } from '../report/common-cause.ts';
-import type { Bug, Small, Totals } from './schemas.ts';
-import { filesOf } from './session.ts';
-import type { Tools } from './run-session.ts';
-import { signaturesOf } from './examiner.ts';
-import type { BugReport } from './report.ts';
-import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
+import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
+import { blocksOf, bySeverity, isAvoidable, partitioned } from '../../system/failures/ranking.ts';
 import { statementLines, statementsIn } from '../../system/failures/statements.ts';
+import { asReady, Triage } from '../../system/failures/triage.ts';
+import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
+import { shortFormOf } from '../../../sim/view/index.ts';
+import type { CommonCause } from '../report/common-cause.ts';
+import { commonCauseOfRuns } from './common-cause.ts';
+import type { EarlierFiles } from './earlier-files.ts';
+import type { BugReport } from './report.ts';
+import type { Tools } from './run-session.ts';
+import type { SavedOutcome } from './saved.ts';
+import type { Bug, FailedRun, Progress, Small, Totals } from './schemas.ts';
+import { filesOf, searchText } from './session.ts';
+import { groupIn, groupOf } from './totals.ts';
 
 /** An earlier file shows the bug, so it gets none of its own. */
-const UNSAVED = { plan: null, shrunk: null, text: null } as const;
+const UNSAVED = { plan: null, shrunk: null, text: null, outcome: null } as const;
 
-interface Phase {
-  readonly what: string;
-  readonly done: number;
-  readonly all: number;
-}
+type FoundCause = NonNullable<Awaited<ReturnType<typeof commonCauseOfRuns>>>;
 
 export class Findings {
-  /** The scenario of each failure that is not known; null if it has none. */
+  /** The scenario of each new bug; null if it has none. */
   readonly failures: (SavedOutcome | null)[] = [];
   readonly smalls: Small[] = [];
-  /** The files of earlier fuzz sessions, and what became of them. */
-  readonly saved: { readonly file: string; readonly run: SavedRun }[] = [];
   /** The bugs, as they were reported. */
   readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
-  savedFailing = 0;
-  savedUnreadable = 0;
   private readonly tools: Tools;
-  private readonly progress: Progress;
-  private readonly started: number;
-  private readonly shrinking = { what: 'shrinking failures', done: 0, all: 0 };
-  /** A file that shows a bug, by the signature of its failure. */
-  private readonly savedAs = new Map<string, string>();
+  private readonly bar: Bar;
+  private readonly earlier: EarlierFiles;
+  private readonly triage: Triage<FailedRun>;
+  /** By run: the work for shrinking it. */
+  private readonly budgets = new Map<number, number>();
 
-  constructor(tools: Tools, progress: Progress) {
+  constructor(tools: Tools, bar: Bar, earlier: EarlierFiles) {
+    const { session, options, folder, host, runner } = tools;
     this.tools = tools;
-    this.progress = progress;
-    this.started = tools.host.now();
+    this.bar = bar;
+    this.earlier = earlier;
+    const shrink = ({ index }: FailedRun, text: string) => {
+      // A number of runs that was typed takes the place of the session's budget.
+      const { shrinkRuns: runs } = options;
+      const budget =
+        runs === undefined ? { runs: BUDGET_RUNS, work: this.budgets.get(index) } : { runs };
+      return runner.shrink({ text, ...budget }, index);
+    };
+    this.triage = new Triage({
+      folder,
+      signal: host.interrupted,
+      filesOf: (run) => filesOf(run, session),
+      shrink: options.shrink === false ? undefined : shrink,
+    });
   }
 
-  /** A bug that an earlier fuzz session has saved needs no search. */
-  async runEarlier(names: readonly string[]): Promise<void> {
-    const { session, examiner, folder, host, reporter } = this.tools;
-    for (const [done, name] of names.entries()) {
-      if (host.interrupted.aborted) return;
-      if (!folder.has(name)) continue;
-      const file = folder.shownFile(name);
-      const phase = { what: 'running saved scenarios', done, all: names.length };
-      const run = await this.during(phase, () => examiner.run(file));
-      const outcomes: SavedOutcome[] = [];
-      for (const each of run.kind === 'ran' ? run.outcomes : [])
-        outcomes.push(await examiner.withPage(each));
-      const shown = run.kind === 'ran' ? { ...run, outcomes } : run;
-      this.saved.push({ file, run: shown });
-      reporter.saved(file, shown);
-      if (run.kind === 'unreadable') this.savedUnreadable += 1;
-      const failing = failingIn(run);
-      if (failing.length > 0) this.savedFailing += 1;
-      this.failures.push(...failing);
-      for (const signature of signaturesOf(run, session)) {
-        if (!this.savedAs.has(signature)) this.savedAs.set(signature, file);
+  /** Saves and names the first run of a bug. */
+  announce(bug: Bug): void {
+    try {
+      if (this.isNew(bug)) this.triage.record(bug.first);
+    } finally {
+      this.tools.reporter.failed?.(bug.first);
+    }
+  }
+
+  /** Saves, shrinks and shows every bug, and removes no earlier file. Returns how many bugs there are. */
+  async show(totals: Totals, before: Progress): Promise<number> {
+    const { host, options, reporter, runner } = this.tools;
+    this.record(totals, before);
+    let cause = host.interrupted.aborted ? undefined : await commonCauseOfRuns(totals, this.tools);
+    const worstFirst = totals.bugs.toSorted((one, other) =>
+      bySeverity(one.smallest, other.smallest),
+    );
+    const families = partitioned(worstFirst, familyOf);
+    // The report begins with the common cause.
+    const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
+    const ready = new Map<Bug, BugReport>();
+    const pool = { width: Math.max(options.jobs, runner.width), stop: () => runner.stop() };
+    const verb = options.shrink === false ? 'explaining' : 'shrinking';
+    const state = () => ({
+      share: ready.size / order.length,
+      facts: `${verb} failures: ${ready.size} of ${order.length} done`,
+    });
+    const showAll = async (): Promise<void> => {
+      for await (const [bug, report] of asReady(order, (one) => this.reportOf(one, totals), pool)) {
+        ready.set(bug, report);
+        this.bar.hide();
+        if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report);
+        let isShown = false;
+        while (cause === undefined && families.at(0)?.every((one) => ready.has(one))) {
+          const family = families.shift() ?? [];
+          await this.showFamily(
+            family.flatMap((one) => ready.get(one) ?? []),
+            before.earlier,
+          );
+          isShown ||= family.includes(bug);
+        }
+        if (!isShown) reporter.waiting?.(report);
+      }
+    };
+    if (order.length > 0) await whileShowing(this.bar, state, showAll);
+    this.smalls.sort((one, other) => one.index - other.index);
+    this.reports.sort((one, other) => one.smallest.index - other.smallest.index);
+    for (const report of this.reports) {
+      if (report.known === null) this.failures.push(report.outcome);
+      reporter.bug?.(report);
+    }
+    return this.reports.length;
+  }
+
+  private isNew(bug: Bug): boolean {
+    return this.earlier.showing(groupOf(bug)) === undefined;
+  }
+
+  /** Puts the shortest run of each new bug on disk before anything is shrunk, and allots the work for that. */
+  private record({ bugs, ...search }: Totals, before: Progress): void {
+    const { session } = this.tools;
+    const fresh = bugs.filter((bug) => this.isNew(bug));
+    const budgets = allotWork(
+      search,
+      fresh.map(({ smallest }) => smallest),
+    );
+    const resumed = new Map(before.totals.bugs.map((bug) => [groupOf(bug), bug.smallest]));
+    for (const [at, bug] of fresh.entries()) {
+      this.budgets.set(bug.smallest.index, budgets[at]);
+      this.triage.record(bug.smallest);
+      for (const run of [bug.first, resumed.get(groupOf(bug)) ?? bug.first]) {
+        if (!before.earlier.includes(filesOf(run, session).plan))
+          this.triage.replace(run, bug.smallest);
       }
     }
   }
 
-  /** Reports the scenarios of known findings that have come to fail in another way. */
-  async showListed(): Promise<void> {
-    const { examiner, reporter } = this.tools;
-    const outcomes = await examiner.listed();
-    for (const file of new Set(outcomes.map(({ result }) => result.file))) {
-      const own = outcomes.filter(({ result }) => result.file === file);
-      const run = { kind: 'ran', outcomes: own, isListed: true } as const;
-      this.saved.push({ file, run });
-      reporter.saved(file, run);
-      this.savedFailing += 1;
-      this.failures.push(...own);
-    }
+  /** How a bug looks once it is small. */
+  private async reportOf(bug: Bug, totals: Totals): Promise<BugReport> {
+    const { session, examiner, host } = this.tools;
+    const { runs, smallest } = bug;
+    const key = keyOf(smallest);
+    const found = { signature: bug.signature, key, runs, firstRun: bug.first.index, smallest };
+    const known = this.earlier.showing(groupOf(bug))?.result.file;
+    if (known !== undefined) return { ...found, ...UNSAVED, known };
+    const rate = { count: runs, runs: totals.runs - totals.skipped, options: searchText(session) };
+    const saved = await this.triage.save(smallest, rate);
+    const report = { ...found, ...saved, known: null, outcome: null };
+    const file = saved.shrunk ?? saved.plan;
+    if (file === null || host.interrupted.aborted) return report;
+    const isSpent = this.budgets.get(smallest.index) === 0;
+    const { outcome, signature } = await examiner.examine(file, smallest, isSpent);
+    if (bug.key === undefined)
+      return {
+        ...report,
+        outcome,
+        signature,
+        known: this.earlier.showing(signature)?.result.file ?? null,
+      };
+    if (outcome === null || groupIn(session, symptomOf(outcome.result, session)) === bug.key)
+      return { ...report, outcome, signature };
+    const instead = outcome.result.failure?.message ?? 'it passed';
+    return {
+      ...report,
+      problem: saved.problem ?? `when ${file} was repeated, it did not show this bug: ${instead}`,
+    };
   }
 
-  /** Saves, shrinks and shows every bug, and removes no `earlier` file. Returns how many bugs there are. */
-  async show(totals: Totals, earlier: readonly string[]): Promise<number> {
-    const { examiner, folder, reporter } = this.tools;
-    const { bugs } = totals;
-    this.shrinking.all = bugs.filter(({ signature }) => !this.savedAs.has(signature)).length;
-    const first = await this.showCommonCause(totals);
-    await this.saveAll(
-      bugs.filter((bug) => bug !== first?.bug && !this.savedAs.has(bug.signature)),
-    );
-    const reports: BugReport[] = [];
-    const phase = { what: 'explaining failures', done: 0, all: bugs.length };
-    await this.during(phase, async () => {
-      for (const bug of bugs)
-        phase.done = reports.push(bug === first?.bug ? first.report : await this.reportOf(bug));
-    });
-    this.smalls.push(
-      ...reports.map(({ smallest: { index }, signature, text }) => ({ index, signature, text })),
-    );
-    const kept = this.distinct(reports);
-    const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
-    if (first?.file) needed.add(first.file);
-    // A plan may fail in another way than its shrunk form, and stays with it all the same.
-    const isEarlier = (file: string): boolean => earlier.includes(basename(file));
-    for (const files of reports.map(filesIn)) {
-      if (files.some(isEarlier)) continue;
-      for (const file of files) if (!needed.has(file)) folder.remove(basename(file));
-    }
-    for (const report of kept) {
-      const { outcome, known } = report;
-      if (known === null) this.failures.push(outcome);
-      const shown =
-        known === null
-          ? { ...report, outcome: outcome && (await examiner.withPage(outcome)) }
-          : { ...report, ...UNSAVED, outcome: null };
-      this.reports.push(shown);
-      reporter.bug(shown);
-    }
-    return kept.length;
-  }
-
-  /** Comes before the other bugs are shrunk, which can take long. Returns the bug that it shows, and its file. */
-  private async showCommonCause(totals: Totals) {
-    const { folder, host, reporter } = this.tools;
-    if (host.interrupted.aborted) return undefined;
-    const found = await commonCauseOfRuns(totals, this.tools);
-    if (found === undefined) return undefined;
-    const [{ bug }] = found.cases;
-    if (!this.savedAs.has(bug.signature)) await this.saveAll([bug]);
-    const report = await this.reportOf(bug);
-    const { rule, message } = found.cause;
+  private showCommonCause({ cause }: FoundCause, report: BugReport): void {
+    const { folder, reporter } = this.tools;
+    const { rule, message } = cause;
     const { failure } = report.outcome?.result ?? {};
-    // Shrinking keeps the property, but not always the rule.
+    // A shard of an earlier version may have shrunk it to another rule.
     const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
     const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
     this.commonCause = {
-      ...found.cause,
+      ...cause,
       message: isOther ? message : (failure?.message ?? message),
-      smallest: { place: file ?? bug.smallest.ticket, statements },
+      smallest: { place: file ?? report.smallest.ticket, statements },
     };
     reporter.commonCause?.(this.commonCause);
-    return { bug, report, file };
   }
 
-  private async saveAll(bugs: readonly Bug[]): Promise<void> {
-    const { session, folder, host, options, reporter, runner } = this.tools;
-    const plans = bugs.flatMap(({ smallest }) => {
-      const { plan: text, property, index } = smallest;
-      return text === null ? [] : [{ text, property, index, names: filesOf(smallest, session) }];
-    });
-    for (const { text, names } of plans) folder.keep(names.plan, text);
-    // Without a property, the implementation did not answer, and each candidate would wait as long.
-    const open = plans.filter(
-      ({ names, property }) => !folder.has(names.shrunk) && property !== 'stalled',
-    );
-    this.shrinking.done += bugs.length - open.length;
-    if (options.shrink === false || open.length === 0 || host.interrupted.aborted) return;
-    reporter.shrinking(open.length);
-    const shrink = async ({ text, names, index }: (typeof plans)[number]): Promise<void> => {
-      if (host.interrupted.aborted) return;
-      const shrunk = await runner.shrink({ text, runs: options.shrinkRuns ?? BUDGET_RUNS }, index);
-      if (shrunk !== null) folder.keep(names.shrunk, shrunk);
-      this.shrinking.done += 1;
-    };
-    await this.during(this.shrinking, () => Promise.all(open.map(shrink)));
-  }
-
-  /** Shows the progress of a phase, whose `done` the work may raise. */
-  private during<Result>(phase: Phase, work: () => Promise<Result>): Promise<Result> {
-    const state = () => {
-      const { what, done, all } = phase;
-      const time = secondsText(this.tools.host.now() - this.started);
-      return { share: done / all, facts: `${what}: ${done} of ${all} done, ${time}` };
-    };
-    return phase.all === 0 ? work() : whileShowing(this.progress, state, work);
-  }
-
-  /** How a bug looks once it is small. */
-  private async reportOf(bug: Bug): Promise<BugReport> {
-    const { session, examiner, folder, host } = this.tools;
-    const { signature, runs, smallest } = bug;
-    const names = filesOf(smallest, session);
-    const [plan, shrunk] = [names.plan, names.shrunk].map((name) =>
-      folder.has(name) ? folder.shownFile(name) : null,
-    ) as [string | null, string | null];
-    const found = { signature, runs, firstRun: bug.first.index, smallest };
-    const report = {
-      ...found,
-      plan,
-      shrunk,
-      text: folder.textOf(shrunk),
-      known: null,
-      outcome: null,
-    };
-    const known = this.savedAs.get(signature);
-    if (known !== undefined) return { ...report, ...UNSAVED, known };
-    const file = shrunk ?? plan;
-    if (file === null || host.interrupted.aborted) return report;
-    const small = await examiner.examine(file, bug);
-    return { ...report, ...small, known: this.savedAs.get(small.signature) ?? null };
-  }
-
-  /**
-   * Bugs that looked like several may fail in the same way once they are small. Of those the smallest is kept, with the
-   * runs of all.
-   */
-  private distinct(reports: readonly BugReport[]): BugReport[] {
-    const sized = reports.map((report) => {
-      const text = this.tools.folder.textOf(report.shrunk ?? report.plan) ?? '';
-      return { report, size: statementsIn(text) || Infinity };
-    });
-    const kept = new Map<string, BugReport>();
-    for (const { report } of sized.sort((a, b) => (a.size < b.size ? -1 : 1))) {
-      const { signature, runs, firstRun } = report;
-      const same = kept.get(signature) ?? { ...report, runs: 0 };
-      const first = Math.min(same.firstRun, firstRun);
-      kept.set(signature, { ...same, runs: same.runs + runs, firstRun: first });
+  private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {
+    const { session, examiner, folder, reporter } = this.tools;
+    for (const { smallest, signature, text } of all)
+      this.smalls.push({ index: smallest.index, signature, text });
+    const sizes = new Map(all.map((report) => [report.smallest, this.sizeOf(report)]));
+    const sizeOf = ({ smallest }: BugReport): number => sizes.get(smallest) ?? 0;
+    const nameOf = (report: BugReport): string =>
+      groupIn(session, { ...report.smallest, signature: report.signature });
+    // Before edition 0.8, bugs that looked like several can have one signature once they are small.
+    const kept = partitioned(
+      all.toSorted((one, other) => sizeOf(one) - sizeOf(other)),
+      nameOf,
+    ).map(joined);
+    const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
+    for (const files of all.map(filesIn)) {
+      if (files.some((file) => earlier.includes(basename(file)))) continue;
+      for (const file of files)
+        if (!needed.has(file) && file !== this.commonCause?.smallest.place)
+          folder.remove(basename(file));
     }
-    return [...kept.values()].sort((a, b) => a.smallest.index - b.smallest.index);
+    const shown: BugReport[] = [];
+    for (const report of kept) {
+      const { known, outcome } = report;
+      const own =
+        known === null ? { outcome: outcome && (await examiner.withPage(outcome)) } : UNSAVED;
+      shown.push({ ...report, ...own });
+    }
+    this.reports.push(...shown);
+    const needsOf = (report: BugReport): readonly string[] => {
+      const { failure } = (report.outcome ?? this.earlier.showing(nameOf(report)))?.result ?? {};
+      return failure === undefined ? [] : shortFormOf(failure).needs;
+    };
+    this.bar.hide();
+    for (const block of blocksOf(shown, ({ smallest }) => smallest, needsOf))
+      reporter.block?.(block);
   }
+
+  private sizeOf({ shrunk, plan, known }: BugReport): number {
+    const text = this.tools.folder.textOf(known ?? shrunk ?? plan);
+    return text === null ? Number.MAX_SAFE_INTEGER : statementsIn(text);
+  }
+}
+
+/** Only bugs of one family can share a block, or turn out to be one. */
+function familyOf({ key, smallest }: Bug): string {
+  const rule = key === undefined ? undefined : smallest.finding?.rule;
+  return JSON.stringify([smallest.property, rule, isAvoidable(smallest)]);
+}
+
+/** The first, with the runs of all. */
+function joined(reports: readonly BugReport[]): BugReport {
+  const runs = reports.reduce((sum, report) => sum + report.runs, 0);
+  return { ...reports[0], runs, firstRun: Math.min(...reports.map(({ firstRun }) => firstRun)) };
 }
 
 function filesIn({ plan, shrunk }: BugReport): string[] {

@@ -1,4 +1,4 @@
-// A fuzz session for the summary of a job: at most 15 lines of Markdown about its first bug, and a folded account.
+// A fuzz session for the summary of a job: at most 15 lines of Markdown about its worst bug, and a folded account.
 
 import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
@@ -19,10 +19,11 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
     saved: (file, run) => {
       if (run.kind === 'unreadable' || failingIn(run).length > 0) failing.push(file);
     },
-    failed: nothing,
+    rechecked: ({ test }, recheck) => {
+      if (recheck.answer === 'still-fails' && recheck.shown !== undefined) failing.push(test.file);
+    },
     differed: (ticket, { difference }) => failing.push(`${ticket}: ${difference.message}`),
-    shrinking: nothing,
-    bug: (report) => bugs.push(report),
+    block: (reports) => bugs.push(...reports),
     coverage: nothing,
     end: (summary) => {
       const { session, totals, interrupted, status } = summary;

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../sim/index.ts';
 import { counted, grouped, reproduceLine, testedName } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
-import type { Findings } from './findings.ts';
+import type { EarlierFiles } from './earlier-files.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
 import type { Tools } from './run-session.ts';
 import { failingIn, type SavedOutcome } from './saved.ts';
@@ -13,6 +13,11 @@ import { shardText } from './shard.ts';
 import type { Bug, Count, Overview } from '../overview/model.ts';
 import { bugOf, rowOf, statementsOf } from '../overview/outcome.ts';
 import { writeOverview } from '../overview/page.ts';
+
+interface Findings {
+  readonly reports: readonly BugReport[];
+  readonly saved: EarlierFiles['runs'];
+}
 
 /** `pages`: the folder of `--html`. Returns the path of the file, if a name was free. Errors: a `UsageError`. */
 export function writeSessionOverview(

@@ -3,6 +3,9 @@
 
 import type { Engine } from '../../system/engine-loader.ts';
 import type { ExitStatus } from '../../system/exit.ts';
+import { keyOf } from '../../system/failures/grouping.ts';
+import type { Recheck } from '../../system/failures/recheck.ts';
+import type { SavedBug } from '../../system/failures/triage.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import type { Account } from '../report/account.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -26,19 +29,15 @@ export interface FuzzSessionHead extends FuzzOptions {
 }
 
 /** A bug, and where to find it. */
-export interface BugReport {
+export interface BugReport extends SavedBug {
   readonly signature: string;
+  /** See `keyOf`. */
+  readonly key: string;
   /** How many runs failed by it. */
   readonly runs: number;
   /** The number of the first of them. */
   readonly firstRun: number;
   readonly smallest: FailedRun;
-  /** The file with everything that its smallest run did. */
-  readonly plan: string | null;
-  /** The file that the plan was shrunk to. */
-  readonly shrunk: string | null;
-  /** The text of that file. */
-  readonly text: string | null;
   /** A file of an earlier fuzz session that fails in the same way. */
   readonly known: string | null;
   /** What its smallest scenario came to. */
@@ -70,17 +69,25 @@ export interface FuzzSessionSummary extends Account {
 
 /** Writes a fuzz session down. */
 export interface FuzzReporter {
+  /** Whether it prints each block as it comes. */
+  readonly streams?: true;
   begin(head: FuzzSessionHead): void;
   saved(file: string, run: SavedRun): void;
-  /** The first run that fails in some way. */
-  failed(run: FailedRun): void;
+  /** After the search, for a saved failure that no longer fails on its own seed. */
+  rechecked?(saved: SavedOutcome, answer: Recheck<string>): void;
+  /** The first run of a bug. */
+  failed?(run: FailedRun): void;
   differed(ticket: string, run: DifferentRun): void;
   /** A worker of the queue came or went. People read that on standard error. */
   worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
-  shrinking(count: number): void;
   /** Before the bugs. The summary has it, too. */
   commonCause?(cause: CommonCause): void;
-  bug(report: BugReport): void;
+  /** Bugs that share a block, the smallest first. Blocks come worst first, each as soon as those before it have come. */
+  block?(reports: readonly BugReport[]): void;
+  /** A bug is ready, but its block must wait for others. */
+  waiting?(report: BugReport): void;
+  /** Each bug once more, when all are ready, in the order of their smallest runs. */
+  bug?(report: BugReport): void;
   coverage(totals: Totals, uncovered: MissingCoverage): void;
   end(summary: FuzzSessionSummary): void;
 }
@@ -112,18 +119,24 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
       line({ type: 'saved', file, verdicts: run.outcomes.map(({ result }) => result.verdict) });
       run.outcomes.forEach((outcome) => tests.tested(outcome));
     },
-    failed: (run) => line({ type: 'run', ...withoutPlan(run) }),
+    rechecked: ({ test: { file } }, recheck) => {
+      const shown = recheck.answer === 'still-fails' ? recheck.shown : undefined;
+      const reason = recheck.answer === 'cannot-tell' ? recheck.reason : undefined;
+      const by = { scenario: shown?.scenario, seed: shown?.result.seed };
+      line({ type: 'recheck', file, answer: recheck.answer, reason, ...by });
+    },
+    failed: (run) => line({ type: 'run', ...withoutPlan(run), key: keyOf(run) }),
     differed: (ticket, { index, difference }) =>
       line({ type: 'difference', ticket, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),
-    shrinking: () => undefined,
-    bug: ({ outcome, smallest, firstRun: _firstRun, text: _text, ...rest }) => {
+    bug: ({ outcome, smallest, signature, runs, plan, shrunk, known, key, problem }) => {
       line({
         type: 'bug',
         level: smallest.level ?? outcome?.result.failure?.level,
         evidence: smallest.evidence ?? outcome?.result.failure?.evidence,
-        ...rest,
+        ...{ signature, runs, plan, shrunk, known },
         smallest: withoutPlan(smallest),
+        ...{ key, problem },
       });
       if (outcome !== null) tests.tested(outcome);
     },

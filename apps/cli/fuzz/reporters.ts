@@ -3,6 +3,7 @@
 import type { Engine } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { annotate, annotateAccount, annotator } from '../report/annotations.ts';
+import { announcing } from './announcements.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from './options.ts';
 import { type FuzzReporter, jsonReporter } from './report.ts';
@@ -15,7 +16,7 @@ export function fuzzReporter(
   engine: Engine,
   host: Host,
 ): FuzzReporter {
-  return annotated(REPORTERS[reporter](engine, host), host);
+  return announcing(annotated(REPORTERS[reporter](engine, host), host), host);
 }
 
 /** Also writes the annotations of a job on GitHub. */
@@ -33,7 +34,7 @@ function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
       annotate(host, { title: 'not deterministic', lines: [run.difference.message, replayId] });
     },
     bug(report) {
-      reporter.bug(report);
+      reporter.bug?.(report);
       const { property, message, ticket: replayId } = report.smallest;
       if (report.outcome !== null) tests.tested(report.outcome);
       else annotate(host, { title: property, lines: [message, replayId] });

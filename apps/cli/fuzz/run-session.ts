@@ -16,12 +16,14 @@ import { type ShownWarning, shownWarning } from '../report/warnings.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
 import { isMissing, missingIn, rulesIn } from './coverage.ts';
+import { EarlierFiles } from './earlier-files.ts';
 import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
+import { groupOf } from './totals.ts';
 
 /** What a fuzz session works with. */
 export interface Tools {
@@ -33,7 +35,7 @@ export interface Tools {
   readonly runner: Runner;
   readonly examiner: Examiner;
   /** Where the progress is kept. */
-  readonly journal: Pick<FuzzSessionFolder, 'save' | 'forget'>;
+  readonly journal: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
   /** The command that goes on with it. */
   readonly command: string;
   /** The command that makes its runs with other options. */
@@ -47,29 +49,35 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const { session, command, examiner, host, journal, options, reporter, runner } = tools;
   const bar = await createProgress(host);
   const begun = host.now();
-  const findings = new Findings(tools, bar);
+  const earlier = new EarlierFiles(tools, bar);
+  const findings = new Findings(tools, bar, earlier);
   const isShard = options.shard !== undefined;
-  journal.save(before);
+  journal.saveProgress(before);
   // What concerns the whole fuzz session is left to `merge`.
-  if (!isShard) await findings.runEarlier(before.earlier);
+  if (!isShard) await earlier.runSaved(before.earlier);
   const started = host.now();
-  const { summary, elapsedMs } = await search(tools, before, bar);
+  const { summary, elapsedMs } = await search(tools, before, bar, findings);
   const searched = host.now();
   const { totals, different } = summary;
-  await findings.showListed();
-  const bugs = await findings.show(totals, before.earlier);
-  const { savedFailing, savedUnreadable, failures, smalls } = findings;
+  await earlier.recheck(totals);
+  await earlier.showListed();
+  const bugs = await findings.show(totals, before);
+  const { failing: savedFailing } = earlier;
+  const { smalls } = findings;
   const missing = missingIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
   const isUncovered = session.coverage && uncovered.reason === null && isMissing(uncovered);
   if (session.coverage) reporter.coverage(totals, uncovered);
   const interrupted = host.interrupted.aborted;
-  const isListed = !interrupted && examiner.list(failures);
+  const isListed = !interrupted && examiner.list([...earlier.failures, ...findings.failures]);
   const status = statusOf({
     interrupted,
     internal: different.length > 0,
-    failed: isUncovered || (totals.failed + savedFailing > 0 && !isListed),
-    usage: savedUnreadable > 0 || isEmpty(totals),
+    failed:
+      isUncovered ||
+      earlier.failingOnOtherSeeds > 0 ||
+      (totals.failed + savedFailing > 0 && !isListed),
+    usage: earlier.unreadable > 0 || isEmpty(totals),
   });
   const ending: FuzzSessionSummary = {
     session,
@@ -99,18 +107,28 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   try {
     if (options.html !== undefined) {
       const { writeSessionOverview } = await import('./overview.ts');
-      overview = writeSessionOverview(options.html, ending, findings, tools);
+      overview = writeSessionOverview(
+        options.html,
+        ending,
+        { reports: findings.reports, saved: earlier.runs },
+        tools,
+      );
     }
   } finally {
     reporter.end({ ...ending, overview });
   }
-  if (!interrupted) journal.forget();
+  if (!interrupted) journal.forgetProgress();
   if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(totals, options);
   return status;
 }
 
 /** Makes the runs that are left, and reports each new way to fail. */
-async function search(tools: Tools, before: Progress, bar: Bar): Promise<Omit<Ending, 'smalls'>> {
+async function search(
+  tools: Tools,
+  before: Progress,
+  bar: Bar,
+  findings: Findings,
+): Promise<Omit<Ending, 'smalls'>> {
   const { session, options, host, journal, reporter, runner } = tools;
   const { bail = false, range, timeMs } = options;
   const wanted = range.to - range.from;
@@ -127,14 +145,14 @@ async function search(tools: Tools, before: Progress, bar: Bar): Promise<Omit<En
     signal: host.interrupted,
   };
   const count = (made: Summary): void => {
-    const old = summary.totals;
-    summary = joined(summary, made);
-    const { totals, different } = summary;
-    const found = totals.bugs.filter(({ signature }) => !has(old, signature));
+    const old = new Set(summary.totals.bugs.map(groupOf));
+    const found = made.totals.bugs.filter((bug) => !old.has(groupOf(bug)));
     if (found.length + made.different.length > 0) bar.hide();
-    for (const { first } of found) reporter.failed(first);
+    for (const bug of found) findings.announce(bug);
+    summary = joined(summary, withoutFirstPlans(made));
+    const { totals, different } = summary;
     for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
-    journal.save({ ...before, totals, different, elapsedMs: elapsed() });
+    journal.saveProgress({ ...before, totals, different, elapsedMs: elapsed() });
     bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
       [
         wanted === Infinity
@@ -182,6 +200,8 @@ function nothingTested({ runs }: Totals, { adapter = '' }: FuzzOptions): UsageEr
   );
 }
 
-function has({ bugs }: Totals, signature: string): boolean {
-  return bugs.some((bug) => bug.signature === signature);
+/** Those are on disk by now, and the progress is written again after each range. */
+function withoutFirstPlans(summary: Summary): Summary {
+  const bugs = summary.totals.bugs.map((bug) => ({ ...bug, first: { ...bug.first, plan: null } }));
+  return { ...summary, totals: { ...summary.totals, bugs } };
 }

@@ -1,6 +1,7 @@
 // Hands out the runs of a fuzz session in ranges. They come back in any order, but are counted in the order of their
 // numbers. So the progress is always that of runs 0 to N, and an interruption loses only what was under way.
 
+import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Range, ShrinkOrder, Summary, Totals } from './schemas.ts';
 import { isLast } from './summary.ts';
 
@@ -15,8 +16,8 @@ export interface Runner {
   sizeOf(left: Range, counted: Totals): number;
   /** Null if it was interrupted or withdrawn. */
   make(range: Range): Promise<Summary | null>;
-  /** The smallest scenario for the plan of run `index`; null if there is none. */
-  shrink(order: ShrinkOrder, index: number): Promise<string | null>;
+  /** The smallest scenario for the plan of run `index`. */
+  shrink(order: ShrinkOrder, index: number): Promise<ShrinkAnswer>;
   /** Ends all that is under way, because the fuzz session cannot go on. */
   stop(): void;
   /** Takes back the ranges that are under way. Without it, they are waited for. */

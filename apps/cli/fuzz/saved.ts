@@ -22,8 +22,14 @@ export type SavedRun =
 /** The seed of tests without a `seed` line. */
 const SEED = '1';
 
+export interface SavedOptions {
+  /** Takes the place of the file's own seed. */
+  readonly seed?: string | undefined;
+  readonly skipsCause?: boolean;
+}
+
 /** What runs saved files. */
-export interface SavedTools {
+export interface SavedTools extends SavedOptions {
   readonly modules: Modules;
   readonly workers: Workers;
   readonly host: Host;
@@ -76,11 +82,12 @@ function unreadable(
 async function resultOf(
   test: TestCase,
   index: number,
-  { workers, host }: SavedTools,
+  { workers, host, seed, skipsCause }: SavedTools,
 ): Promise<TestResult | null> {
   if (host.interrupted.aborted) return null;
   const { file: path, sources } = test;
-  const order = { path, sources, index, seed: SEED, trace: false };
+  const seeded = { seed: seed ?? SEED, replacesSeed: seed !== undefined };
+  const order = { path, sources, index, ...seeded, trace: false, skipsCause };
   const answered = await workers.ask('test', order);
   if (answered.kind === 'answer') return answered.answer;
   if (answered.kind === 'lost') return internalMistake(test, SEED, answered.error, host);

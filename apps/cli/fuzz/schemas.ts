@@ -113,6 +113,8 @@ export const ShrinkOrderSchema = closed({
   text: Text,
   /** Runs to spend on it, about. */
   runs: Count,
+  /** The work to spend on it, about. Absent if only `runs` counts. */
+  work: optional(Count),
 });
 
 /** What is shrunk. */
@@ -141,7 +143,9 @@ const FailedRunSchema = closed({
   finding: optional(FindingSchema),
   /** What went wrong, in one sentence. */
   message: Text,
-  /** The same for runs that fail by the same bug. */
+  /** The same in a few words. Absent before version 0.8.0. */
+  headline: optional(Text),
+  /** See `signatureIn`. */
   signature: Text,
   ticks: Count,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),
@@ -154,9 +158,12 @@ const FailedRunSchema = closed({
 export type FailedRun = Data<typeof FailedRunSchema>;
 
 const BugSchema = closed({
+  /** That of the first run. */
   signature: Text,
+  /** What its runs have in common. Absent before edition 0.8, where that is the signature. */
+  key: optional(Text),
   runs: Count,
-  /** The one with the lowest index, without its plan. */
+  /** The one with the lowest index. It has its plan only until that is saved. */
   first: FailedRunSchema,
   /** The one with the shortest plan. */
   smallest: FailedRunSchema,

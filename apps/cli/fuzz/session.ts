@@ -1,15 +1,12 @@
 // A fuzz session: random runs number 0, 1, 2 and so on, each of which is decided by its number. So to go on after an
 // interruption, it is enough to know how many runs are done and what they came to.
 
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename } from 'node:path';
 import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
-import { systemReason, UsageError } from '../../system/exit.ts';
-import { makeFolder } from '../../system/files/make-folder.ts';
-import { decoded } from '../../system/files/read.ts';
-import { replaceFile } from '../../system/files/replace.ts';
-import { sealed } from '../../system/files/seal.ts';
+import { UsageError } from '../../system/exit.ts';
+import { type BugFiles, FailureFolder, filesNamed } from '../../system/failures/folder.ts';
+import { typedLine } from '../command-line.ts';
 import type { Shard } from './shard.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
@@ -34,6 +31,11 @@ export function replayIdIn(session: FuzzSession, index: number): string {
   );
 }
 
+/** The options that shape the runs of a fuzz session, and so decide how often a bug occurs. */
+export function searchText({ edition, profile, overrides, failOn, waive }: FuzzSession): string {
+  return typedLine('fuzz', { edition, profile, ...overrides, failOn, waive });
+}
+
 /** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
 type Settings = Omit<FuzzSession, 'version' | 'edition'>;
 
@@ -44,26 +46,16 @@ const PROGRESS = '.progress.json';
 /** Where version 0.1.0 kept its progress. */
 const JOURNAL = 'campaign.jsonl';
 const AFRESH = 'start the fuzz session again with --fresh, or name another folder with --out';
-const PLAN = '.plan.raft';
-const SCENARIO = '.raft';
 
-/**
- * The folder of a fuzz session: its progress while it is not finished, and a plan and a scenario for each bug. Every file is
- * written whole, in one step, and only if there is none of that name, so whatever is repeated after an interruption
- * changes nothing. Errors: `UsageError`s when the system refuses.
- */
-export class FuzzSessionFolder {
-  /** As it was typed. */
-  readonly shown: string;
+/** The folder of a fuzz session: its progress while it is not finished, and a plan and a scenario for each bug. */
+export class FuzzSessionFolder extends FailureFolder {
   /** How the files begin that belong to this fuzz session alone. */
   readonly stem: string;
-  private readonly path: string;
   private readonly progressFile: string;
 
-  /** Makes the folder if there is none. `current`: the folder from which `shown` is meant. */
+  /** Makes the folder if there is none. */
   constructor(shown: string, current: string, settings: Settings, share?: Share) {
-    this.shown = shown;
-    this.path = resolve(current, shown);
+    super(shown, current, 'name another folder with --out');
     // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
@@ -79,13 +71,7 @@ export class FuzzSessionFolder {
     const [name, older] = [`${stem}${PROGRESS}`, `${oldStem}${PROGRESS}`];
     this.stem = stem;
     this.progressFile = this.has(older) && !this.has(name) ? older : name;
-    try {
-      makeFolder(this.path);
-    } catch (error) {
-      const isFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
-      const why = isFile ? 'it is a file' : systemReason(error, 'write');
-      throw new UsageError(`cannot save to ${shown}: ${why}`, 'name another folder with --out');
-    }
+    this.make();
   }
 
   /**
@@ -110,7 +96,7 @@ export class FuzzSessionFolder {
     const shown = this.shownFile(this.progressFile);
     // Loaded only now, because it needs TypeBox.
     const { readProgress } = await import('./read-progress.ts');
-    const { version, progress } = readProgress(this.read(this.progressFile));
+    const { version, progress } = readProgress(this.textOf(this.progressFile) ?? '');
     if (version !== undefined)
       refuseOtherVersion(`the fuzz session in ${shown}`, version, `or ${AFRESH}`);
     if (progress === undefined) throw new UsageError(`cannot read ${shown}: it is damaged`, AFRESH);
@@ -126,7 +112,7 @@ export class FuzzSessionFolder {
   warnings(): string[] {
     if (this.has(this.progressFile)) return [];
     const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));
-    return readdirSync(this.path)
+    return this.names()
       .filter((name) => name.endsWith(PROGRESS) && stem(name) === stem(this.progressFile))
       .map(
         (name) =>
@@ -134,81 +120,27 @@ export class FuzzSessionFolder {
       );
   }
 
-  save(progress: Progress): void {
+  saveProgress(progress: Progress): void {
     this.write(this.progressFile, progressText(progress));
   }
 
-  /** Forgets the progress, because the fuzz session is finished. */
-  forget(): void {
+  /** The fuzz session is finished. */
+  forgetProgress(): void {
     this.remove(this.progressFile);
   }
 
-  has(name: string): boolean {
-    return existsSync(join(this.path, name));
-  }
-
-  /** Null if there is no such file: another fuzz session in the folder may have removed it. */
-  textOf(file: string | null): string | null {
-    return file !== null && this.has(basename(file)) ? this.read(basename(file)) : null;
-  }
-
-  /** Writes a scenario, unless there is one of that name. */
-  keep(name: string, text: string): void {
-    if (!this.has(name)) this.write(name, sealed(text));
-  }
-
-  remove(name: string): void {
-    rmSync(join(this.path, name), { force: true });
-  }
-
-  /** The file as people type it. */
-  shownFile(name: string): string {
-    return join(this.shown, name);
-  }
-
-  /** Names of all scenarios; a plan is only listed when it was not shrunk. */
-  private scenarios(): string[] {
-    const names = readdirSync(this.path).filter((name) => name.endsWith(SCENARIO));
-    const isShrunk = (name: string): boolean =>
-      name.endsWith(PLAN) && names.includes(name.replace(PLAN, SCENARIO));
-    return names.filter((name) => !isShrunk(name)).sort();
-  }
-
   private refuseJournal(): void {
-    const text = this.has(JOURNAL) ? this.read(JOURNAL) : '';
+    const text = this.textOf(JOURNAL) ?? '';
     const version = /^\{"type":"head".*?"version":"([\d.]+)"/.exec(text)?.[1];
     if (version === undefined || /^\{"type":"end"/m.test(text)) return;
     refuseOtherVersion(`the fuzz session in ${this.shownFile(JOURNAL)}`, version, `or ${AFRESH}`);
   }
-
-  private read(name: string): string {
-    try {
-      const read = decoded(readFileSync(join(this.path, name)), name, 'latin1');
-      // An empty text counts as damaged.
-      return read.ok ? read.text : '';
-    } catch (error) {
-      throw new UsageError(`cannot read ${this.shownFile(name)}: ${systemReason(error)}`, AFRESH);
-    }
-  }
-
-  write(name: string, text: string): void {
-    replaceFile(join(this.path, name), text, this.shownFile(name));
-  }
-}
-
-/** Whether a file has a whole run, and not a shrunk one. */
-export function isRecordedRun(file: string): boolean {
-  return file.endsWith(PLAN);
 }
 
 /** The files of a failed run, named after what broke and which run it was. */
-export function filesOf(
-  run: FailedRun,
-  { seed, known }: FuzzSession,
-): { plan: string; shrunk: string } {
+export function filesOf(run: FailedRun, { seed, known }: FuzzSession): BugFiles {
   const check = run.ticket.slice(run.ticket.lastIndexOf(':') + 1);
   // With another list of known findings, the same run ends in another failure.
   const list = known === undefined ? '' : `-${known.slice(0, 4)}`;
-  const name = `${run.property}-${seed}.${run.index}-${check}${list}`;
-  return { plan: `${name}${PLAN}`, shrunk: `${name}${SCENARIO}` };
+  return filesNamed(`${run.property}-${seed}.${run.index}-${check}${list}`);
 }

@@ -2,14 +2,16 @@
 
 import { resolve } from 'node:path';
 import type { Failure, TestCase } from '../../../dsl/index.ts';
-import { BUDGET_RUNS, type Shrinker } from '../../../fuzz/index.ts';
+import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { shrinkTest, type Shrunk } from '../../system/failures/shrinking.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import { theFile } from '../../system/files/collect.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
-import { breathe, type Host, writeJson } from '../../system/host.ts';
+import { type Host, writeJson } from '../../system/host.ts';
 import { createProgress, secondsText } from '../../system/progress.ts';
 import {
   commandName,
@@ -26,8 +28,8 @@ import { reportLook } from '../report/failure.ts';
 import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
+import { shrinkWatcher } from '../shrink-watcher.ts';
 import { bugLines } from './bug-text.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
 
 /** Options as they come from the command line. */
 export interface TypedShrinkOptions extends Tested {
@@ -37,10 +39,6 @@ export interface TypedShrinkOptions extends Tested {
   readonly json?: boolean | undefined;
 }
 
-/** Candidates between two looks at signals. */
-const PORTION_RUNS = 5;
-/** Ticks between two looks at signals while the test itself runs. */
-const PORTION_TICKS = 2_000;
 const RUNS_MAX = 1_000_000_000;
 
 /** Shrinks the test of a file that the path names. What is interrupted keeps the best so far. */
@@ -65,35 +63,26 @@ export async function shrinkCommand(
   const loaded = loadTests(engineOf(modules), file, host);
   const test = theTest(loaded);
   const circumstances = { modules, seed, host };
-  const shrunk = await shrinkTest(test, circumstances, budgetRuns);
+  const progress = await createProgress(host);
+  const shrunk = await shrinkTest(
+    modules,
+    test,
+    { seed, budgetRuns },
+    shrinkWatcher(host, progress, budgetRuns),
+  );
+  progress.hide();
   if (shrunk === undefined) {
     if (host.interrupted.aborted) return EXIT.interrupted;
     throw nothingToShrink(file.shown);
   }
-  const { shrinker, before } = shrunk;
-  const { text } = shrinker.best;
+  const { text, problem } = shrunk;
+  if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   replaceFile(target, text, out);
   const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
   const milliseconds = host.now() - started;
-  const ending = { file: file.shown, out, before, text, shrinker, budgetRuns };
+  const ending = { file: file.shown, out, ...shrunk, budgetRuns };
   report({ ...ending, failure, milliseconds }, typed, host);
   return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
-}
-
-/** Shrinks a test that had `before` statements. Undefined if it does not fail, or was interrupted before it did. */
-export async function shrinkTest(
-  test: TestCase,
-  circumstances: Circumstances,
-  budgetRuns = BUDGET_RUNS,
-): Promise<Pick<Shrunk, 'shrinker' | 'before'> | undefined> {
-  const { modules, seed, host } = circumstances;
-  const subject = await subjectOf(test, circumstances);
-  if (subject === undefined) return undefined;
-  const options = { budgetRuns, seed, raft: modules.raft, test: subject.place };
-  const shrinker = new modules.Shrinker(modules, subject.text, options);
-  if (!shrinker.fails) return undefined;
-  await shrink(shrinker, budgetRuns, host);
-  return { shrinker, before: subject.statements };
 }
 
 function theTest(loaded: LoadedFile): TestCase {
@@ -109,14 +98,6 @@ function theTest(loaded: LoadedFile): TestCase {
   throw new UsageError(`${file.shown} has ${tests.length} tests there`, hint);
 }
 
-/** What the shrinker is given. */
-interface Subject {
-  readonly text: string;
-  /** Place of the test in the text. */
-  readonly place: number;
-  readonly statements: number;
-}
-
 /** A run that is about to be shrunk. */
 interface Circumstances {
   readonly modules: Modules;
@@ -124,52 +105,11 @@ interface Circumstances {
   readonly host: Host;
 }
 
-/**
- * The test as a text that needs no other file and no generator: its own, or what it did, written down. Undefined
- * when it was interrupted or does not fail.
- */
-async function subjectOf(
-  test: TestCase,
-  { modules, seed, host }: Circumstances,
-): Promise<Subject | undefined> {
-  const random = modules.createRandomPort();
-  const { raft } = modules;
-  const options = { seed, random, raft, record: true, ignoreExpectedViolation: true };
-  const run = new modules.TestRun(test, options);
-  while (!run.advance(PORTION_TICKS)) {
-    await breathe();
-    if (host.interrupted.aborted) return undefined;
-  }
-  if (run.result().failure === undefined) return undefined;
-  const recorded = modules.recordingText(test, run.recording, { withoutExpectation: true });
-  // Counted as `replay --save` counts what it saves; a seed that was not written is no line of the test.
-  const hasSeed = test.seed !== null || !/^seed /m.test(recorded);
-  const statements = statementsIn(recorded) - (hasSeed ? 0 : 1);
-  const text = test.sources.get(test.file) ?? '';
-  const isWhole =
-    test.sources.size === 1 && !modules.explores(test) && !/\brun\s+random\b/i.test(text);
-  return isWhole
-    ? { text, place: test.index, statements }
-    : { text: recorded, place: 0, statements };
-}
-
 function nothingToShrink(file: string): UsageError {
   return new UsageError(
     `${file} does not fail: there is nothing to shrink`,
     `see what it does: ${commandName()} run ${quoted(file)} --trace`,
   );
-}
-
-async function shrink(shrinker: Shrinker, budgetRuns: number, host: Host): Promise<void> {
-  const progress = await createProgress(host);
-  while (!host.interrupted.aborted && !shrinker.advance(PORTION_RUNS)) {
-    const { phase, runs, statements } = shrinker.progress;
-    progress.update(runs / budgetRuns, () => {
-      return `${phase}: ${counted(statements, 'statement')} after ${counted(runs, 'run')}`;
-    });
-    await breathe();
-  }
-  progress.hide();
 }
 
 /** Undefined if the shrunk test expects its violation, or after an interruption. */
@@ -185,13 +125,11 @@ async function failureOf(
 }
 
 /** What came of it. */
-interface Shrunk {
+interface Ending extends Shrunk {
   readonly file: string;
   readonly out: string;
   /** Statements that the test carried out. */
   readonly before: number;
-  readonly text: string;
-  readonly shrinker: Shrinker;
   readonly budgetRuns: number;
   /** How the text fails. */
   readonly failure: Failure | undefined;
@@ -199,12 +137,11 @@ interface Shrunk {
 }
 
 function report(
-  { file, out, before, text, shrinker, budgetRuns, failure, milliseconds }: Shrunk,
+  { file, out, before, text, runs, unfinished, budgetRuns, failure, milliseconds }: Ending,
   typed: TypedShrinkOptions,
   host: Host,
 ): void {
-  const { isCut } = shrinker;
-  const { runs } = shrinker.progress;
+  const isCut = unfinished === 'cut';
   const after = statementsIn(text);
   const interrupted = host.interrupted.aborted;
   if (typed.json === true) {

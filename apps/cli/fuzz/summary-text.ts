@@ -26,8 +26,8 @@ const CLEAN_LINES_MAX = 3;
 /** After so many lines, the first ones may have left the screen. */
 const SCREEN_LINES = 50;
 
-/** Saved files that pass, that break only a waived rule, and that the implementation cannot run. */
-export type SavedCounts = Readonly<Record<'passing' | 'waived' | 'skipped', number>>;
+/** Saved files whose bug is fixed, others that pass, that break only a waived rule, and that the implementation cannot run. */
+export type SavedCounts = Readonly<Record<'fixed' | 'passing' | 'waived' | 'skipped', number>>;
 
 /** What the reporter knows besides the summary. */
 export interface SummaryContext {
@@ -83,7 +83,8 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     savedFailing > 0 && style.bad(`${files(savedFailing)} still failing`),
-    saved.passing > 0 && style.good(`${files(saved.passing)} passing now`),
+    saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
+    saved.passing > 0 && style.remark(`${files(saved.passing)} passing now`),
     saved.waived > 0 && style.remark(`${files(saved.waived)} passing only by a waiver`),
     saved.skipped > 0 && style.remark(`${files(saved.skipped)} skipped`),
     different > 0 && style.bad(`${counted(different, 'run')} not deterministic`),

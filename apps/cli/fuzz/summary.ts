@@ -2,11 +2,11 @@
 // are added up with `joined`, so a fuzz session has the same result wherever its runs are made.
 
 import { Coverage } from '../../../sim/index.ts';
+import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import type { FuzzSession, Range, Search, Summary, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
-import { bugOf } from './tasks.ts';
-import { digestOf, heldIn, NOTHING, sumOf } from './totals.ts';
+import { bugOf, digestOf, heldIn, NOTHING, sumOf } from './totals.ts';
 
 /** The summary of two ranges, of which `second` follows `first`. */
 export function joined(first: Summary, second: Summary): Summary {
@@ -77,10 +77,15 @@ export function reasonOf(answered: Lost): string {
   return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;
 }
 
+export function shrinkAnswerOf(answered: Answered<ShrinkAnswer>): ShrinkAnswer {
+  if (answered.kind === 'answer') return answered.answer;
+  return { text: null, problem: `it was not shrunk, because a candidate ${reasonOf(answered)}` };
+}
+
 function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
   const reason = reasonOf(answered);
   const hash = '-'.repeat(16);
-  const bug = bugOf({
+  const bug = bugOf(session, {
     index,
     hash,
     ticket: replayIdIn(session, index),

@@ -2,17 +2,21 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type Finding, nameOf, type TraceEvent } from '../../../sim/index.ts';
+import { shortFormOf } from '../../../sim/view/index.ts';
 import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
+import { withRemarks } from '../../system/failures/remarks.ts';
+import { shrinkText } from '../../system/failures/shrinking.ts';
+import { brokenBy, signatureIn } from '../../system/failures/signature.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
+import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import { findingsOf, type KnownPattern, matchOf } from '../../system/known/match.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
-import { brokenBy, signatureIn } from '../../system/failures/signature.ts';
-import { digestOf, NOTHING, sumOf } from './totals.ts';
+import { bugOf, digestOf, NOTHING, sumOf } from './totals.ts';
 
 export type BatchOrder = Search & Range;
 
@@ -38,14 +42,17 @@ export interface TestOrder {
   readonly seed: string;
   /** Whether the result has all events. Otherwise it has those that led to a failure. */
   readonly trace: boolean;
+  /** Whether `seed` also replaces the `seed` line. */
+  readonly replacesSeed?: boolean;
+  /** Leaves out the search for the cause of a failure. */
+  readonly skipsCause?: boolean | undefined;
 }
 
-/** The tasks by name. Each answers null when it was stopped before it was done. */
+/** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
 export const TASKS = { batch, repeat, trace, test, shrink };
 
-/** Ticks and candidates between two signs of life. */
-const SLICE_TICKS = 2_000;
-const SLICE_CANDIDATES = 20;
+/** Ticks between two signs of life. */
+const SLICE_TICKS = 200;
 
 function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
   const { campaign: session, from, to, bail, plots } = order;
@@ -106,11 +113,11 @@ async function test(
   heartbeat: Heartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
-  const engine = engineOf(modules);
+  const engine = engineOf(order.skipsCause ? { ...modules, skipsCause: true } : modules);
   const files = { read: (name: string) => sources.get(name) };
   const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
   if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
-  const found = { ...parsed, suite: order.suite };
+  const found = { ...parsed, suite: order.suite, ...(order.replacesSeed && { seed: null }) };
   const stopping = new AbortController();
   const progress = (): void => {
     heartbeat.beat();
@@ -125,18 +132,20 @@ async function test(
   });
 }
 
-/** The smallest scenario that fails in the same way. */
-function shrink(
+/** The smallest scenario that shows the same bug. If it is stopped, the smallest so far. */
+async function shrink(
   modules: Modules,
-  { text, runs }: ShrinkOrder,
+  { text, runs, work }: ShrinkOrder,
   heartbeat: Heartbeat,
-): string | null {
-  const shrinker = new modules.Shrinker(modules, text, { budgetRuns: runs, raft: modules.raft });
-  do {
-    heartbeat.beat();
-    if (heartbeat.isStopped) return null;
-  } while (!shrinker.advance(SLICE_CANDIDATES));
-  return shrinker.best.text;
+): Promise<ShrinkAnswer> {
+  if (work === 0 || heartbeat.isStopped) return { text: null };
+  const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
+  const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
+  const shrunk = await shrinkText(modules, text, budget, watcher);
+  if (shrunk !== undefined)
+    return { text: withRemarks(shrunk.text, shrunk), problem: shrunk.problem };
+  const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
+  return { text: null, ...(!watcher.isStopped() && { problem }) };
 }
 
 /** Runs to the end. False when it was stopped before. */
@@ -173,19 +182,13 @@ function totalsOf(
     waived: countedWaivers(result),
     warnings: countedWarnings(result, index),
     digest: digestOf(index, hash),
-    bugs: failed === null ? [] : [bugOf(failed)],
+    bugs: failed === null ? [] : [bugOf(session, failed)],
     coverage: session.coverage ? (coverage ?? null) : null,
     ...(coverage && {
       firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
     }),
     faults: Object.fromEntries([...run.faults].map((kind) => [kind, 1])),
   };
-}
-
-/** A bug that one run has shown. */
-export function bugOf(run: FailedRun): Totals['bugs'][number] {
-  const first = { ...run, plan: null };
-  return { signature: run.signature, runs: 1, first, smallest: run };
 }
 
 function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedRun {
@@ -207,6 +210,7 @@ function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedR
     evidence,
     finding,
     message,
+    headline: failure && shortFormOf(failure).headline,
     signature,
     ticks,
     hash,

@@ -6,6 +6,7 @@ import {
   commandName,
   counted,
   grouped,
+  hanging,
   printable,
   quoted,
   rateText,
@@ -19,33 +20,38 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
+import { isRecordedRun } from '../../system/failures/folder.ts';
+import { symptomOf } from '../../system/failures/grouping.ts';
+import type { Recheck } from '../../system/failures/recheck.ts';
+import { needsSeed, remarksIn } from '../../system/failures/remarks.ts';
 import { type Host, lineWidth } from '../../system/host.ts';
 import { paintFor } from '../paint.ts';
-import { type CommonCause, commonCauseLines, waivableRuleOf } from '../report/common-cause.ts';
+import { type CommonCause, commonCauseLines } from '../report/common-cause.ts';
 import { reporterOn } from '../report/create.ts';
 import { type ReportLook, reportLook } from '../report/failure.ts';
 import type { Reporter } from '../report/reporter.ts';
 import { shardText } from './shard.ts';
+import { alsoLines, bugListLines } from './bug-list.ts';
 import { bugLines } from './bug-text.ts';
 import { isMissing, type MissingCoverage } from './coverage.ts';
 import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { seedReplayLine } from './run-seed.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
-import type { DifferentRun, FailedRun, Totals } from './schemas.ts';
-import { isRecordedRun, specOf } from './session.ts';
-import { signatureIn } from '../../system/failures/signature.ts';
+import type { DifferentRun, Totals } from './schemas.ts';
+import { specOf } from './session.ts';
 import { type SavedCounts, subjectName, summaryLines } from './summary-text.ts';
+import { groupIn } from './totals.ts';
 
 export function textReporter(engine: Engine, host: Host): FuzzReporter {
   let report: TextReport;
   return {
+    streams: true,
     begin: (head) => void (report = new TextReport(head, engine, host)),
     saved: (file, run) => report.saved(file, run),
-    failed: (run) => report.failed(run),
+    rechecked: (saved, answer) => report.rechecked(saved, answer),
     differed: (replayId, run) => report.differed(replayId, run),
-    shrinking: (count) => report.detail(`shrinking ${counted(count, 'failure')}`),
     commonCause: (cause) => report.commonCause(cause),
-    bug: (bug) => report.bug(bug),
+    block: (bugs) => report.block(bugs),
     coverage: (totals, uncovered) => report.coverage(totals, uncovered),
     end: (summary) => report.end(summary),
   };
@@ -58,12 +64,11 @@ class TextReport {
   private readonly width: number;
   /** Writes the long form of a failure. */
   private readonly tests: Reporter;
-  /** A rule that breaks in many words is announced once. */
-  private readonly announced = new Set<string>();
+  private readonly blocks: (readonly BugReport[])[] = [];
   /** The tests of earlier fuzz sessions that still fail, by their file. */
   private readonly failing = new Map<string, readonly SavedOutcome[]>();
   private readonly shown = new Set<SavedOutcome>();
-  private readonly others = { passing: 0, waived: 0, skipped: 0 };
+  private readonly others = { fixed: 0, passing: 0, waived: 0, skipped: 0 };
   private printed = 0;
 
   constructor(head: FuzzSessionHead, engine: Engine, host: Host) {
@@ -80,7 +85,7 @@ class TextReport {
       this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
   }
 
-  detail(line: string): void {
+  private detail(line: string): void {
     if (this.head.verbose === true) this.print(line);
   }
 
@@ -102,12 +107,39 @@ class TextReport {
     this.detail(line);
   }
 
-  failed({ ticket, property, message, finding, signature }: FailedRun): void {
-    const { bad, strong } = this.look.style;
-    const cause = waivableRuleOf(finding) ?? signature;
-    if (this.announced.has(cause)) return;
-    this.announced.add(cause);
-    this.detail(`${bad('✗')} ${ticket}  ${strong(property)}: ${printable(message)}`);
+  rechecked(saved: SavedOutcome, recheck: Recheck<string>): void {
+    // Of other states, `saved` has said why they prove nothing.
+    if (stateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
+    const { bad, good, remark, strong } = this.look.style;
+    const { file } = saved.test;
+    const name = `saved before: ${printable(file)}`;
+    const say = (text: string): void => this.print(...hanging(text, this.width));
+    if (recheck.answer === 'cannot-tell')
+      return say(
+        `${remark('-')} ${name} passes, but its bug may still be there: ${printable(recheck.reason)}`,
+      );
+    const [state] = stateOf([saved]);
+    if (state !== 'notable') this.others[state] -= 1;
+    if (recheck.answer === 'fixed') {
+      this.others.fixed += 1;
+      return this.detail(`${good('✓')} ${name} is fixed`);
+    }
+    if (recheck.shown === undefined)
+      return say(`${remark('-')} ${name} passes, but the search has found its bug again`);
+    const { scenario, result } = recheck.shown;
+    const isOwn = scenario === file;
+    say(
+      `${bad('✗')} ${name} passes, but ${isOwn ? `still fails with seed ${result.seed}` : 'its recorded run still fails'}`,
+    );
+    const isPinned = isOwn && needsSeed(saved.sources.get(file) ?? '');
+    const replay = {
+      ...saved.replay,
+      file: scenario,
+      seed: isOwn && !isPinned ? result.seed : null,
+    };
+    this.print(
+      `  ${isPinned ? 'put that seed into its `seed` line, and type: ' : ''}${strong(reproduceLine(replay, 'run'))}`,
+    );
   }
 
   differed(replayId: string, { difference: { message, first, second } }: DifferentRun): void {
@@ -122,30 +154,45 @@ class TextReport {
     this.section(commonCauseLines(cause, this.look.style, this.width));
   }
 
-  bug(report: BugReport): void {
+  block(reports: readonly BugReport[]): void {
     const { head } = this;
-    const { runs, smallest, signature, plan, shrunk, known } = report;
-    const outcome = known === null ? report.outcome : this.savedOutcome(known, signature);
+    const [report, ...others] = reports;
+    const { smallest, plan, shrunk, known, problem } = report;
+    const outcome = this.outcomeOf(report);
     const file = known ?? shrunk ?? plan;
+    const scenario = known === null ? report.text : outcome && scenarioOf(outcome);
     const isShrunk = file !== null && !isRecordedRun(file);
-    const next = isShrunk ? 'view' : 'shrink';
-    const onFile = outcome
-      ? commandOn(outcome, next)
-      : file && `${commandName()} ${next} ${quoted(file)}${testedOptions(head)}`;
+    const isUnfinished = !isShrunk || remarksIn(scenario ?? '').unfinished !== undefined;
+    const onFile = (name: string) => {
+      if (outcome !== null) return [[name, commandOn(outcome, name)] as const];
+      return file === null
+        ? []
+        : [[name, `${commandName()} ${name} ${quoted(file)}${testedOptions(head)}`] as const];
+    };
+    const runs = counted(
+      reports.reduce((sum, one) => sum + one.runs, 0),
+      'run',
+    );
     const bug = {
       failure: outcome?.result.failure ?? smallest,
-      tags: [counted(runs, 'run'), ...(isShrunk || file === null ? [] : ['not shrunk'])],
-      scenario: known === null ? report.text : outcome && scenarioOf(outcome),
-      facts: head.known === undefined ? [] : [['finding', smallest.signature] as const],
+      tags: [
+        others.length === 0 ? runs : `${counted(reports.length, 'bug')} in ${runs}`,
+        ...(isShrunk || file === null ? [] : ['not shrunk']),
+      ],
+      scenario,
+      facts: [
+        ...(head.known === undefined ? [] : [['finding', smallest.signature] as const]),
+        ...(problem === undefined ? [] : [['warning', problem.split('\n', 1)[0]] as const]),
+      ],
       commands: [
-        ...(onFile === null ? [] : [[next, onFile] as const]),
+        ...(isShrunk ? onFile('view') : []),
+        ...(isUnfinished ? onFile('shrink') : []),
         ['replay', seedReplayLine(specOf(head.session, smallest.index), head)] as const,
       ],
     };
-    this.section(bugLines(bug, this.look));
-    this.detail(`  replay id     ${smallest.ticket}`);
-    if (plan !== null) this.detail(`  recorded run  ${printable(plan)}`);
-    if (outcome !== null) this.longForm(outcome);
+    this.blocks.push(reports);
+    this.section([...bugLines(bug, this.look), ...alsoLines(others, head, this.look.style)]);
+    for (const each of reports) this.details(each);
   }
 
   coverage(totals: Totals, uncovered: MissingCoverage): void {
@@ -171,14 +218,25 @@ class TextReport {
     this.unmatchedSaved();
     if (summary.session.coverage && summary.rules !== undefined)
       this.section(renderRuleCoverage(summary.rules, { width, style }));
+    if (this.blocks.length > 1) this.section(bugListLines(this.blocks, head, style));
     this.print(...summaryLines(summary, { head, saved, printed: this.printed, style, width }));
   }
 
-  /** The test of a saved file that fails like a bug. */
-  private savedOutcome(file: string, signature: string): SavedOutcome | null {
+  /** That of its own scenario, or of the saved test that fails like it. */
+  private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedOutcome | null {
+    if (known === null) return outcome;
+    const { session } = this.head;
+    const group = groupIn(session, { ...smallest, signature });
     const isAlike = ({ result }: SavedOutcome): boolean =>
-      signatureIn(this.head.session, result) === signature;
-    return this.failing.get(file)?.find(isAlike) ?? null;
+      groupIn(session, symptomOf(result, session)) === group;
+    return this.failing.get(known)?.find(isAlike) ?? null;
+  }
+
+  private details(report: BugReport): void {
+    const outcome = this.outcomeOf(report);
+    this.detail(`  replay id     ${report.smallest.ticket}`);
+    if (report.plan !== null) this.detail(`  recorded run  ${printable(report.plan)}`);
+    if (outcome !== null) this.longForm(outcome);
   }
 
   /** Saved tests that still fail are bugs too, even if no run came across them this time. */
@@ -221,7 +279,7 @@ function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
   return sources.get(test.file) ?? null;
 }
 
-/** A saved file that does not fail shows that its bug is fixed only if it is `passing`. */
+/** A saved file that does not fail can show that its bug is fixed only if it is `passing`. */
 function stateOf(
   outcomes: readonly SavedOutcome[],
 ): readonly [keyof SavedCounts | 'notable', string] {

@@ -1,12 +1,13 @@
 // Makes runs and shrinks plans on the threads of this machine: for a whole fuzz session, for a shard, or for a queue.
 
+import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
 import { describeDifference } from '../run/determinism.ts';
 import type { Range, Search, ShrinkOrder, Summary, Totals } from './schemas.ts';
 import { specOf } from './session.ts';
 import type { Runner } from './runs.ts';
-import { reasonOf, summaryOf } from './summary.ts';
+import { reasonOf, shrinkAnswerOf, summaryOf } from './summary.ts';
 import type { Batch } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
@@ -38,8 +39,9 @@ export class ThreadRunner implements Runner {
 
   sizeOf({ from, to }: Range, { runs, ticks }: Totals): number {
     const usual = runs === 0 ? RANGE_RUNS : Math.ceil((RANGE_TICKS * runs) / ticks);
-    // Near the end ranges are short, so that all threads end at about the same time.
-    return Math.min(RANGE_RUNS, usual, Math.ceil((to - from) / (this.width * 4)));
+    // The first ranges are short, so that a bug is named early, and the last, so that all threads end at about the same time.
+    const [early, late] = [1 + (runs >> 2), Math.ceil((to - from) / (this.width * 4))];
+    return Math.min(RANGE_RUNS, usual, early, late);
   }
 
   /** Errors: that threads do not work at all. */
@@ -47,9 +49,8 @@ export class ThreadRunner implements Runner {
     return summaryOf(range, this.search, (part) => this.attempt(part));
   }
 
-  async shrink(order: ShrinkOrder): Promise<string | null> {
-    const answered = await this.threads.workers.ask('shrink', order);
-    return answered.kind === 'answer' ? answered.answer : null;
+  async shrink(order: ShrinkOrder): Promise<ShrinkAnswer> {
+    return shrinkAnswerOf(await this.threads.workers.ask('shrink', order));
   }
 
   stop(): void {

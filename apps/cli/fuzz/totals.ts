@@ -2,10 +2,11 @@
 // same result on one thread and on many.
 
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
-import { Coverage, type CoverageData, foldText } from '../../../sim/index.ts';
+import { Coverage, type CoverageData, EDITIONS, foldText } from '../../../sim/index.ts';
+import { joinedGroups, keyOf, type Symptom } from '../../system/failures/grouping.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import { joinedWarnings } from '../report/warnings.ts';
-import type { Bug, FailedRun, Totals } from './schemas.ts';
+import type { Bug, FailedRun, FuzzSession, Totals } from './schemas.ts';
 
 export const NOTHING: Totals = {
   runs: 0,
@@ -43,6 +44,22 @@ export function countsWaivers({ runs, waived }: Totals): boolean {
   return runs === 0 || waived !== undefined;
 }
 
+/** A bug that one run has shown. */
+export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
+  const key = EDITIONS[edition].groupsByRule && { key: keyOf(run) };
+  return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
+}
+
+/** The name of a bug in its fuzz session. */
+export function groupOf({ key, signature }: Pick<Bug, 'key' | 'signature'>): string {
+  return key ?? signature;
+}
+
+/** The name of the bug that a failure would count as. */
+export function groupIn({ edition }: FuzzSession, symptom: Symptom): string {
+  return EDITIONS[edition].groupsByRule ? keyOf(symptom) : symptom.signature;
+}
+
 /** The totals of two groups of runs. */
 export function sumOf(one: Totals, other: Totals): Totals {
   const [a, b] = one.digest;
@@ -67,7 +84,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     }),
     ...(warnings.length > 0 && { warnings }),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
-    bugs: joinedBugs([...one.bugs, ...other.bugs]),
+    bugs: joinedGroups([...one.bugs, ...other.bugs], groupOf, (run) => run.statements),
     coverage: joinedCoverage(one.coverage, other.coverage),
     ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
       firstReached: earliest(one.firstReached, other.firstReached),
@@ -85,28 +102,6 @@ function earliest(
   for (const [point, run] of Object.entries(other))
     first[point] = Math.min(first[point] ?? run, run);
   return first;
-}
-
-/** Each signature once, in the order of the runs that showed it first. */
-function joinedBugs(bugs: readonly Bug[]): Bug[] {
-  const joined = new Map<string, Bug>();
-  for (const bug of bugs) {
-    const { signature, runs } = bug;
-    const other = joined.get(signature) ?? { ...bug, runs: 0 };
-    joined.set(signature, {
-      signature,
-      runs: other.runs + runs,
-      first: bug.first.index < other.first.index ? bug.first : other.first,
-      smallest: isSmaller(bug.smallest, other.smallest) ? bug.smallest : other.smallest,
-    });
-  }
-  return [...joined.values()].sort((a, b) => a.first.index - b.first.index);
-}
-
-/** The shorter plan, then the earlier run. */
-function isSmaller(one: FailedRun, other: FailedRun): boolean {
-  if (one.statements !== other.statements) return one.statements < other.statements;
-  return one.index < other.index;
 }
 
 function joinedCoverage(one: CoverageData | null, other: CoverageData | null): CoverageData | null {

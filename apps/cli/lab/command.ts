@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import { openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import type { Recheck } from '../../system/failures/recheck.ts';
+import { remarksIn, type SearchRate } from '../../system/failures/remarks.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress } from '../../system/progress.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
@@ -14,7 +16,7 @@ import { bySeverity, type Finding, findingOf } from './finding.ts';
 import type { LabOptions } from './options.ts';
 import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
 import { Results } from './results.ts';
-import { Search, type Tools } from './search.ts';
+import { Search, searchText, type Tools } from './search.ts';
 import { topicIn } from './sightings.ts';
 import { storyOf, titleOf } from './story.ts';
 
@@ -92,22 +94,26 @@ async function test(lab: Lab) {
   await search.runRandom(options.seed, options.runs);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
-  const gone = [...saved].filter(([key]) => !search.found.has(key) && !isInterrupted());
-  const fixed = gone.flatMap(([key, state]) => (state === 'passes' ? key : []));
+  const met = search.found;
+  const gone = [...saved].filter(([key]) => !met.has(key) && !isInterrupted());
+  // A search that stopped early may have missed the bug elsewhere.
+  const fixed = gone.flatMap(([key, answer]) => (answer === 'fixed' && !search.isStuck ? key : []));
   for (const key of fixed) {
     results.markFixed(key);
     report.add({ type: 'fixed', id: key, title: titleOf(key) });
   }
   // An edit has moved its place in the code, so it is saved under another key.
-  for (const [key, state] of gone) if (state === 'fails') results.remove(key);
-  const found = [...search.found.values()].sort((one, other) =>
+  for (const [key, answer] of gone) if (answer === 'still-fails') results.remove(key);
+  const found = [...met.values()].sort((one, other) =>
     bySeverity(one.examples[0].sighting, other.examples[0].sighting),
   );
   const levels = found.map(({ examples }) => examples[0].sighting.level);
   for (const one of found) {
     const finding = await findingOf(one, lab);
     progress.hide();
-    report.add(saveFinding(finding, saved.has(finding.key), lab));
+    const { tests, runs } = search.counts;
+    const rate = { count: finding.runs, runs: tests + runs, options: searchText(lab.raft.about) };
+    report.add(saveFinding(finding, saved.has(finding.key), rate, lab));
   }
   const warnings = levels.filter((level) => level === 'warning').length;
   const worst = levels.includes('bug')
@@ -130,9 +136,9 @@ async function test(lab: Lab) {
 }
 
 /** What each saved failure does now, by its key. */
-async function repeatSaved(search: Search, { engine, host, report, results }: Lab) {
-  const states = new Map<string, Awaited<ReturnType<Search['repeat']>>>();
-  const counts = { fails: 0, passes: 0, unknown: 0 };
+async function repeatSaved(search: Search, { engine, host, options, report, results }: Lab) {
+  const states = new Map<string, Recheck<unknown>['answer']>();
+  const undecided: { id: string; file: string; reason: string }[] = [];
   for (const key of results.keys()) {
     const path = results.fileOf(key);
     const read = loadFile(engine, { path, shown: results.shown(path) }, host.folder);
@@ -141,27 +147,33 @@ async function repeatSaved(search: Search, { engine, host, report, results }: La
     const isWhole =
       tests.length === 1 &&
       diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'changed');
-    if (!isWhole)
-      host.err.write(
-        `warning: ${printable(results.shown(path))} was changed or damaged; delete it\n`,
-      );
-    const state = isWhole ? await search.repeat(tests[0], text, topicIn(key)) : 'unknown';
-    states.set(key, state);
-    counts[state] += 1;
+    const recheck = isWhole
+      ? await search.repeat(tests[0], text, topicIn(key), options.runs)
+      : ({ answer: 'cannot-tell', reason: 'it was changed or damaged' } as const);
+    states.set(key, recheck.answer);
+    if (recheck.answer === 'cannot-tell')
+      undecided.push({ id: key, file: results.shown(path), reason: recheck.reason });
   }
-  if (states.size > 0) report.add({ type: 'saved', ...counts });
+  const [fails, passes] = ['still-fails', 'fixed'].map(
+    (answer) => [...states.values()].filter((one) => one === answer).length,
+  );
+  if (states.size > 0)
+    report.add({ type: 'saved', fails, passes, unknown: undecided.length, undecided });
   return states;
 }
 
 function saveFinding(
   finding: Finding,
   wasSaved: boolean,
-  { built, options, results }: Lab,
+  rate: SearchRate,
+  { built, host, options, results }: Lab,
 ): FindingItem {
   const { key, level, place, rule, runs, scenario, inSuite } = finding;
   const story = storyOf(finding, built, options.verbose ? MOMENTS.verbose : MOMENTS.usual);
-  if (scenario !== undefined) results.save(key, story.title, scenario.text);
-  const file = scenario && results.shown(results.fileOf(key));
+  const remarks = { ...remarksIn(scenario?.text ?? ''), key: finding.bug, rate };
+  const problem = scenario && results.save(key, story.title, scenario.text, remarks);
+  if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
+  const file = problem === undefined ? scenario && results.shown(results.fileOf(key)) : undefined;
   // The value of --adapter is a command line itself, and a bare name would be looked for on the PATH.
   const adapter = quoted(results.shown(built.adapter).replace(/^(?=[^/]*$)/, './'));
   const line = (command: string, what: string, more = {}): string =>
@@ -172,7 +184,8 @@ function saveFinding(
       ? {
           view: line('view', file),
           trace: line('run', file, { trace: true }),
-          ...(story.scenario.length > SCENARIO_LINES_MAX && {
+          ...((story.scenario.length > SCENARIO_LINES_MAX ||
+            remarks.unfinished === 'interrupted') && {
             shrink: line('shrink', file, { out: results.shown(join(results.path, 'shrunk.raft')) }),
           }),
         }

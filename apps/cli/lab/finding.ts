@@ -1,9 +1,10 @@
 // One mistake as it is reported: its example is shrunk, and run once more with a trace.
 
 import * as language from '../../../dsl/index.ts';
-import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
-import type { Implementation, Listener } from '../../../sim/index.ts';
-import { breathe } from '../../system/host.ts';
+import { createRandomPort, LAB_WORK, Shrinker } from '../../../fuzz/index.ts';
+import type { Implementation } from '../../../sim/index.ts';
+import { withRemarks } from '../../system/failures/remarks.ts';
+import { shrinkText } from '../../system/failures/shrinking.ts';
 import type { Example, Found, Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
 import { TOPICS } from './topics.ts';
@@ -11,18 +12,13 @@ import { TOPICS } from './topics.ts';
 export interface Finding extends Sighting {
   /** How many tests and random runs have shown it. */
   readonly runs: number;
-  /** A run that shows it; traced if there is a scenario. */
+  /** A run that shows it; traced if there is a scenario, unless the command was interrupted. */
   readonly result: language.TestResult;
   /** A scenario that fails with it. */
   readonly scenario?: { readonly text: string; readonly test: language.TestCase };
   readonly inSuite?: string | undefined;
 }
 
-/** The bounds of shrinking one scenario, which come to a few seconds: runs, and about the calls of the adapter in them. */
-const SHRINK_RUNS = 400;
-const SHRINK_WORK = 150_000;
-/** A scenario with more lines explains little, so it gets more work. */
-const LONG = { lines: 15, factor: 6 };
 const LEVELS = ['bug', 'error', 'warning'];
 
 /** The most severe first. */
@@ -33,15 +29,24 @@ export function bySeverity(one: Sighting, other: Sighting): number {
 }
 
 export async function findingOf({ runs, examples }: Found, tools: Tools): Promise<Finding> {
+  const isInterrupted = (): boolean => tools.host.interrupted.aborted;
   for (const example of examples) {
-    const { level, topic } = example.sighting;
-    if (level === 'warning' || topic === CLAIM || tools.host.interrupted.aborted) break;
+    const { sighting, result } = example;
+    const { level, topic } = sighting;
+    if (level === 'warning' || topic === CLAIM) break;
     const whole = endingAt(example);
     const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
     const text = simpler.find((one) => traced(one, example, tools)) ?? whole;
-    const small = example.isSmall || level === 'error' ? text : await shrunk(text, tools);
+    const isShrunk = !example.isSmall && level !== 'error' && !isInterrupted();
+    const small = isShrunk ? await shrunk(text, tools) : text;
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
     if (finding !== undefined) return { ...finding, runs };
+    if (!isInterrupted()) continue;
+    // Ctrl-C has ended the adapter, so the scenario is kept without another run.
+    const isWhole = small === text && !example.isSmall;
+    const kept = isWhole ? withRemarks(text, { unfinished: 'interrupted' }) : small;
+    const [test] = language.parseFile('scenario.raft', kept).tests;
+    return { ...sighting, runs, result, scenario: { text: kept, test } };
   }
   const [{ sighting, result, inSuite }] = examples;
   return { ...sighting, runs, result, inSuite };
@@ -81,45 +86,18 @@ function simplerTexts(text: string, about: Implementation): string[] {
   return [...new Set([plain.replace(/^check .* recover alone\n/m, ''), plain])];
 }
 
+/** After an interruption, the smallest so far. */
 async function shrunk(text: string, { raft, host, progress }: Tools): Promise<string> {
-  const meter = new Meter();
-  class TestRun extends language.TestRun {
-    constructor(...given: ConstructorParameters<typeof language.TestRun>) {
-      super(...given);
-      this.scope.world.listen(meter);
-    }
-  }
-  // With a list of known findings, even an empty one, the result breaks the same rule.
-  const options = { raft, known: [], budgetRuns: SHRINK_RUNS };
-  const shrinker = new Shrinker({ ...language, TestRun }, text, options);
-  const budget = (): number =>
-    SHRINK_WORK * (shrinker.progress.statements > LONG.lines ? LONG.factor : 1);
-  while (
-    (meter.work < SHRINK_WORK || meter.work < budget()) &&
-    !host.interrupted.aborted &&
-    !shrinker.advance(1)
-  ) {
-    progress.update(meter.work / SHRINK_WORK, () => 'shrinking a scenario');
-    await breathe();
-  }
-  return host.interrupted.aborted ? text : shrinker.best.text;
-}
-
-/** Counts work instead of time, so that the same code always gets the same scenario. */
-class Meter implements Listener {
-  work = 0;
-
-  sent(): void {
-    this.work += 1;
-  }
-
-  tickEnded(): void {
-    this.work += 3;
-  }
-
-  copy(): Listener {
-    return this;
-  }
+  const small = await shrinkText(
+    { ...language, Shrinker, raft },
+    text,
+    { budgetWork: LAB_WORK },
+    {
+      isStopped: () => host.interrupted.aborted,
+      advanced: ({ work }) => progress.update(work / LAB_WORK, () => 'shrinking a scenario'),
+    },
+  );
+  return small === undefined ? text : withRemarks(small.text, small);
 }
 
 /** Undefined unless the scenario fails with the topic of the example. */

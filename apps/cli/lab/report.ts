@@ -23,6 +23,8 @@ export type Item =
       readonly fails: number;
       readonly passes: number;
       readonly unknown: number;
+      /** Why each of those cannot be checked. */
+      readonly undecided: readonly Readonly<Record<'id' | 'file' | 'reason', string>>[];
     }
   | { readonly type: 'fixed'; readonly id: string; readonly title: string }
   | FindingItem
@@ -85,7 +87,12 @@ export class LabReport {
       case 'build':
         return this.buildLines(item);
       case 'saved':
-        return [savedLine(item)];
+        return [
+          savedLine(item),
+          ...item.undecided.flatMap(({ file, reason }) =>
+            indented(this.wrap(`${file}: ${reason}. To give it up, delete the file.`, 2)),
+          ),
+        ];
       case 'fixed':
         return [this.style.good(`✓ Fixed: ${printable(item.title)}`)];
       case 'finding':

@@ -1,17 +1,18 @@
-// The results folder: the adapter, a scenario for each bug, and in `fixed` those of bugs that are gone.
+// The results folder: the adapter, in `failures` a scenario for each bug, and in `fixed` those of bugs that are gone.
 
-import { existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { systemReason, UsageError } from '../../system/exit.ts';
-import { makeFolder } from '../../system/files/make-folder.ts';
-import { replaceFile } from '../../system/files/replace.ts';
-import { sealed } from '../../system/files/seal.ts';
+import { quoted } from '../../../dsl/index.ts';
 import { commandName } from '../../../sim/view/index.ts';
+import { UsageError } from '../../system/exit.ts';
+import { FailureFolder, stemOf } from '../../system/failures/folder.ts';
+import { type Remarks, withRemarks } from '../../system/failures/remarks.ts';
 
 export class Results {
   readonly path: string;
   private readonly current: string;
   private readonly isNew: boolean;
+  private readonly failures: FailureFolder;
 
   /** `folder` is the one to test. Errors: a `UsageError` if it is no folder. */
   constructor(folder: string, out: string | undefined, current: string) {
@@ -24,6 +25,7 @@ export class Results {
     this.path =
       out === undefined ? join(rootOf(tested), 'whitewater-out', 'lab') : resolve(current, out);
     this.isNew = !existsSync(this.path);
+    this.failures = this.folder('failures');
   }
 
   /** A path as reports write it. */
@@ -34,43 +36,39 @@ export class Results {
 
   /** Keeps the folder out of the student's commits, unless it was there before, and so may hold their files. */
   hideFromGit(): void {
-    if (this.isNew && existsSync(this.path)) this.write(join(this.path, '.gitignore'), '*\n');
+    if (this.isNew && existsSync(this.path)) this.folder('.').write('.gitignore', '*\n');
   }
 
-  /** The keys of the saved failures. */
+  /** The ids of the saved failures. */
   keys(): string[] {
-    const folder = dirname(this.fileOf(''));
-    const names = isFolder(folder) ? readdirSync(folder).sort() : [];
-    return names.flatMap((name) => /^(.+)\.raft$/.exec(name)?.[1] ?? []);
+    return this.failures.scenarios().map(stemOf);
   }
 
-  fileOf(key: string, folder: 'failures' | 'fixed' = 'failures'): string {
-    return join(this.path, folder, `${key}.raft`);
+  fileOf(key: string): string {
+    return join(this.failures.path, `${key}.raft`);
   }
 
-  /** The comments of the scenario make way for the title. */
-  save(key: string, title: string, text: string): void {
-    const lines = text.replace(/^#.*\n/gm, '').replace(/^(edition \S+).*/m, '$1');
-    this.write(this.fileOf(key), sealed(`# ${title}\n${lines}`));
+  /** The simulator's title and comments make way for the course's title. Returns why not, if it was not saved. */
+  save(key: string, title: string, text: string, remarks: Remarks): string | undefined {
+    const lines = text
+      .replace(/^(#(?! Failed on | It (may )?needs? this seed)|test ").*\n/gm, '')
+      .replace(/^(edition \S+).*/m, (_, edition: string) => `${edition}\ntest ${quoted(title)}`);
+    return this.failures.save(`${key}.raft`, withRemarks(lines, remarks));
   }
 
   markFixed(key: string): void {
-    makeFolder(dirname(this.fileOf(key, 'fixed')));
-    renameSync(this.fileOf(key), this.fileOf(key, 'fixed'));
+    const fixed = this.folder('fixed');
+    fixed.make();
+    renameSync(this.fileOf(key), join(fixed.path, `${key}.raft`));
   }
 
   remove(key: string): void {
-    rmSync(this.fileOf(key), { force: true });
+    this.failures.remove(`${key}.raft`);
   }
 
-  private write(path: string, text: string): void {
-    try {
-      makeFolder(dirname(path));
-    } catch (error) {
-      const problem = `cannot make ${this.shown(dirname(path))}: ${systemReason(error, 'write')}`;
-      throw new UsageError(problem, 'name another folder with --out');
-    }
-    replaceFile(path, text, this.shown(path));
+  private folder(name: string): FailureFolder {
+    const shown = this.shown(join(this.path, name));
+    return new FailureFolder(shown, this.current, 'name another folder with --out');
   }
 }
 

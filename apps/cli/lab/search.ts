@@ -12,18 +12,31 @@ import {
   TestRun,
 } from '../../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../../fuzz/index.ts';
-import { isOutside, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
+import {
+  findRule,
+  type Implementation,
+  isOutside,
+  NEWEST_EDITION,
+  type RaftFactory,
+  REPORTS,
+} from '../../../sim/index.ts';
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
+import { type Group, joinedGroups } from '../../system/failures/grouping.ts';
+import { partitioned } from '../../system/failures/ranking.ts';
+import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
+import { type Recheck, recheck } from '../../system/failures/recheck.ts';
+import { needsSeed, remarksIn, ruleIn } from '../../system/failures/remarks.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
 import { breathe, type Host } from '../../system/host.ts';
 import type { Progress } from '../../system/progress.ts';
 import { packageRoot } from '../../system/version.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
 import { DRILLS } from './drills.ts';
 import { failedClaim, NEVER_SETTLES, type Sighting, sightingsIn, SILENT } from './sightings.ts';
+import { TOPICS } from './topics.ts';
 
 export interface Tools {
   readonly engine: Engine;
@@ -34,6 +47,8 @@ export interface Tools {
 
 /** A run that shows a mistake. */
 export interface Example {
+  /** Counts the runs that showed a mistake. */
+  readonly index: number;
   readonly sighting: Sighting;
   readonly result: TestResult;
   /** A scenario that does the same. */
@@ -52,57 +67,77 @@ export interface Found {
 
 /** A test of the suite may not fail in the same way as a plain scenario, so there are spare examples. */
 const EXAMPLES_MAX = 3;
-/** A change of the code changes its timing, so a saved scenario must pass with other seeds, too. */
-const SAVED_SEEDS = 10;
 /** Lines that change nothing, and that only the suite treats mildly. */
 const CHECKS = ['check', 'always', 'never', 'show'];
 
 export class Search {
-  /** By key. */
-  readonly found = new Map<string, Found>();
   /** How many tests of the suite and random runs were made, and how many of all these showed a bug. */
   readonly counts = { tests: 0, runs: 0, failed: 0 };
   private readonly tools: Tools;
+  private bugs: Group<Example>[] = [];
+  private examples = 0;
 
   constructor(tools: Tools) {
     this.tools = tools;
   }
 
+  /** By id. Each can stand for several bugs, because the course has fewer topics than the simulator has rules. */
+  get found(): Map<string, Found> {
+    const parts = partitioned(this.bugs, ({ first }) => first.sighting.key);
+    return new Map(
+      parts.map((bugs) => {
+        const examples = bugs
+          .map(({ smallest }) => smallest)
+          .sort((one, other) => costOf(one) - costOf(other));
+        const runs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
+        return [examples[0].sighting.key, { runs, examples: examples.slice(0, EXAMPLES_MAX) }];
+      }),
+    );
+  }
+
   /** Every further run would wait as long. */
   get isStuck(): boolean {
-    return [...this.found.values()].some(({ examples: [{ sighting }] }) =>
-      [SILENT, 'endless-loop'].includes(sighting.topic),
-    );
+    return this.bugs.some(({ first }) => [SILENT, 'endless-loop'].includes(first.sighting.topic));
   }
 
   private get hasStopped(): boolean {
     return this.tools.host.interrupted.aborted || this.isStuck;
   }
 
-  /** Whether a scenario still shows a topic. `unknown`: it does not fit the tested parts, or fails in another way first. */
+  /** Whether a saved scenario still shows a topic. `runs`: the random runs that will follow. */
   async repeat(
     saved: TestCase,
     text: string,
     topic: string,
-  ): Promise<'fails' | 'passes' | 'unknown'> {
-    if (!this.canRun({ ...saved, plan: false })) return 'unknown';
-    let isMasked = false;
-    for (let seed = 1; seed <= SAVED_SEEDS; seed += 1) {
-      const test = seed === 1 ? saved : { ...saved, seed: null };
-      const run = this.start(test, `${seed}`, true);
-      const result = await this.finish(run);
-      if (result === undefined) return 'unknown';
-      const sightings = sightingsIn(result);
-      const same = sightings.find((sighting) => sighting.topic === topic);
-      if (same !== undefined) {
-        const scenario = seed === 1 ? { text, isSmall: true } : { text: planOf(test, run) };
-        this.keep({ sighting: same, result, ...scenario }, 0);
-        return 'fails';
-      }
-      if (seed === 1)
-        isMasked = result.verdict === 'skipped' || sightings.some((one) => !one.wasTolerated);
-    }
-    return isMasked ? 'unknown' : 'passes';
+    runs: number,
+  ): Promise<Recheck<TestCase>> {
+    const { raft, host } = this.tools;
+    const { key, rate, unfinished } = remarksIn(text);
+    const sameIn = (result: TestResult) => sightingsIn(result).find((one) => one.topic === topic);
+    let scenario = { text, isSmall: unfinished !== 'interrupted' };
+    const answer = await recheck({
+      rule: key === undefined ? ruleOfTopic(topic, raft.about) : ruleIn(key),
+      // A rule that only warns is reported, too.
+      checks: { implementation: raft.about, failOn: 'convention', waive: saved.waive },
+      scenarios: [saved],
+      needsSeed: () => needsSeed(text),
+      run: async (own, seed) => {
+        if (!this.canRun({ ...own, plan: false })) return 'it needs a part that is not tested';
+        const test = seed === undefined ? own : { ...own, seed: null };
+        const run = this.start(test, seed ?? '1', true);
+        const result = await this.finish(run);
+        if (seed !== undefined) scenario = { text: planOf(test, run), isSmall: false };
+        return result ?? 'the command was interrupted';
+      },
+      shows: (result) => sameIn(result) !== undefined,
+      isMetElsewhere: false,
+      search: { runs, rate: rate?.options === searchText(raft.about) ? rate : undefined },
+      signal: host.interrupted,
+    });
+    const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
+    const sighting = result && sameIn(result);
+    if (result && sighting) this.keep({ sighting, result, ...scenario }, 0);
+    return answer;
   }
 
   async runSuite(seed: string): Promise<void> {
@@ -213,12 +248,37 @@ export class Search {
       await this.countPlan(text.replace(/^settle\b.*/gm, 'tick 4'), inSuite);
   }
 
-  private keep(example: Example, more: number): void {
-    const { key } = example.sighting;
-    const { runs = 0, examples = [] } = this.found.get(key) ?? {};
-    const best = [...examples, example].sort((one, other) => costOf(one) - costOf(other));
-    this.found.set(key, { runs: runs + more, examples: best.slice(0, EXAMPLES_MAX) });
+  private keep(given: Omit<Example, 'index'>, runs: number): void {
+    const example = { ...given, index: (this.examples += 1) };
+    this.bugs = joinedGroups(
+      [...this.bugs, { runs, first: example, smallest: example }],
+      nameOf,
+      costOf,
+    );
   }
+}
+
+/** The parts that are tested decide how often a bug occurs. */
+export function searchText({ version }: Implementation): string {
+  return `lab, ${version}, edition ${NEWEST_EDITION}`;
+}
+
+/** The suite's examples of a bug are kept apart from the others, so that there is a spare one. */
+function nameOf({ first: { sighting, inSuite } }: Group<Example>): string {
+  return JSON.stringify([sighting.key, sighting.bug, inSuite === undefined]);
+}
+
+/** Before 0.8.0, a file has only its topic. If the adapter reports less than all, every rule of that must be on. */
+function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
+  const codes = topic in TOPICS ? TOPICS[topic].shownBy : [topic];
+  const rules = codes
+    .flatMap((code) => findRule(code) ?? [])
+    .map(({ property, code }) => ({ property, rule: code }));
+  const isBlind = REPORTS.some((report) => implementation.reports?.has(report) === false);
+  const off = isBlind
+    ? rules.find((rule) => whyOff(rule, { implementation, failOn: 'convention' }))
+    : undefined;
+  return off ?? { property: rules.at(0)?.property ?? 'convergence', rule: '' };
 }
 
 /** Roughly how long it takes to shrink. A bug comes before a warning of the same topic. */

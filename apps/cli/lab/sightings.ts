@@ -1,12 +1,14 @@
 // What one run has shown: its failure, and the rules that it went on past.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { findRule, type RuleWarning } from '../../../sim/index.ts';
+import { bugKeyOf, findRule, type RuleWarning } from '../../../sim/index.ts';
 import { topicOf } from './topics.ts';
 
 export interface Sighting {
   /** The same for all sightings of one mistake: the topic, and after `_` its place in the student's code. */
   readonly key: string;
+  /** See `bugKeyOf`. Absent unless a rule broke. */
+  readonly bug?: string;
   /** Of `TOPICS`, or else the code of the rule. */
   readonly topic: string;
   /** A `warning` cannot lose data, and does not fail the command. An `error` is Whitewater's own. */
@@ -59,15 +61,16 @@ function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
   const level = isMild ? 'warning' : 'bug';
-  return [{ ...plain, key, topic, level, rule, message: said, place }];
+  return [{ ...plain, key, bug: bugKeyOf(finding), topic, level, rule, message: said, place }];
 }
 
 /** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
-function ofWarning({ rule, message, guardsSafety }: RuleWarning): Sighting[] {
+function ofWarning({ property, rule, message, guardsSafety }: RuleWarning): Sighting[] {
   const topic = topicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
   const level = guardsSafety ? 'bug' : 'warning';
-  return [{ key: topic, topic, level, rule, message, wasTolerated: true }];
+  const bug = bugKeyOf({ property, rule, facts: [], after: [] });
+  return [{ key: topic, bug, topic, level, rule, message, wasTolerated: true }];
 }
 
 function guardsSafety(code: string): boolean {

@@ -1,18 +1,19 @@
 // Shrinks and saves a failure that `run --seeds` has found.
 
 import { createHash } from 'node:crypto';
-import { parse, resolve } from 'node:path';
+import { parse } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
 import type { Modules } from '../../system/engine-loader.ts';
-import { systemReason, UsageError } from '../../system/exit.ts';
-import { makeFolder } from '../../system/files/make-folder.ts';
-import { replaceFile } from '../../system/files/replace.ts';
+import { UsageError } from '../../system/exit.ts';
+import { FailureFolder } from '../../system/failures/folder.ts';
+import { shrinkTest } from '../../system/failures/shrinking.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import type { Host } from '../../system/host.ts';
+import { createProgress } from '../../system/progress.ts';
 import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
-import { shrinkTest } from '../fuzz/shrink.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
+import { shrinkWatcher } from '../shrink-watcher.ts';
 
 /** Hidden, so that a search for tests does not find these files and shrink them again. */
 const FOLDER = 'whitewater-out/.seeds';
@@ -27,26 +28,28 @@ export async function shrinkFailure(
     tested,
   }: { readonly modules: Modules; readonly host: Host; readonly tested: Tested },
 ): Promise<ShrunkFailure | undefined> {
-  const shrunk = await shrinkTest(test, { modules, seed, host });
+  const progress = await createProgress(host);
+  const shrunk = await shrinkTest(modules, test, { seed }, shrinkWatcher(host, progress));
+  progress.hide();
   if (shrunk === undefined) return undefined;
-  const { text } = shrunk.shrinker.best;
-  const found = { before: shrunk.before, after: statementsIn(text), text };
+  const { text, before } = shrunk;
+  const found = { before, after: statementsIn(text), text };
   // Different tests never overwrite each other.
   const mark = createHash('sha256').update(text).digest('hex').slice(0, 8);
-  const file = `${FOLDER}/${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`;
+  const name = `${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`;
+  const problem = save(new FailureFolder(FOLDER, host.folder), name, text);
+  if (problem !== undefined) return { ...found, problem };
+  const file = `${FOLDER}/${name}`;
+  const command = typedLine(`${commandName()} run ${quoted(file)}`, { ...testedIn(tested) });
+  return { ...found, file, command };
+}
+
+/** A folder without permission must not cost the report. */
+function save(folder: FailureFolder, name: string, text: string): string | undefined {
   try {
-    makeFolder(resolve(host.folder, FOLDER));
-    replaceFile(resolve(host.folder, file), text, file);
+    return folder.save(name, text);
   } catch (error) {
-    const problem =
-      error instanceof UsageError
-        ? error.message
-        : `cannot make ${FOLDER}: ${systemReason(error, 'write')}`;
-    return { ...found, problem };
+    if (error instanceof UsageError) return error.message;
+    throw error;
   }
-  return {
-    ...found,
-    file,
-    command: typedLine(`${commandName()} run ${quoted(file)}`, { ...testedIn(tested) }),
-  };
 }

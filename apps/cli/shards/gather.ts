@@ -1,5 +1,6 @@
 // Reads the shards for `merge`, and makes sure that they are all of one fuzz session, each once.
 
+import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
@@ -69,7 +70,7 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) 
     ...(coverage && { coverage }),
     ...(audit && { checkDeterminism: true }),
     ...(bail && { bail }),
-    ...(shrinkRuns === 0 ? { shrink: false } : { shrinkRuns }),
+    ...(shrinkRuns === 0 ? { shrink: false } : shrinkRuns !== BUDGET_RUNS && { shrinkRuns }),
   };
 }
 

@@ -22,7 +22,7 @@ import { rangeOf } from '../fuzz/shard.ts';
 export type TypedMergeOptions = EngineOptions &
   Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;
 
-const NOTHING_KEPT = { save: () => undefined, forget: () => undefined };
+const NOTHING_KEPT = { saveProgress: () => undefined, forgetProgress: () => undefined };
 
 export async function mergeCommand(
   paths: readonly string[],
@@ -121,7 +121,7 @@ function shardRunner({ whole, shards }: Gathered): Runner {
     milliseconds: Math.max(...shards.map(({ elapsedMs }) => elapsedMs)),
     sizeOf: ({ from }) => ranges[placeOf(from)].to - from,
     make: ({ from }) => Promise.resolve(shards[placeOf(from)].summary),
-    shrink: (_order, run) => Promise.resolve(smallOf(shards, run)?.text ?? null),
+    shrink: (_order, run) => Promise.resolve({ text: smallOf(shards, run)?.text ?? null }),
     stop: () => undefined,
   };
 }
@@ -140,12 +140,12 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
         `add what the shards had, ${lacking}, or name another folder with --out`,
       );
     },
-    examine(_file, { smallest, signature }) {
+    examine(_file, smallest) {
       if (!isNoted)
         err.write(`note: to see what happened in each bug, add ${printable(lacking)}\n`);
       isNoted = true;
       const small = smallOf(shards, smallest.index);
-      return Promise.resolve({ outcome: null, signature: small?.signature ?? signature });
+      return Promise.resolve({ outcome: null, signature: small?.signature ?? smallest.signature });
     },
     withPage: (outcome) => Promise.resolve(outcome),
     listed: () => Promise.resolve([]),

@@ -90,7 +90,7 @@ export class AdapterProcess implements Connection {
 
   /**
    * Starts a program with its arguments. `silenceMs`: how long it may take for an answer.
-   * `isStopped` is asked while an answer is late.
+   * `isStopped` is asked before each exchange, and while an answer is late.
    */
   constructor(
     command: readonly string[],
@@ -158,6 +158,8 @@ export class AdapterProcess implements Connection {
   /** Sends the calls that wait, and reads their answers. */
   private exchange(): void {
     if (this.unsent === '') return;
+    // A livelock makes thousands of calls within one tick, and none of them is late.
+    this.refuseStopped();
     this.send(this.unsent);
     this.unsent = '';
     for (this.read(); this.unanswered > 0; this.read()) {
@@ -245,8 +247,12 @@ export class AdapterProcess implements Connection {
     this.filled -= end - begin;
   }
 
-  private refuseSilence(): void {
+  private refuseStopped(): void {
     if (this.isStopped()) throw new AdapterFailure('exited', 'the adapter was stopped');
+  }
+
+  private refuseSilence(): void {
+    this.refuseStopped();
     const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, START_MS);
     if (performance.now() - this.since < patience) return;
     const time = counted(patience / 1000, 'second');

@@ -18,7 +18,7 @@ const commandsIn = (text: string): string[] => text.match(/(?<=^ +\w+ +whitewate
 const SMALL = '--adapter odd -p clients --ticks 40 --nodes 2 --pace steady';
 
 describe('a bug', () => {
-  test('has its shrunk scenario, two commands, and at most 15 other lines, also the next time', async () => {
+  test('has its shrunk scenario, its commands, and at most 15 other lines, also the next time', async () => {
     useOddLibrary('hides-vote');
     withoutThreads();
     const folder = folderWith({});
@@ -27,8 +27,9 @@ describe('a bug', () => {
       const host = hostIn(folder, { terminal: true, columns: 80 });
       expect(await runCommandLine(words, host)).toBe(1);
       const out = host.out.text();
-      const [view, replay, ...more] = commandsIn(out).map((line) => line.split(' '));
-      expect([view[0], replay[0], more]).toEqual(['view', 'replay', []]);
+      const [view, ...more] = commandsIn(out).map((line) => line.split(' '));
+      // So few candidates leave it unfinished.
+      expect([view, ...more].map(([name]) => name)).toEqual(['view', 'shrink', 'replay']);
       const statements = statementLines(readFileSync(join(folder, view[1]), 'utf8'));
       for (const statement of statements) expect(out).toContain(`  ${statement}`);
       expect(linesOf(out).length - statements.length).toBeLessThanOrEqual(15);
@@ -86,7 +87,7 @@ test('the progress and the time include shrinking', async () => {
   const setup = localSetup((task) => {
     if (task !== 'shrink') return undefined;
     now += 1e9;
-    return { kind: 'answer', answer: null as never };
+    return { kind: 'answer', answer: { text: null } as never };
   }, true);
   const host = { ...hostIn(folderWith({})), now: () => (now += 30_000) };
   const options = { adapter: 'odd', runs: 1, profile: 'clients', ticks: '40', nodes: '2' };

@@ -52,7 +52,7 @@ describe('a campaign that finds bugs', () => {
     const folder = folderWith({});
     const typed = relative(folder, BUG);
     const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
-    expect(first.err).toBe('planting quorum-too-small …\n');
+    expect(first.err).toMatch(/^planting quorum-too-small …\n/);
     expect(first.out).toContain(` --bug ${typed}`);
     expect(first.out).not.toContain(` --bug ${BUG}`);
     expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
@@ -63,10 +63,10 @@ describe('a campaign that finds bugs', () => {
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
-      ✗ Leader elected without a quorum · 3 runs
-      ✗ Commit without a quorum · 1 run
-      ✗ Leader takes over before its votes arrive · 1 run
-      ✗ Commit before a quorum has acknowledged · saved before
+      ✗ Leader elected without a quorum · 3 runs · may need its seed
+      ✗ Commit without a quorum · 1 run · may need its seed
+      ✗ Leader takes over before its votes arrive · 1 run · may need its seed
+      ✗ Commit before a quorum has acknowledged · saved before · may need its seed
       ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash ac95deaf9d2e4d24, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);

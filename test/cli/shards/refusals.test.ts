@@ -33,11 +33,11 @@ test('missing shards are named, with the command that makes the first', async ()
   expect([status, out]).toEqual([2, '']);
   expect(err).toMatchInlineSnapshot(`
     "whitewater: shards 2/4, 4/4 are missing
-    hint: add the folder of each, or make it: whitewater fuzz --shard 2/4 --profile everything --seed 1 --runs 4 --edition <newest> --ticks 10 --shrink-runs 30000
+    hint: add the folder of each, or make it: whitewater fuzz --shard 2/4 --profile everything --seed 1 --runs 4 --edition <newest> --ticks 10
     cannot read gone: there is no such file or folder
     "
   `);
-  expect(err).toMatch(/whitewater fuzz --shard 2\/4 .*--seed 1 --runs 4 .*--ticks 10 /);
+  expect(err).toMatch(/whitewater fuzz --shard 2\/4 .*--seed 1 --runs 4 .*--ticks 10\n/);
   expect((await merge(folder, ['empty'])).err).toMatchInlineSnapshot(`
     "whitewater: there are no shards in empty
     hint: name the folders that whitewater fuzz --shard 1/8 --out FOLDER has written

@@ -1,0 +1,17 @@
+// Shows the progress of a shrinker on this thread, and stops it at Ctrl-C.
+
+import { BUDGET_RUNS } from '../../fuzz/index.ts';
+import { counted } from '../../sim/view/index.ts';
+import type { Watcher } from '../system/failures/shrinking.ts';
+import type { Host } from '../system/host.ts';
+import type { Progress } from '../system/progress.ts';
+
+export function shrinkWatcher(host: Host, progress: Progress, budgetRuns = BUDGET_RUNS): Watcher {
+  return {
+    isStopped: () => host.interrupted.aborted,
+    advanced: ({ phase, runs, statements }) =>
+      progress.update(runs / budgetRuns, () => {
+        return `${phase}: ${counted(statements, 'statement')} after ${counted(runs, 'run')}`;
+      }),
+  };
+}

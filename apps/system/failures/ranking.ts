@@ -1,0 +1,63 @@
+// The order in which bugs are reported, and which of them share a block.
+
+import { EVIDENCE_KINDS, followsInvalidRequest, type Level, ruleName } from '../../../sim/index.ts';
+import type { Symptom } from './grouping.ts';
+
+const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', undefined];
+/** Among user-visible failures, wrong data comes first, then a crash, and then a stall. */
+const MILDER_PROPERTIES = ['assertion', 'convergence'];
+
+/** Sorts the worst first. */
+export function bySeverity(one: Symptom, other: Symptom): number {
+  const [ours, theirs] = [one, other].map(ranksOf);
+  return ours.map((rank, at) => rank - theirs[at]).find((difference) => difference !== 0) ?? 0;
+}
+
+function ranksOf(symptom: Symptom): readonly number[] {
+  const { level, evidence = 'outcome', finding } = symptom;
+  const property = finding?.property ?? 'convergence';
+  return [
+    Number(isAvoidable(symptom)),
+    LEVELS.indexOf(level),
+    EVIDENCE_KINDS.indexOf(evidence),
+    MILDER_PROPERTIES.indexOf(property),
+  ];
+}
+
+/** A host that validates its requests never meets such a bug, so it comes last, and shares no block with others. */
+export function isAvoidable({ finding }: Symptom): boolean {
+  return finding !== undefined && followsInvalidRequest(finding);
+}
+
+/**
+ * Bugs share a block if they have the same rule, and need the same options of `cluster of`. The blocks come worst first,
+ * and the bugs of each keep their order.
+ */
+export function blocksOf<Bug>(
+  bugs: readonly Bug[],
+  symptomOf: (bug: Bug) => Symptom,
+  needsOf: (bug: Bug) => readonly string[],
+): Bug[][] {
+  const nameOf = (bug: Bug): string => {
+    const symptom = symptomOf(bug);
+    const rule = symptom.finding ? ruleName(symptom.finding) : symptom.signature;
+    return JSON.stringify([rule, needsOf(bug).toSorted(), isAvoidable(symptom)]);
+  };
+  return partitioned(bugs, nameOf).sort(([one], [other]) =>
+    bySeverity(symptomOf(one), symptomOf(other)),
+  );
+}
+
+/** The items with each name, in the order in which the names first occur. */
+export function partitioned<Item>(
+  items: readonly Item[],
+  nameOf: (item: Item) => string,
+): Item[][] {
+  const parts = new Map<string, Item[]>();
+  for (const item of items) {
+    const part = parts.get(nameOf(item)) ?? [];
+    parts.set(nameOf(item), part);
+    part.push(item);
+  }
+  return [...parts.values()];
+}

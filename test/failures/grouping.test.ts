@@ -1,0 +1,125 @@
+// Which failures are one bug, in which order bugs are reported, and what may be saved.
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { FailureFolder } from '../../apps/system/failures/folder.ts';
+import { joinedGroups, keyOf, type Symptom } from '../../apps/system/failures/grouping.ts';
+import { blocksOf, bySeverity } from '../../apps/system/failures/ranking.ts';
+import { remarksIn, withRemarks } from '../../apps/system/failures/remarks.ts';
+import { asReady } from '../../apps/system/failures/triage.ts';
+import { findRule, levelOf } from '../../sim/index.ts';
+import { folderWith } from '../cli/surroundings.ts';
+
+function symptom(code: string, facts: string[] = [], site?: string): Symptom {
+  const { property, evidence } = findRule(code)!;
+  const finding = { property, rule: code, facts, after: [], ...(site && { site }) };
+  const level = levelOf(property, code);
+  return { verdict: 'violated', level, evidence, finding, signature: `${code} ${facts.join()}` };
+}
+
+test('a panic is told by its function if that is known, and else by its message', () => {
+  const [one, other] = ['red', 'green'].map((word) => keyOf(symptom('crash', [word], 'raft.step')));
+  expect(one).toBe(other);
+  expect(keyOf(symptom('crash', ['red'], 'raft.tick'))).not.toBe(one);
+  expect(keyOf(symptom('crash', ['red']))).not.toBe(keyOf(symptom('crash', ['green'])));
+});
+
+test('groups join to the same in any order', () => {
+  const groups = [5, 3, 3, 9].map((size, index) => {
+    const run = { index, size };
+    return { name: index === 3 ? 'b' : 'a', runs: 1, first: run, smallest: run };
+  });
+  const join = (some: typeof groups) =>
+    joinedGroups(
+      some,
+      ({ name }) => name,
+      ({ size }) => size,
+    );
+  expect(join(groups)).toMatchObject([
+    { runs: 3, first: { index: 0 }, smallest: { index: 1 } },
+    { runs: 1 },
+  ]);
+  expect(join([...join(groups.slice(2)), ...join(groups.slice(0, 2))])).toEqual(join(groups));
+});
+
+test('wrong data comes before a panic, a stall and a broken invariant', () => {
+  const codes = ['stale-read', 'crash', 'no-leader', 'term-not-durable', 'vote-cleared'];
+  const sorted = codes
+    .toReversed()
+    .map((code) => symptom(code))
+    .sort(bySeverity);
+  expect(sorted.map(({ finding }) => finding?.rule)).toEqual(codes);
+});
+
+test('a panic after a request that the library should have rejected comes last', () => {
+  const panic = symptom('crash');
+  const avoidable = { ...panic, finding: { ...panic.finding!, details: ['no-voters-requested'] } };
+  expect(bySeverity(avoidable, symptom('vote-cleared'))).toBeGreaterThan(0);
+  expect(
+    blocksOf(
+      [avoidable, panic],
+      (one) => one,
+      () => [],
+    ),
+  ).toEqual([[panic], [avoidable]]);
+});
+
+test('bugs share a block if they have the same rule and need the same settings', () => {
+  const bugs = [
+    { name: 'panic', symptom: symptom('crash'), needs: ['leaseReads on'] },
+    { name: 'a', symptom: symptom('stale-read', ['a']), needs: ['leaseReads on'] },
+    { name: 'b', symptom: symptom('stale-read', ['b']), needs: [] },
+    { name: 'c', symptom: symptom('stale-read', ['c']), needs: ['leaseReads on'] },
+  ];
+  const blocks = blocksOf(
+    bugs,
+    (bug) => bug.symptom,
+    (bug) => bug.needs,
+  );
+  expect(blocks.map((block) => block.map(({ name }) => name))).toEqual([
+    ['a', 'c'],
+    ['b'],
+    ['panic'],
+  ]);
+});
+
+test('a result waits for no other', async () => {
+  let release = (): void => undefined;
+  const slow = new Promise<void>((resolve) => (release = resolve));
+  const order: string[] = [];
+  const work = async (item: string) => (item === 'slow' ? slow : undefined);
+  for await (const [item] of asReady(['slow', 'a', 'b'], work, { width: 2, stop: release })) {
+    if (order.push(item) === 2) release();
+  }
+  expect(order).toEqual(['a', 'b', 'slow']);
+});
+
+test('a scenario is saved only if it parses in its own edition', () => {
+  const folder = new FailureFolder('out', folderWith({}));
+  const text = 'cluster of 3\nsplit 1/2\n';
+  expect(folder.save('new.raft', `edition 0.8\n${text}`)).toContain('line 3');
+  expect(folder.save('old.raft', `edition 0.6\n${text}`)).toBeUndefined();
+  expect(folder.scenarios()).toEqual(['old.raft']);
+});
+
+test('remarks come back, also with CRLF, and no message can forge them', () => {
+  const remarks = {
+    key: 'assertion/crash (a)',
+    rate: { count: 2, runs: 9, options: 'fuzz' },
+    unfinished: 'cut',
+  } as const;
+  const text = withRemarks('# Bug: other\ncluster of 1\n', remarks);
+  expect(remarksIn(text.replaceAll('\n', '\r\n'))).toEqual(remarks);
+  expect(remarksIn('# Bug: other\ncluster of 1\n').key).toBeUndefined();
+  expect(withRemarks('', { key: 'a\ntick' }).split('\n')).toHaveLength(2);
+});
+
+test('the former words of signatures are frozen', () => {
+  const code = readFileSync('apps/system/failures/former-words.ts', 'utf8').replace(
+    /^\/\/.*|\s/gm,
+    '',
+  );
+  // Programs and stored sessions depend on them, so do not update this value.
+  expect(createHash('sha256').update(code).digest('hex').slice(0, 16)).toBe('d288379b5be8887d');
+});
