@@ -76,7 +76,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .option('--no-shrink', 'save only the recorded run of each bug')
     .option(
       '--shrink-runs <count>',
-      'maximum number of runs for shrinking each bug (default: 30000)',
+      'runs for shrinking each bug (default: about as long as the search)',
       wholeNumber(1, RUNS_MAX),
     )
     .option(
