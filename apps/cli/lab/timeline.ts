@@ -40,7 +40,9 @@ export function timelineOf(
       const isPrinted = event.said === 'log';
       const deed = isPrinted
         ? `prints: ${event.text}`
-        : (milestoneText(event) ?? rpcText(event, wording));
+        : isFrozen(event, events)
+          ? 'is cut off for good'
+          : (milestoneText(event) ?? rpcText(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
       return {
         time: wording.ms(event.tick),
@@ -84,7 +86,7 @@ function withoutRetries(milestones: readonly TraceEvent[]): TraceEvent[] {
   );
 }
 
-function milestoneText({ change, tick, text }: TraceEvent): string | undefined {
+function milestoneText({ change, tick }: TraceEvent): string | undefined {
   switch (change?.kind) {
     case 'role':
       return change.to === 'leader' ? `becomes leader of term ${change.term}` : undefined;
@@ -101,8 +103,7 @@ function milestoneText({ change, tick, text }: TraceEvent): string | undefined {
         ? `saves a snapshot up to index ${change.event.index}`
         : undefined;
     case 'fault':
-      if (!change.code.startsWith('crash') || !text.startsWith('crashes')) return undefined;
-      return text.includes('frozen') ? 'is cut off for good' : 'crashes';
+      return change.code === 'crash' ? 'crashes' : undefined;
     case 'start':
       if (tick === 0) return undefined;
       return change.unreported
@@ -111,6 +112,14 @@ function milestoneText({ change, tick, text }: TraceEvent): string | undefined {
     default:
       return undefined;
   }
+}
+
+/** The line that lets a majority recover alone crashes the other servers. */
+function isFrozen({ change, line, tick }: TraceEvent, events: readonly TraceEvent[]): boolean {
+  const isAlone = (one: TraceEvent): boolean =>
+    one.change?.kind === 'fault' && one.change.code.startsWith('alone ');
+  const isCrash = change?.kind === 'fault' && change.code === 'crash';
+  return isCrash && events.some((one) => one.line === line && one.tick === tick && isAlone(one));
 }
 
 function isRpc({ kind, message }: TraceEvent): boolean {
