@@ -17,6 +17,7 @@ import {
   requestsAt,
   sentenceOf,
 } from '../../apps/web/model/queries.ts';
+import { configurationGroups } from '../../apps/web/model/configurations.ts';
 import { Recorder } from '../../apps/web/model/recorder.ts';
 import { statusOf } from '../../apps/web/model/status.ts';
 import { linkKey, type Timeline } from '../../apps/web/model/timeline.ts';
@@ -45,6 +46,7 @@ function truthOf(world: World): string {
         commitIndex,
         log.baseIndex,
         terms,
+        core.configurationIndex > 0 ? [core.configurationIndex, core.configuration] : 0,
       ];
     });
   const cuts = nodes.flatMap((from) =>
@@ -69,6 +71,7 @@ function pictureOf(timeline: Timeline, row: number): string {
         commit,
         base,
         logOf(timeline, node, 1, Infinity).map((entry) => entry.term),
+        node.membersIndex > 0 ? [node.membersIndex, node.members] : 0,
       ];
     });
   return JSON.stringify([
@@ -97,6 +100,20 @@ function compared(text: string, limit?: number): Timeline {
   }
   return timeline;
 }
+
+it('nodes are grouped by their configuration, also when no node leads', () => {
+  const timeline = compared(
+    'cluster of 3\nelect 0\nisolate 2\nreconfigure to {0 2}\ntick until 1.oldConfig is {0 1 2}\ncrash 0\nno convergence',
+  );
+  expect(configurationGroups(timeline, nodesAt(timeline, Infinity))).toEqual([
+    {
+      ids: [0, 1],
+      members: 'joint, a majority of {0 1 2} and of {0 2}',
+      entries: '2@1 not committed',
+    },
+    { ids: [2], members: 'voters {0 1 2}', entries: '' },
+  ]);
+});
 
 describe('nodes, logs and links', () => {
   it.each(sampleOf(STORIES, 2))(

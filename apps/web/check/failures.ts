@@ -120,3 +120,22 @@ check('a crash is a difference, even if no message shows it', async (page) => {
   await choose(page, 'crash 1');
   await sees(page, '.why .side', 'tick 25: n1 crashes');
 });
+
+check(
+  'each configuration is shown, also once the leader has crashed during a change',
+  async (page) => {
+    const lines = [
+      'cluster of 3',
+      'elect 0',
+      'isolate 2',
+      'reconfigure to {0 2}',
+      'tick until 1.oldConfig is {0 1 2}',
+      'crash 0',
+      'check one leader',
+    ];
+    await visit(page, await linkTo(lines.join('\n')));
+    await sees(page, '.configurations p', /^n0 n1 joint, .* 2@1 not committed$/);
+    await sees(page, '.configurations p', /^n2 voters \{0 1 2\}$/);
+    await assertAccessible(page);
+  },
+);

@@ -6,7 +6,7 @@ import { isClient, type Packet, type TraceChange, type TraceEvent } from '../../
 import { printable } from '../../../sim/view/index.ts';
 import { changesLinks, groupsOf, linksAfter } from './link-history.ts';
 import { PendingWrites } from './pending-writes.ts';
-import { type Cuts, LANES_MAX, type LogEntry, type NodeState } from './timeline.ts';
+import { type Cuts, LANES_MAX, type LogEntry, type LostEntry, type NodeState } from './timeline.ts';
 
 type Change<Kind> = Extract<TraceChange, { kind: Kind }>;
 type Update = Partial<NodeState> | undefined;
@@ -34,8 +34,7 @@ const ABSENT: NodeState = {
 const RESTORED_MAX = 100_000;
 
 export class ClusterHistory {
-  readonly lanes: { states: NodeState[]; lost: Map<number, { row: number; term: number }[]> }[] =
-    [];
+  readonly lanes: { states: NodeState[]; lost: Map<number, LostEntry[]> }[] = [];
   readonly entries: LogEntry[] = [];
   readonly cuts: Cuts[] = [{ row: -1, links: new Set(), groups: [] }];
   /** The number of nodes so far, with or without a lane. */
@@ -202,8 +201,8 @@ export class ClusterHistory {
     const { head } = this.current(id);
     const kept = this.upTo(head, last);
     for (let at = head; at !== kept; at = this.entries[at].previous) {
-      const { index, term } = this.entries[at];
-      lost.set(index, [...(lost.get(index) ?? []), { row: this.row, term }]);
+      const { index, term, isConfiguration } = this.entries[at];
+      lost.set(index, [...(lost.get(index) ?? []), { row: this.row, term, isConfiguration }]);
     }
     return kept;
   }

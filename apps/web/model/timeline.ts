@@ -37,6 +37,9 @@ export interface LogEntry {
   readonly row: number;
 }
 
+/** An entry that a node has lost. `row` is where. */
+export type LostEntry = Pick<LogEntry, 'row' | 'term' | 'isConfiguration'>;
+
 /** A node from the event in `row` until its next change. */
 export interface NodeState {
   readonly row: number;
@@ -101,7 +104,7 @@ export interface Lane {
   /** When it has pending writes. */
   readonly writing: readonly Span[];
   /** By index: the entries that it lost there, each with the row that removed it. */
-  readonly lost: ReadonlyMap<number, readonly { readonly row: number; readonly term: number }[]>;
+  readonly lost: ReadonlyMap<number, readonly LostEntry[]>;
 }
 
 /** A step of the animation. A tick is one beat, or more if `settle` or several faults happen in it. */

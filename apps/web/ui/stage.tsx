@@ -7,9 +7,10 @@ import { isViewer, visit } from '../state/address.ts';
 import { hidesPanels, showPanel } from '../state/preferences.ts';
 import { activity, isRecorded } from '../state/session.ts';
 import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
-import { hasFailedYet, isPlaying, nodes, row, selected } from '../state/time.ts';
+import { hasFailedYet, isPlaying, row, selected } from '../state/time.ts';
 import { run, shown, timeline, versions } from '../state/versions.ts';
 import { Icon, IconButton, Prose } from './common.tsx';
+import { changesMembers, Configurations } from './configurations.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu, openNextMenu } from './menu.tsx';
 import { Faults } from './faults.tsx';
@@ -23,7 +24,7 @@ export function Stage() {
       <Goal />
       <Ring />
 
-      {voters.value !== '' && <p class="voters">{voters.value}</p>}
+      <Configurations />
       {partition.value !== '' && <p class="voters">{partition.value}</p>}
       <Faults />
       <Key />
@@ -78,6 +79,14 @@ function Key() {
           {look === 'lost' ? 'overwritten' : look}
         </span>
       ))}
+      {changesMembers.value && (
+        <span>
+          <svg viewBox="-9 -9 18 18" aria-hidden="true">
+            <Cell term={1} size={14} look="committed" isConfiguration />
+          </svg>
+          configuration
+        </span>
+      )}
       {hasPending.value && (
         <span>
           <svg viewBox="-9 -9 18 18" aria-hidden="true">
@@ -101,24 +110,6 @@ const partition = computed(() => {
   const { groups } = cutsAt(timeline.value, row.value);
   const names = groups.map((group) => `n${group.join(' n')}`);
   return groups.length === 0 ? '\u00a0' : `Partition: ${names.join(' | ')}`;
-});
-
-const changesMembers = computed(() =>
-  timeline.value.entries.some(({ isConfiguration }) => isConfiguration),
-);
-
-/** The voters according to the newest leader, in runs that change them. */
-const voters = computed(() => {
-  if (!changesMembers.value) return '';
-  const leader = nodes.value
-    .filter(({ state }) => state === 'leader')
-    .sort((one, other) => other.term - one.term)
-    .at(0);
-  if (!leader?.members) return '\u00a0';
-  const [next, old] = [leader.members.voters, leader.members.outgoing].map((ids) =>
-    ids.map((id) => `n${id}`).join(' '),
-  );
-  return old === '' ? `Voters: ${next}` : `Joint: a majority of ${old} and of ${next}`;
 });
 
 function Story() {

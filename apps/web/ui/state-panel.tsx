@@ -8,6 +8,7 @@ import { linkKey, type NodeState } from '../model/timeline.ts';
 import { nodes, row, tick } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
 import { pressable } from './common.tsx';
+import { AllConfigurations } from './configurations.tsx';
 import { openMessageMenu } from './menu.tsx';
 import { flying, FLYING_MAX } from './ring/messages.tsx';
 
@@ -52,6 +53,7 @@ export function StatePanel() {
             </p>
           ),
       )}
+      <AllConfigurations />
       <h2>Logs, as index@term</h2>
       {nodes.value.map((node, id) => (
         <p>

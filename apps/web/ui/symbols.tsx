@@ -61,21 +61,23 @@ export function Badge({ state, term }: Pick<NodeState, 'state' | 'term'>) {
   );
 }
 
-/** A log entry around the origin, with the number and colour of its term. */
+/** A log entry around the origin, with the number and colour of its term. A configuration is round. */
 export function Cell({
   term,
   size,
   look,
+  isConfiguration = false,
 }: {
   term: number;
   size: number;
   look: 'committed' | 'uncommitted' | 'lost';
+  isConfiguration?: boolean;
 }) {
   const half = size / 2;
   const font = Math.min(11, size * 0.75, (size * 1.4) / String(term).length);
   return (
     <g class={`cell ${look} ${hueOf(term)}`}>
-      <rect x={-half} y={-half} width={size} height={size} rx="2.5" />
+      <rect x={-half} y={-half} width={size} height={size} rx={isConfiguration ? half : 2.5} />
       <text y={font * 0.36} font-size={font}>
         {term || '?'}
       </text>
@@ -185,7 +187,12 @@ export function LogStrip({
         {entry && (
           <g class="entry" onClick={() => select(entry.row)}>
             <title>{`${positionName(index, entry.term)} ${entry.text} (${look}${isPending ? ', not durable' : ''})`}</title>
-            <Cell term={entry.term} size={size} look={look} />
+            <Cell
+              term={entry.term}
+              size={size}
+              look={look}
+              isConfiguration={entry.isConfiguration}
+            />
             {isPending && <PendingDot x={size / 2 - 1} y={1 - size / 2} />}
           </g>
         )}
@@ -200,6 +207,7 @@ export function LogStrip({
               term={lost.term}
               size={entry ? size * (overlaps ? 0.6 : 0.85) : size}
               look="lost"
+              isConfiguration={lost.isConfiguration}
             />
           </g>
         )}
