@@ -5,6 +5,7 @@ import type { TraceEvent } from '../../sim/index.ts';
 import { grouped, printable } from '../../sim/view/index.ts';
 import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
 import { breathe } from './host.ts';
+import { withOtherLibraryNote } from './other-library.ts';
 import type { Progress } from './progress.ts';
 import { inSlices } from './time-slices.ts';
 
@@ -27,7 +28,8 @@ export async function executeTest(
   listener: RunListener = {},
 ): Promise<TestResult> {
   const runOnce = async (trace: boolean): Promise<TestResult> => {
-    const result = await runToEnd(engine.start(test, { ...settings, trace }), signal, listener);
+    const ran = await runToEnd(engine.start(test, { ...settings, trace }), signal, listener);
+    const result = withOtherLibraryNote(ran, test, engine.implementation);
     const { failure, ...rest } = result;
     if (failure === undefined || engine.implementation === undefined) return result;
     // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.

@@ -14,6 +14,7 @@ import type { EditionName, Gap, Level, RuleWarning, Strictness } from '../../sim
 import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { isSealed } from '../../apps/system/files/seal.ts';
+import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
 import type { Finished } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
 import { inert } from '../../apps/system/inert.ts';
@@ -180,7 +181,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
   if (signal?.aborted === true) run.interrupt();
-  const result = withCause(test, run.result(), options);
+  const result = withOtherLibraryNote(withCause(test, run.result(), options), test, raft?.about);
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {

@@ -1,6 +1,6 @@
 // whitewater.config.json: what reads it, what ignores it, the commands that are printed, and its mistakes.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
@@ -155,6 +155,26 @@ test('the list of known bugs is created, used and overridden', async () => {
   expect(await ran(folder, 'run vote.raft --no-cause --adapter ./odd')).toMatchObject({
     status: 1,
   });
+});
+
+test.each([
+  ['# Failed on etcd raft 3.7.0', '', 'etcd raft 3.7.0, but ran on odd 1'],
+  ['# Failed on odd 1', '--built-in', `odd 1, but ran on ${BUILT_IN}`],
+  [`# Failed on ${BUILT_IN}`, '', `${BUILT_IN}, but ran on odd 1`],
+  ['# Failed on odd one 1', '', 'odd one 1, but ran on odd 1'],
+  ['# ticket 0.5.0:crash:1.2:on=odd-rs-1:a81e', '', 'odd-rs-1, but ran on odd 1'],
+  ['# replay id 0.7.0:crash:1.2:a81e', '', `${BUILT_IN}, but ran on odd 1`],
+  ['# replay id 0.7.0:crash:1.2:a81e', '--built-in', undefined],
+  ['# replay id 0.7.0:crash:1.2:on=odd-0.9:a81e', '', undefined],
+  ['# Failed on odd main', '', undefined],
+  ['# Written by hand.', '', undefined],
+])('a file with `%s`, run with `%s`, gets the note: %s', async (comment, flag, words) => {
+  useOddLibrary('no-entry', ODD);
+  const folder = project();
+  writeFileSync(join(folder, 'a.raft'), `${comment}\ncluster of 1\nno convergence\ntick 1\n`);
+  const ended = await whitewater(folder, wordsOf(`run a.raft --json ${flag}`));
+  const { notes } = objectsOf(ended).find(({ type }) => type === 'test')!;
+  expect(notes).toEqual(words && [`this failure was saved from ${words}`]);
 });
 
 describe('a mistake', () => {

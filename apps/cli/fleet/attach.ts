@@ -26,9 +26,9 @@ export async function attach(
   subject: Subject,
   { session, options, host, reporter }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter'>,
 ): Promise<Fleet> {
-  const { adapter, adapterTimeout, bug } = options;
+  const { adapter, adapterTimeout, bug, project, builtIn } = options;
   const identity = await identityOf(subject);
-  const worker = { queue: address.again, adapter, adapterTimeout, bug };
+  const worker = { queue: address.again, adapter, adapterTimeout, bug, project, builtIn };
   const start = `start one on each machine: ${typedLine(`${commandName()} worker`, worker)}`;
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
   const dispatcher: Dispatcher = await Dispatcher.open({

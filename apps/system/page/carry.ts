@@ -13,6 +13,7 @@ import {
 import type { Engine } from '../engine-loader.ts';
 import { executeTest, explainTest } from '../execute.ts';
 import { UsageError } from '../exit.ts';
+import { otherLibraryNote } from '../other-library.ts';
 import { packageVersion } from '../version.ts';
 
 /** Above this many events, reading a run is noticeably faster than computing it. */
@@ -54,6 +55,8 @@ export async function carriedRun(
       );
     }
   }
+  const note = otherLibraryNote(test, engine.implementation);
+  if (note !== undefined) notices.push(`${note[0].toUpperCase()}${note.slice(1)}.`);
   const implementation = testedName(replay.tested, engine.implementation);
   // The page limits its time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;

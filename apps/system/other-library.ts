@@ -1,0 +1,45 @@
+// A saved failure says in a comment where it failed. That it passes on another library says nothing about the bug.
+
+import type { TestCase, TestResult } from '../../dsl/index.ts';
+import { failedOn, wordOf } from '../../fuzz/index.ts';
+import type { Implementation } from '../../sim/index.ts';
+import { raftName } from '../../sim/view/index.ts';
+
+const BUILT_IN = raftName({}, undefined);
+
+/** The comment of a recorded run. Before 0.7.0, a replay id was called a ticket. */
+const REPLAY_ID = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
+
+/** The note for a test that was saved as a failure of another library. Another version is no other library. */
+export function otherLibraryNote(
+  { file, sources }: TestCase,
+  about: Implementation | undefined,
+): string | undefined {
+  const library = libraryIn(sources.get(file) ?? '');
+  if (library === undefined || isSame(library, about)) return undefined;
+  return `this failure was saved from ${library}, but ran on ${raftName({}, about)}`;
+}
+
+export function withOtherLibraryNote(
+  result: TestResult,
+  test: TestCase,
+  about: Implementation | undefined,
+): TestResult {
+  const note = otherLibraryNote(test, about);
+  return note === undefined ? result : { ...result, notes: [note, ...result.notes] };
+}
+
+function libraryIn(text: string): string | undefined {
+  const replayId = REPLAY_ID.exec(text)?.[1];
+  if (replayId === undefined) return failedOn(text);
+  return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN;
+}
+
+/** `library` is `NAME VERSION`, which a replay id has joined by a hyphen. */
+function isSame(library: string, about: Implementation | undefined): boolean {
+  if (about === undefined) return library === BUILT_IN;
+  if (library.replace(/ \S+$/, '') === about.name) return true;
+  const [word, name] = [wordOf(library), `${wordOf(about.name)}-`];
+  if (word === wordOf(raftName({}, about))) return true;
+  return word.startsWith(name) && /^v?\d/.test(word.slice(name.length));
+}
