@@ -12,7 +12,7 @@ const REPLAY_ID = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
 
 /** The note for a test that was saved as a failure of another library. Another version is no other library. */
 export function otherLibraryNote(
-  { file, sources }: TestCase,
+  { file, sources }: Pick<TestCase, 'file' | 'sources'>,
   about: Implementation | undefined,
 ): string | undefined {
   const library = libraryIn(sources.get(file) ?? '');

@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { sealed } from '../../apps/system/files/seal.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { ticketOf } from '../../fuzz/index.ts';
+import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
@@ -133,6 +135,29 @@ describe('printed commands', () => {
     expect((await whitewater(project(), words)).out).toContain(' run a.raft --built-in\n');
     expect((await whitewater(folderWith({}), words)).out).toContain(' run a.raft\n');
   });
+});
+
+test('`merge` takes the project’s Raft, and names the flag for shards of the built-in one', async () => {
+  useOddLibrary('no-entry', ODD);
+  const folder = project();
+  withoutThreads();
+  const shard = 'fuzz -n 2 -j 1 --ticks 20 --built-in --out parts --shard'.split(' ');
+  const { out } = await whitewater(folder, [...shard, '1/2']);
+  expect(out).toContain(' merge parts OTHER_FOLDERS --built-in\n');
+  expect((await whitewater(folder, ['merge', 'parts'])).err).toMatch(/ fuzz .* --built-in\n/);
+  await whitewater(folder, [...shard, '2/2']);
+  expect((await whitewater(folder, ['merge', 'parts'])).err).toContain('had: --built-in\n');
+  expect(await ran(folder, 'merge parts --built-in')).toMatchObject({ raft: BUILT_IN, status: 0 });
+});
+
+test('`fuzz` does not call the saved failure of another library fixed', async () => {
+  withoutThreads();
+  const saved = sealed('# Failed on odd 1\nedition 0.8\ncluster of 1\n');
+  const folder = folderWith({ 'whitewater-out/election-safety-1.0-abcd.raft': saved });
+  const { out } = await whitewater(folder, 'fuzz -n 1 -j 1 --ticks 20'.split(' '));
+  expect(out.replace(/\s+/g, ' ')).toContain(
+    'may still be there: this failure was saved from odd 1',
+  );
 });
 
 test('the list of known bugs is created, used and overridden', async () => {

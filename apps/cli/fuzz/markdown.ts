@@ -8,6 +8,7 @@ import { alsoLine, storyOf } from '../report/markdown.ts';
 import { summaryPage } from '../report/summary-page.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
 import { failingIn } from './saved.ts';
+import { subjectName } from './subject-name.ts';
 
 /** Markdown on the output, written at the end. */
 export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
@@ -29,8 +30,7 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const { session, totals, interrupted, status } = summary;
       const { skipped, accepted, continued } = totals;
       const isClean = bugs.length + failing.length === 0;
-      const { implementation } = session;
-      const on = implementation === undefined ? '' : ` on ${escaped(implementation)}`;
+      const on = ` on ${escaped(subjectName(session))}`;
       const made = `${counted(totals.runs - (isClean ? skipped + accepted + continued : 0), 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;
       const [first, ...others] = bugs;

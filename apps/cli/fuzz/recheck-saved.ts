@@ -10,6 +10,7 @@ import { type Checks, type RuleId, whyOff } from '../../system/failures/recheck-
 import { type Recheck, recheck } from '../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn } from '../../system/failures/remarks.ts';
 import { findingsOf } from '../../system/known/match.ts';
+import { otherLibraryNote } from '../../system/other-library.ts';
 import type { Tools } from './run-session.ts';
 import type { SavedOutcome } from './saved.ts';
 import type { Totals } from './schemas.ts';
@@ -22,6 +23,8 @@ export function recheckSaved(
   { session, options, examiner, folder, host }: Tools,
 ): Promise<Recheck<string>> {
   const { file } = outcome.test;
+  const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
+  if (reason !== undefined) return Promise.resolve({ answer: 'cannot-tell', reason });
   const text = outcome.sources.get(file) ?? '';
   const { key, rate } = remarksIn(text);
   const checks = {

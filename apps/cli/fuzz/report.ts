@@ -16,6 +16,7 @@ import type { FuzzOptions } from './options.ts';
 import type { SavedOutcome, SavedRun } from './saved.ts';
 import type { DifferentRun, FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { hashText } from './totals.ts';
+import { subjectName } from './subject-name.ts';
 
 /** How a fuzz session begins. */
 export interface FuzzSessionHead extends FuzzOptions {
@@ -152,7 +153,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
         ...OLD_FIELDS.coverage(faults, missingFaults),
       });
     },
-    end: ({ session: _session, totals, ...rest }) => {
+    end: ({ session, totals, ...rest }) => {
       const { runs, ticks, failed, skipped, accepted, continued } = totals;
       line({
         type: 'summary',
@@ -165,6 +166,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
         hash: hashText(totals),
         ...rest,
         ...OLD_FIELDS.summary,
+        raft: subjectName(session),
       });
     },
   };

@@ -5,10 +5,9 @@ import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress, type Progress as Bar, speedText } from '../../system/progress.ts';
 import {
-  commandName,
+  checkAdapterLine,
   counted,
   grouped,
-  quoted,
   type Tested,
   usedWaivers,
 } from '../../../sim/view/index.ts';
@@ -187,7 +186,7 @@ function isEmpty({ runs, skipped, accepted, ticks }: Totals): boolean {
   return skipped === runs || (skipped + accepted === runs && ticks === 0);
 }
 
-function nothingTested({ runs }: Totals, { adapter = '' }: FuzzOptions): UsageError {
+function nothingTested({ runs }: Totals, options: FuzzOptions): UsageError {
   if (runs === 0) {
     return new UsageError(
       'the time was over before a run had ended, so nothing was tested',
@@ -196,7 +195,7 @@ function nothingTested({ runs }: Totals, { adapter = '' }: FuzzOptions): UsageEr
   }
   return new UsageError(
     'every run was skipped or ended at its start, so nothing was tested',
-    `the report says why; to check the adapter, type ${commandName()} check-adapter ${quoted(adapter)}`,
+    `the report says why; to check the adapter, type ${checkAdapterLine(options)}`,
   );
 }
 

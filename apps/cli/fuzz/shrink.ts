@@ -19,8 +19,10 @@ import {
   grouped,
   printable,
   quoted,
+  raftName,
   type Tested,
   testedIn,
+  testedOptions,
 } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { paintFor } from '../paint.ts';
@@ -51,6 +53,7 @@ export async function shrinkCommand(
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = drawnSeed(typed.seed);
   const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
+  const raft = raftName(typed, modules.raft?.about);
   const file = await theFile(path, host.folder);
   const out = typed.out ?? `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
   const target = targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
@@ -73,7 +76,7 @@ export async function shrinkCommand(
   progress.hide();
   if (shrunk === undefined) {
     if (host.interrupted.aborted) return EXIT.interrupted;
-    throw nothingToShrink(file.shown);
+    throw nothingToShrink(file.shown, raft, typed);
   }
   const { text, problem } = shrunk;
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
@@ -81,7 +84,7 @@ export async function shrinkCommand(
   const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
   const milliseconds = host.now() - started;
   const ending = { file: file.shown, out, ...shrunk, budgetRuns };
-  report({ ...ending, failure, milliseconds }, typed, host);
+  report({ ...ending, failure, milliseconds }, raft, typed, host);
   return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
 }
 
@@ -105,10 +108,10 @@ interface Circumstances {
   readonly host: Host;
 }
 
-function nothingToShrink(file: string): UsageError {
+function nothingToShrink(file: string, raft: string, typed: Tested): UsageError {
   return new UsageError(
-    `${file} does not fail: there is nothing to shrink`,
-    `see what it does: ${commandName()} run ${quoted(file)} --trace`,
+    `${file} does not fail on ${raft}: there is nothing to shrink`,
+    `see what it does: ${commandName()} run ${quoted(file)}${testedOptions(typed)} --trace`,
   );
 }
 
@@ -138,6 +141,7 @@ interface Ending extends Shrunk {
 
 function report(
   { file, out, before, text, runs, unfinished, budgetRuns, failure, milliseconds }: Ending,
+  raft: string,
   typed: TypedShrinkOptions,
   host: Host,
 ): void {
@@ -146,7 +150,7 @@ function report(
   const interrupted = host.interrupted.aborted;
   if (typed.json === true) {
     const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
-    return writeJson(host.out, object);
+    return writeJson(host.out, { ...object, raft });
   }
   const options = { seed: seedOf(typed), ...testedIn(typed) };
   const commands = ['view', 'run'].map(
@@ -157,7 +161,7 @@ function report(
     after < before
       ? `shrunk from ${counted(before, 'statement')} to ${grouped(after)}`
       : `nothing smaller than ${counted(before, 'statement')} found`;
-  const spent = `(${counted(runs, 'run')}, ${secondsText(milliseconds)})`;
+  const spent = `(${counted(runs, 'run')} on ${printable(raft)}, ${secondsText(milliseconds)})`;
   const lines = [
     ...(failure === undefined
       ? [...scenarioLines(text), '', ...commands.map(([, command]) => `  ${command}`)]

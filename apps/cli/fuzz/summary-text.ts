@@ -1,6 +1,6 @@
 // The end of a fuzz session, for people: its counts, and in few words what was not tested.
 
-import { basename, dirname } from 'node:path';
+import { dirname } from 'node:path';
 import {
   commandName,
   counted,
@@ -9,6 +9,7 @@ import {
   printable,
   quoted,
   type Style,
+  testedOptions,
 } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import { secondsText, speedText } from '../../system/progress.ts';
@@ -17,7 +18,7 @@ import { commonCauseReminder } from '../report/common-cause.ts';
 import { warningLines } from '../report/warnings.ts';
 import { shardText } from './shard.ts';
 import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
-import type { FuzzSession } from './schemas.ts';
+import { subjectName } from './subject-name.ts';
 import { hashText, heldIn } from './totals.ts';
 
 /** Lines of a fuzz session without failures, warnings and known findings. */
@@ -53,7 +54,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
   ];
   const notes = [
     ...(head.verbose === true ? [] : briefAccount(summary, context)),
-    ...nextLines(summary, style),
+    ...nextLines(summary, context),
   ];
   const counts = countsLine(summary, context);
   const isBrief = printed < CLEAN_LINES_MAX - 1 && before.length === 0;
@@ -61,12 +62,6 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
   const last = CLEAN_LINES_MAX - printed - 2;
   const rest = notes.length > last ? [notes.slice(last).join(' ')] : [];
   return [counts, ...notes.slice(0, last), ...rest];
-}
-
-/** Such as `etcd raft 3.6.0`. */
-export function subjectName({ bug, implementation }: FuzzSession): string {
-  if (implementation !== undefined) return printable(implementation);
-  return bug === null ? 'the built-in Raft' : `the planted bug ${printable(basename(bug))}`;
 }
 
 function countsLine(summary: FuzzSessionSummary, { head, saved, style }: SummaryContext): string {
@@ -148,9 +143,12 @@ function sentence(text: string): string {
 }
 
 /** Each ends in something to copy. */
-function nextLines(summary: FuzzSessionSummary, style: Style): string[] {
+function nextLines(summary: FuzzSessionSummary, { head, style }: SummaryContext): string[] {
   const { overview, shardFile, interrupted, command } = summary;
-  const merge = shardFile && `${commandName()} merge ${quoted(dirname(shardFile))} OTHER_FOLDERS`;
+  const { adapter, known, project, builtIn } = head;
+  const tested = testedOptions({ adapter, known, project, builtIn });
+  const merge =
+    shardFile && `${commandName()} merge ${quoted(dirname(shardFile))} OTHER_FOLDERS${tested}`;
   return [
     ...(overview === undefined ? [] : [`Overview: ${style.strong(quoted(overview))}`]),
     ...(merge === undefined ? [] : [`When all shards have ended: ${style.strong(merge)}`]),

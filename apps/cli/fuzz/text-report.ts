@@ -39,8 +39,9 @@ import { seedReplayLine } from './run-seed.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import type { DifferentRun, Totals } from './schemas.ts';
 import { specOf } from './session.ts';
-import { type SavedCounts, subjectName, summaryLines } from './summary-text.ts';
+import { type SavedCounts, summaryLines } from './summary-text.ts';
 import { groupIn } from './totals.ts';
+import { subjectName } from './subject-name.ts';
 
 export function textReporter(engine: Engine, host: Host): FuzzReporter {
   let report: TextReport;

@@ -5,7 +5,7 @@ import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
-import { commandName, counted, grouped, printable } from '../../../sim/view/index.ts';
+import { commandName, counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { identityText } from '../fuzz/subject.ts';
 import { isLast } from '../fuzz/summary.ts';
@@ -27,7 +27,11 @@ export interface Gathered {
 }
 
 /** Errors: a `UsageError` if a shard is missing, damaged, or of another fuzz session. */
-export async function gatherShards(paths: readonly string[], host: Host): Promise<Gathered> {
+export async function gatherShards(
+  paths: readonly string[],
+  host: Host,
+  tested: Tested,
+): Promise<Gathered> {
   const found = await findShards(paths, host.folder);
   const all = found.finished.map(({ path, shown }): Read => {
     const read = readText(path, shown);
@@ -52,7 +56,7 @@ export async function gatherShards(paths: readonly string[], host: Host): Promis
     if (shard === undefined) missing.push(index);
     else if (shards.push(shard) > 0 && isLast(shard.summary, whole.bail)) break;
   }
-  if (missing.length > 0) throw missingShards(missing, whole, found);
+  if (missing.length > 0) throw missingShards(missing, whole, found, tested);
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   return { whole, shards, all, warnings };
 }
@@ -121,10 +125,20 @@ function repetition(one: Read, other: Read): string {
   );
 }
 
-function missingShards(missing: readonly number[], whole: Whole, found: FoundShards): UsageError {
+function missingShards(
+  missing: readonly number[],
+  whole: Whole,
+  found: FoundShards,
+  { project, builtIn }: Tested,
+): UsageError {
   const named = missing.slice(0, NAMED_MAX).map((index) => `${index}/${whole.shards}`);
   const more = missing.length > NAMED_MAX ? ` and ${grouped(missing.length - NAMED_MAX)} more` : '';
-  const options = { shard: named[0], ...optionsOf(whole), ...placeholdersOf(whole) };
+  const needed = placeholdersOf(whole);
+  const isOfProject = project !== undefined && needed.adapter !== undefined;
+  const tested = isOfProject
+    ? { known: project.known === undefined ? needed.known : undefined }
+    : { ...needed, builtIn: builtIn ?? project !== undefined };
+  const options = { shard: named[0], ...optionsOf(whole), ...tested };
   return new UsageError(
     missing.length === 1
       ? `shard ${named[0]} is missing`

@@ -30,7 +30,7 @@ export async function mergeCommand(
   host: Host,
   setup: Setup = THREADS,
 ): Promise<ExitStatus> {
-  const gathered = await gatherShards(paths, host);
+  const gathered = await gatherShards(paths, host, typed);
   const { whole, shards, all, warnings } = gathered;
   refuseOtherStrictness(whole, typed);
   const subject = await loadSubject(typed, host, setup);
@@ -80,14 +80,14 @@ export async function mergeCommand(
 async function lackingFor(
   whole: Whole,
   subject: Subject,
-  { adapter, bug, known }: TypedMergeOptions,
+  { adapter, bug, known, project }: TypedMergeOptions,
 ): Promise<string | null> {
   const own = await identityOf(subject);
   const [ours, theirs] = [own, whole.identity].map(identityText);
   // Shards of an earlier version name their edition, so their scenarios run the same here.
   const isSame = identityText({ ...own, version: whole.identity.version }) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
-  const needed = typedLine('', placeholdersOf(whole)).trim();
+  const needed = typedLine('', { ...placeholdersOf(whole), builtIn: project !== undefined }).trim();
   if ((adapter ?? bug ?? known) === undefined) return needed;
   const hint = `give it what the shards had: ${needed || 'no --adapter, --bug or --known'}`;
   if (!isSame)

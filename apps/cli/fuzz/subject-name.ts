@@ -1,0 +1,11 @@
+// The Raft that a fuzz session tests, as its reports name it.
+
+import { basename } from 'node:path';
+import { printable } from '../../../sim/view/index.ts';
+import type { FuzzSession } from './schemas.ts';
+
+/** Such as `etcd raft 3.6.0`. */
+export function subjectName({ bug, implementation }: FuzzSession): string {
+  if (implementation !== undefined) return printable(implementation);
+  return bug === null ? 'the built-in Raft' : `the planted bug ${printable(basename(bug))}`;
+}
