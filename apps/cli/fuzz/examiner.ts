@@ -3,12 +3,14 @@
 import type { RaftFactory } from '../../../sim/index.ts';
 import { type Engine, engineOf } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
+import type { Rates } from '../../system/known/format.ts';
 import type { KnownSummary } from '../../system/known/summary.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
 import { listedFailures } from '../run/listed-failures.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
+import { kindOf, sampleOf } from './rises.ts';
 import {
   failingIn,
   runSaved,
@@ -20,7 +22,7 @@ import type { FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { signatureIn } from '../../system/failures/signature.ts';
 import type { Subject } from './subject.ts';
 import { updateKnown } from './update-known.ts';
-import type { Workers } from './workers.ts';
+import type { AnswerOf, OrderOf, Workers } from './workers.ts';
 
 export interface Examiner {
   readonly reach: Reach;
@@ -40,7 +42,12 @@ export interface Examiner {
   /** The scenarios of known findings that have run, and have ended in a user-visible failure that is not known. */
   listed(): Promise<readonly SavedOutcome[]>;
   /** With `--update-known`, lists these failures. Returns whether all are known now. */
-  list(failures: readonly (SavedOutcome | null)[]): boolean;
+  list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
+  /** The rates that the list has for such a session. */
+  readonly rates?: Rates | undefined;
+  /** Tells the list what the runs have shown, which decides whether some entries are fixed. */
+  searched?(totals: Totals): Promise<void>;
+  example?(order: OrderOf<'example'>): Promise<AnswerOf<'example'>>;
   knownSummary(totals: Totals): KnownSummary | undefined;
 }
 
@@ -51,6 +58,7 @@ export async function localExaminer(
 ): Promise<Examiner> {
   const { session, options, workers, host } = tools;
   const { known, raft } = modules;
+  const rates = known?.ratesFor(kindOf(session));
   const keepPage = await pageKeeper(options, engineOf(modules), host);
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });
@@ -71,8 +79,20 @@ export async function localExaminer(
     },
     listed: async () =>
       known ? listedFailures({ known, engine: engineOf(modules), host, tested: options }) : [],
-    list: (failures) =>
-      known !== undefined && options.updateKnown === true && updateKnown(known, failures, host),
-    knownSummary: ({ seen }) => known?.summary(seen),
+    list: (failures, totals) =>
+      known !== undefined &&
+      options.updateKnown === true &&
+      updateKnown(known, failures, { session, totals }, host),
+    rates,
+    async searched(totals) {
+      known?.meet(totals.bugs.flatMap(({ first }) => first.finding ?? []));
+      const sample = options.shard === undefined && sampleOf(session, totals);
+      if (sample) await known?.searched(sample, host.interrupted);
+    },
+    async example(order) {
+      const answered = await workers.ask('example', order);
+      return answered.kind === 'answer' ? answered.answer : null;
+    },
+    knownSummary: ({ seen }) => known && { ...known.summary(seen), ...(rates && { rates }) },
   };
 }

@@ -3,6 +3,7 @@
 import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { counted, grouped } from '../../../sim/view/index.ts';
+import { risenCount } from '../report/known-lines.ts';
 import { escaped } from '../report/markdown-text.ts';
 import { alsoLine, storyOf } from '../report/markdown.ts';
 import { summaryPage } from '../report/summary-page.ts';
@@ -40,6 +41,7 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const found = `${counted(bugs.length, 'bug')} found in ${runs}`;
       const title = [
         isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
+        ...[risenCount(summary.knownFindings) ?? []].flat(),
         ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
         ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../sim/index.ts';
 import { counted, grouped, reproduceLine, testedName } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
+import { risenCount } from '../report/known-lines.ts';
 import type { EarlierFiles } from './earlier-files.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
 import type { Tools } from './run-session.ts';
@@ -90,10 +91,13 @@ function titleOf(summary: FuzzSessionSummary): string {
   const runs = counted(totals.runs, 'run');
   const passed = heldIn(totals);
   const clean = passed === totals.runs ? `${runs} passed` : `${grouped(passed)} of ${runs} passed`;
-  const isUncovered = session.coverage && status === EXIT.failed && bugs + savedFailing === 0;
+  const risen = risenCount(summary.knownFindings);
+  const isUncovered =
+    session.coverage && status === EXIT.failed && !risen && bugs + savedFailing === 0;
   return [
     bugs > 0 ? `${counted(bugs, 'bug')} in ${runs}` : clean,
     ...(savedFailing > 0 ? [`${counted(savedFailing, 'saved scenario')} still failing`] : []),
+    ...(risen ? [risen] : []),
     ...(different > 0 ? ['not deterministic'] : []),
     ...(isUncovered ? ['but --coverage is incomplete'] : []),
     ...(interrupted ? ['interrupted'] : []),

@@ -20,6 +20,7 @@ import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
+import { risesOf } from './rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
 import { groupOf } from './totals.ts';
@@ -63,17 +64,22 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const bugs = await findings.show(totals, before);
   const { failing: savedFailing } = earlier;
   const { smalls } = findings;
+  await examiner.searched?.(totals);
+  const risen = isShard ? [] : await risesOf(totals, tools);
   const missing = missingIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
   const isUncovered = session.coverage && uncovered.reason === null && isMissing(uncovered);
   if (session.coverage) reporter.coverage(totals, uncovered);
   const interrupted = host.interrupted.aborted;
-  const isListed = !interrupted && examiner.list([...earlier.failures, ...findings.failures]);
+  const isListed =
+    !interrupted && examiner.list([...earlier.failures, ...findings.failures], totals);
+  const known = examiner.knownSummary(totals);
   const status = statusOf({
     interrupted,
     internal: different.length > 0,
     failed:
       isUncovered ||
+      (risen.length > 0 && known?.recorded === undefined) ||
       earlier.failingOnOtherSeeds > 0 ||
       (totals.failed + savedFailing > 0 && !isListed),
     usage: earlier.unreadable > 0 || isEmpty(totals),
@@ -97,7 +103,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
-    knownFindings: examiner.knownSummary(totals),
+    knownFindings: known && { ...known, ...(risen.length > 0 && { risen }) },
     shardFile: interrupted
       ? undefined
       : tools.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),

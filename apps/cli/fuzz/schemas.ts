@@ -198,6 +198,8 @@ const TotalsSchema = closed({
   seen: Type.Unsafe<Record<string, number>>(
     Type.Record(Type.Integer(), Count, { additionalProperties: false }),
   ),
+  /** By signature of the known findings: the runs that showed it, and the first. Absent without a list, and before 0.8.0. */
+  signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
   gaps: Type.Array(
     closed({
       kind: oneOf<CountedGap['kind']>(['skipped', 'excused', 'unchecked']),

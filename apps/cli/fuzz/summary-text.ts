@@ -14,6 +14,7 @@ import {
 import { EXIT } from '../../system/exit.ts';
 import { secondsText, speedText } from '../../system/progress.ts';
 import { accountLines, type CountedGap, isWholeTest, nextStepLine } from '../report/account.ts';
+import { riseBlocks, risenCount } from '../report/known-lines.ts';
 import { commonCauseReminder } from '../report/common-cause.ts';
 import { warningLines } from '../report/warnings.ts';
 import { shardText } from './shard.ts';
@@ -45,6 +46,11 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
   const { knownFindings, ruleWarnings, commonCause } = summary;
   const account = accountLines(head.verbose === true ? summary : { gaps: [], knownFindings });
   const before = [
+    ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
+      style.bad(`✗ ${title}`),
+      ...rest,
+      '',
+    ]),
     ...account.flatMap((line) => hanging(printable(line), width)),
     ...(account.length > 0 ? [''] : []),
     ...warningLines(ruleWarnings, style, width),
@@ -68,6 +74,7 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
   const { totals, bugs, savedFailing, different, interrupted, session, status } = summary;
   const { runs, failed, skipped, accepted, continued } = totals;
   const passed = heldIn(totals);
+  const risen = risenCount(summary.knownFindings);
   const warned = summary.ruleWarnings?.length ?? 0;
   const files = (count: number): string => counted(count, 'saved scenario');
   const parts = [
@@ -77,6 +84,7 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
     continued > 0 && style.remark(`${grouped(continued)} went on past known findings`),
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
+    risen !== undefined && style.bad(risen),
     savedFailing > 0 && style.bad(`${files(savedFailing)} still failing`),
     saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
     saved.passing > 0 && style.remark(`${files(saved.passing)} passing now`),

@@ -34,6 +34,8 @@ export function contradictionIn(
   const byBugs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
   if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
   const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
+  const tallies = Object.values(summary.totals.signatures ?? {});
+  if (tallies.some((one) => one.runs > runs)) return 'its counts do not add up';
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';
   if (failing.some(({ index, ticket }) => ticket !== replayIdIn(session, index)))
@@ -98,6 +100,12 @@ function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
     statements: 0,
     plan: null,
   });
-  const counts = { runs: 1, failed: 1, waived: {}, firstReached: {} };
+  const counts = {
+    runs: 1,
+    failed: 1,
+    waived: {},
+    firstReached: {},
+    ...(session.known && { signatures: {} }),
+  };
   return { ...NOTHING, ...counts, digest: digestOf(index, hash), bugs: [bug] };
 }

@@ -11,6 +11,8 @@ import { brokenBy, signatureIn } from '../../system/failures/signature.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import { findingsOf, type KnownPattern, matchOf } from '../../system/known/match.ts';
+import { patternsAgainst, signaturesIn } from '../../system/known/rates.ts';
+import { withOptions } from '../../system/with-options.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
@@ -49,7 +51,7 @@ export interface TestOrder {
 }
 
 /** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
-export const TASKS = { batch, repeat, trace, test, shrink };
+export const TASKS = { batch, repeat, trace, test, shrink, example };
 
 /** Ticks between two signs of life. */
 const SLICE_TICKS = 200;
@@ -148,6 +150,26 @@ async function shrink(
   return { text: null, ...(!watcher.isStopped() && { problem }) };
 }
 
+/** A run with a known signature, as if that were not known, and what it shrinks to within `runs` candidates. */
+async function example(
+  modules: Modules,
+  order: { session: FuzzSession; index: number; signature: string } & Omit<ShrinkOrder, 'text'>,
+  heartbeat: Heartbeat,
+): Promise<{ run: FailedRun; shrunk: string | null } | null> {
+  const { session, index, signature, runs, work } = order;
+  const start = ({ RandomRun, raft }: Modules) => new RandomRun(specOf(session, index), { raft });
+  const accepted = start(modules);
+  if (!finish(accepted, heartbeat)) return null;
+  const known = patternsAgainst(modules.patterns ?? [], signature, accepted.result());
+  const strict = withOptions(modules, () => ({ known }));
+  const failing = start(strict);
+  if (!finish(failing, heartbeat) || failing.result().failure === undefined) return null;
+  const run = failedRun(session, index, failing);
+  if (runs === 0) return { run, shrunk: null };
+  const { text } = await shrink(strict, { text: run.plan ?? '', runs, work }, heartbeat);
+  return { run, shrunk: text };
+}
+
 /** Runs to the end. False when it was stopped before. */
 function finish(run: RunningTest, heartbeat: Heartbeat): boolean {
   do {
@@ -178,6 +200,11 @@ function totalsOf(
     accepted: isAccepted ? 1 : 0,
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
+    ...(session.known && {
+      signatures: Object.fromEntries(
+        signaturesIn(patterns, result).map((name) => [name, { runs: 1, first: index }]),
+      ),
+    }),
     gaps: countedGaps(result),
     waived: countedWaivers(result),
     warnings: countedWarnings(result, index),

@@ -4,6 +4,7 @@
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, type CoverageData, EDITIONS, foldText } from '../../../sim/index.ts';
 import { joinedGroups, keyOf, type Symptom } from '../../system/failures/grouping.ts';
+import { joinedTallies } from '../../system/known/rates.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import { joinedWarnings } from '../report/warnings.ts';
 import type { Bug, FailedRun, FuzzSession, Totals } from './schemas.ts';
@@ -78,6 +79,10 @@ export function sumOf(one: Totals, other: Totals): Totals {
     accepted: one.accepted + other.accepted,
     continued: one.continued + other.continued,
     seen,
+    ...([one, other].every(({ runs, signatures }) => runs === 0 || signatures) &&
+      (one.signatures ?? other.signatures) && {
+        signatures: joinedTallies(one.signatures ?? {}, other.signatures ?? {}),
+      }),
     gaps: joinedGaps(one.gaps, other.gaps),
     ...([one, other].every(countsWaivers) && {
       waived: joinedWaivers(one.waived ?? {}, other.waived ?? {}),

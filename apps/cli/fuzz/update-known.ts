@@ -1,14 +1,17 @@
-// `fuzz --update-known`: the scenario of each failure becomes a case of the list.
+// `fuzz --update-known`: the scenario of each failure becomes a case of the list, and the runs give its rates.
 
 import type { Host } from '../../system/host.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import { printable, quoted } from '../../../sim/view/index.ts';
+import { sampleOf } from './rises.ts';
 import type { SavedOutcome } from './saved.ts';
+import type { FuzzSession, Totals } from './schemas.ts';
 
 /** Writes the list. Null stands for a failure without a scenario. Returns whether all are known now. */
 export function updateKnown(
   known: KnownFindings,
   failures: readonly (SavedOutcome | null)[],
+  { session, totals }: { readonly session: FuzzSession; readonly totals: Totals },
   { err }: Host,
 ): boolean {
   let areAllKnown = !failures.includes(null);
@@ -25,6 +28,12 @@ export function updateKnown(
       );
     }
   }
+  const sample = sampleOf(session, totals);
+  if (sample)
+    known.record(
+      sample,
+      totals.bugs.map(({ first, runs }) => ({ ...first, runs })),
+    );
   known.save();
   if (goesFurther)
     err.write('note: runs now go further, so repeat this command until it writes no new case\n');

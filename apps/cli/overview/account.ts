@@ -3,7 +3,7 @@
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { type Account, accountLines, GAP_LABELS, nextStepLine } from '../report/account.ts';
-import { staleIn } from '../report/known-lines.ts';
+import { riseBlocks, staleIn } from '../report/known-lines.ts';
 import { command, type Markup, markup, type Part, prose, type Section } from './markup.ts';
 import type { Overview } from './model.ts';
 
@@ -41,6 +41,7 @@ export function knownSection({ knownFindings: known }: Account): Section {
   const others = accountLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
   const rows = [
     ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), prose(reason))),
+    ...riseBlocks(known).map((lines) => markup`<li><pre>${lines.join('\n')}</pre></li>`),
     ...others.map((text) => markup`<li><p>${prose(text)}</p></li>`),
   ];
   return {

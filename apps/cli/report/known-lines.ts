@@ -1,11 +1,11 @@
 // What reports say about a list of known findings.
 
-import { commandName, counted, grouped, quoted } from '../../../sim/view/index.ts';
+import { commandName, counted, grouped, printable, quoted } from '../../../sim/view/index.ts';
 import type { Rise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 export function knownLines(summary: KnownSummary): string[] {
-  const { seen, undecided = [], named = [], risen = [], recorded } = summary;
+  const { seen, undecided = [], named = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
     ...fixedIn(summary).map(({ reason }) => `fixed: ${reason}`),
@@ -15,7 +15,6 @@ export function knownLines(summary: KnownSummary): string[] {
         `stale: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
     ),
     ...named.map(({ tests, reason }) => `named ${counted(tests, 'more test')} for: ${reason}`),
-    ...risen.map((rise) => `too frequent: ${riseText(rise)}`),
     ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${riseText(rise)}`),
     ...nextSteps(summary),
   ];
@@ -29,7 +28,27 @@ export function staleIn(summary: KnownSummary): StaleCase[] {
   );
 }
 
-export function riseText({ signature, count, runs, recordedCount, recordedRuns }: Rise): string {
+/** A block for each signature that is far more frequent than the list has it. */
+export function riseBlocks({ risen = [] }: Partial<KnownSummary> = {}): string[][] {
+  return risen.map(({ example, command, ...rise }) =>
+    [
+      'A known signature has become more frequent, so a new bug may hide behind it',
+      `  ${riseText(rise)}`,
+      ...(example ? [`  for example: ${example.message}`] : []),
+      ...(example?.statements ?? []).map((line) => `    ${line}`),
+      `  ${command}`,
+    ].map(printable),
+  );
+}
+
+/** For a line of counts; undefined unless a rise fails the command. */
+export function risenCount({ risen, recorded }: Partial<KnownSummary> = {}): string | undefined {
+  return risen && !recorded
+    ? `${counted(risen.length, 'known signature')} too frequent`
+    : undefined;
+}
+
+function riseText({ signature, count, runs, recordedCount, recordedRuns }: Rise): string {
   const before = `${grouped(recordedCount)} of ${grouped(recordedRuns)}`;
   return `${signature} in ${grouped(count)} of ${counted(runs, 'run')}, up from ${before}`;
 }
@@ -43,13 +62,13 @@ function nextSteps(summary: KnownSummary): string[] {
   const file = quoted(summary.file);
   const update = `run ${commandName()} suite with --update-known`;
   const isRemovable = fixedIn(summary).length > 0 && added === undefined;
-  const accept = `to accept the new rate, add --update-known --runs ${risen?.[0].recordedRuns}`;
+  const accept = `if that rise is harmless, record it: fuzz with --update-known and --runs ${risen?.[0].recordedRuns}`;
   return [
     staleIn(summary).length > 0 &&
       `a stale case accepts nothing; restore its scenario, or delete the case from ${file}`,
-    undecided && `if you know that such a bug is fixed, delete its entry from ${file}`,
+    undecided?.length && `if you know that such a bug is fixed, delete its entry from ${file}`,
     isRemovable && `to remove what is fixed from ${file}, add --update-known`,
-    risen && `a new bug may hide behind a known signature; if not, ${accept}`,
+    risen && added === undefined && accept,
     added !== undefined && writtenLine(summary, added),
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
     whyUnchanged &&

@@ -5,7 +5,7 @@ import type { Host } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
 import { type Account, accountLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
-import { staleIn } from './known-lines.ts';
+import { riseBlocks, staleIn } from './known-lines.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
 import { commandLabel, warningParts, warningText } from './warnings.ts';
 
@@ -24,7 +24,12 @@ interface Page {
 
 /** The title and the counts are never cut. */
 export function summaryPage({ title, blocks: own, account }: Page, host: Host): string {
-  const blocks = [...causeBlocks(account), ...own, ...warningBlocks(account)];
+  const blocks = [
+    ...causeBlocks(account),
+    ...own,
+    ...riseBlocks(account.knownFindings).flatMap((lines) => ['', fenced(lines)]),
+    ...warningBlocks(account),
+  ];
   const heading = `### ${title}`;
   const left = SUMMARY_BYTES_MAX - (host.summaryBytes?.() ?? 0);
   let room = left * SHARE - FRAME_BYTES - bytesOf(heading);
@@ -88,7 +93,7 @@ function folded(account: Account, items: readonly string[]): string[] {
       ? [counted(known.seen.length, 'known finding'), counted(stale.length, 'stale case')]
       : []),
     ...(fixed.length === 0 ? [] : [`${fixed.length} fixed`]),
-    ...(known?.undecided ? [`${known.undecided.length} undecided`] : []),
+    ...(known?.undecided?.length ? [`${known.undecided.length} undecided`] : []),
   ];
   return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...items, '', '</details>'];
 }

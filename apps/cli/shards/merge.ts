@@ -3,6 +3,7 @@
 import { joinedStrictness } from '../../../dsl/index.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
+import { jointStanding } from '../../system/known/standing.ts';
 import type { Host } from '../../system/host.ts';
 import { commandName, printable, quoted, type Tested } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
@@ -150,9 +151,14 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
     withPage: (outcome) => Promise.resolve(outcome),
     listed: () => Promise.resolve([]),
     list: () => false,
+    rates: known?.rates,
     knownSummary: (totals) =>
       known && {
         ...known,
+        ...jointStanding(
+          shards.flatMap((shard) => shard.known ?? []),
+          totals.seen,
+        ),
         seen: Object.entries(totals.seen).map(([place, runs]) => {
           return { entry: Number(place), reason: reasons.get(Number(place)) ?? '', runs };
         }),

@@ -3,6 +3,7 @@
 import { type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
   detailedName,
+  type EvidenceKind,
   fails,
   type Finding,
   findRule,
@@ -34,16 +35,24 @@ export interface Obstacle {
 const LAST_CHECKS: readonly string[] = ['convergence', 'linearizability'];
 
 /** Why a rule cannot fail a run; undefined if it can. */
-export function whyOff({ rule: code }: RuleId, checks: Checks): string | undefined {
-  const { implementation, waive = [], failOn = implementation?.failOn ?? 'convention' } = checks;
+export function whyOff(id: RuleId, checks: Checks): string | undefined {
+  const [{ rule: code }, { implementation, waive = [] }] = [id, checks];
   const rule = findRule(code);
   if (rule === undefined) return undefined;
   const lack = implementation && whyRuleIsOff(rule, implementation);
   if (lack !== undefined) return `the rule \`${code}\` is off: ${lack}`;
   if (waive.includes(code) || implementation?.waivers?.some((one) => one.rule === code))
     return `the rule \`${code}\` is waived`;
-  if (fails(rule.evidence, failOn)) return undefined;
-  return `the rule \`${code}\` only warns with --fail-on ${failOn}`;
+  if (!onlyWarns(id, checks)) return undefined;
+  return `the rule \`${code}\` only warns with --fail-on ${failOnOf(checks)}`;
+}
+
+export function onlyWarns({ rule }: RuleId, checks: Checks): boolean {
+  return !fails(findRule(rule)?.evidence ?? 'outcome', failOnOf(checks));
+}
+
+function failOnOf({ failOn, implementation }: Checks): EvidenceKind {
+  return failOn ?? implementation?.failOn ?? 'convention';
 }
 
 /** Undefined if the run got far enough, and the rule was silent. */

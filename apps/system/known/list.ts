@@ -14,7 +14,7 @@ import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from
 import { FORMAT, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
 import { ratesFor, type Sample } from './rates.ts';
-import { type Recording, recordRates } from './record-rates.ts';
+import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
 import { lostReports, reliesOn, reportsField } from './reports.ts';
 import { Scenarios } from './scenarios.ts';
 import { standingOf } from './standing.ts';
@@ -226,8 +226,12 @@ export class KnownFindings {
   }
 
   /** Takes the rates of a fuzz session for `save`, unless they say less than those that the list has. */
-  record(sample: Sample, goesFurther: boolean): void {
-    this.recording = recordRates(this.file, sample, goesFurther);
+  record(sample: Sample, failures: readonly NewFailure[]): void {
+    const undecided = [...this.verifier.answers]
+      .filter(([, { answer }]) => answer === 'cannot-tell')
+      .map(([entry]) => signaturesOf(this.file.findings[entry]))
+      .filter((names) => names.every((name) => !(name in sample.signatures)));
+    this.recording = recordRates(this.file, sample, failures, undecided.flat());
   }
 
   /** Writes the list, without the entries that are fixed. Errors: a `UsageError`. */

@@ -7,14 +7,14 @@ import type { Rates } from './format.ts';
 import { findingsOf, type KnownPattern, patternsIn } from './match.ts';
 
 /** The runs of a fuzz session that showed a known signature, and the first of them. */
-export interface Tally {
+interface Tally {
   readonly runs: number;
   readonly first: number;
 }
 
 /** What the runs of a fuzz session have shown. `edition` and `options` say which rates apply to it. */
 export interface Sample extends Pick<Rates, 'edition' | 'options' | 'runs'> {
-  readonly signatures: Readonly<Partial<Record<string, Tally>>>;
+  readonly signatures: Readonly<Record<string, Tally>>;
 }
 
 /** A signature that is more frequent than the list has it. */
@@ -38,6 +38,32 @@ export function signaturesIn(patterns: readonly KnownPattern[], result: TestResu
   ];
 }
 
+/** The patterns without those that accept the finding for which a run counts with a signature, so that it fails by that. */
+export function patternsAgainst(
+  patterns: readonly KnownPattern[],
+  signature: string,
+  result: TestResult,
+): KnownPattern[] {
+  const counting = patternsIn(patterns);
+  const acceptors = acceptorsOf(counting, findingsOf(result));
+  const own = acceptors.find((some) => some.map(findingName).includes(signature)) ?? [];
+  return counting.filter((one) => !own.includes(one) && findingName(one) !== signature);
+}
+
+export function joinedTallies(
+  one: Sample['signatures'],
+  other: Sample['signatures'],
+): Sample['signatures'] {
+  const names = [...new Set([...Object.keys(one), ...Object.keys(other)])].sort();
+  return Object.fromEntries(
+    names.map((name) => {
+      const both = [one, other].flatMap((tallies) => (name in tallies ? tallies[name] : []));
+      const runs = both.reduce((sum, tally) => sum + tally.runs, 0);
+      return [name, { runs, first: Math.min(...both.map(({ first }) => first)) }];
+    }),
+  );
+}
+
 export function ratesFor(
   all: readonly Rates[] | undefined,
   { edition, options }: Pick<Rates, 'edition' | 'options'>,
@@ -49,7 +75,7 @@ export function ratesFor(
 export function risesIn({ runs, signatures }: Sample, recorded: Rates): Rise[] {
   return Object.entries(recorded.signatures)
     .map(([signature, recordedCount]) => {
-      const count = signatures[signature]?.runs ?? 0;
+      const count = signature in signatures ? signatures[signature].runs : 0;
       return { signature, count, runs, recordedCount, recordedRuns: recorded.runs };
     })
     .filter((one) => one.count * one.recordedRuns > one.recordedCount * one.runs);

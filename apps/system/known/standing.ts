@@ -4,7 +4,7 @@ import { type Finding, findingName, matchesFinding } from '../../../sim/index.ts
 import { patternOf, titleOf } from './cases.ts';
 import type { KnownEntry, KnownFile } from './format.ts';
 import { isSpecific } from './match.ts';
-import type { FixedEntry, UndecidedEntry } from './summary.ts';
+import type { FixedEntry, KnownSummary, UndecidedEntry } from './summary.ts';
 import type { Verifier } from './verifier.ts';
 
 /**
@@ -30,6 +30,22 @@ export function standingOf(
     else undecided.push({ entry, reason, why });
   }
   return { fixed, undecided };
+}
+
+/** The same from the shards of a fuzz session, each of which has seen only its own runs. */
+export function jointStanding(
+  parts: readonly KnownSummary[],
+  runs: Readonly<Record<string, number>>,
+): Pick<KnownSummary, 'fixed' | 'undecided'> {
+  const doubts = new Map(
+    parts.flatMap((part) => part.undecided ?? []).map((one) => [one.entry, one]),
+  );
+  if (doubts.size === 0) return {};
+  const undecided = [...doubts.values()].filter(({ entry }) => !(entry in runs));
+  return {
+    fixed: (parts[0].fixed ?? []).filter(({ entry }) => !doubts.has(entry)),
+    undecided: undecided.toSorted((one, other) => one.entry - other.entry),
+  };
 }
 
 function hasSignatureOf({ cases }: KnownEntry, failure: Finding): boolean {

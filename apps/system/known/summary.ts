@@ -20,8 +20,8 @@ export interface KnownSummary extends Update {
   readonly undecided?: readonly UndecidedEntry[];
   /** Of a fuzz session: the rates that the list had for its edition and options. */
   readonly rates?: Rates;
-  /** The signatures that are so much more frequent than that, that the session fails. Absent if there are none. */
-  readonly risen?: readonly Rise[];
+  /** The signatures that are far more frequent. They fail the session, unless it has `recorded` its rates. Absent if there are none. */
+  readonly risen?: readonly ShownRise[];
 }
 
 /** What `--update-known` has done. */
@@ -36,6 +36,19 @@ export interface Update {
   readonly whyUnrecorded?: string;
   /** Why `--update-known` has left the list as it was. */
   readonly whyUnchanged?: string;
+}
+
+export interface ShownRise extends Rise {
+  /** The replay id of the first run with that signature. */
+  readonly ticket: string;
+  /** Shows the example, or else that run. */
+  readonly command: string;
+  /** That run as a scenario. It has no statements here if it was not shrunk. Absent without the implementation. */
+  readonly example?: {
+    readonly file: string;
+    readonly message: string;
+    readonly statements: readonly string[];
+  };
 }
 
 export interface StaleCase {

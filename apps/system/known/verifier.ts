@@ -3,7 +3,7 @@
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import { acceptorsOf, detailedName, type Finding, matchesFinding } from '../../../sim/index.ts';
-import { type Checks, isKilled } from '../failures/recheck-run.ts';
+import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Suspect } from '../failures/recheck.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry } from './entry-recheck.ts';
@@ -89,12 +89,15 @@ export class Verifier {
   /** The scenarios that have ended in a failure that users of the cluster see, and that the list does not have. */
   unlistedOutcomes(): Trial[] {
     if (this.file.version === 1) return [];
+    const isLooser = casesOf(this.file).some(({ one }) => onlyWarns(patternOf(one), this.checks));
     const firsts = casesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
     return firsts
       .flatMap(({ one }) => this.trialOf(one) ?? [])
       .filter(({ one, result }) => {
         const { level, evidence } = result.failure ?? {};
         if (level !== 'harm' && evidence !== 'outcome') return false;
+        // With the list's own --fail-on, the run would have ended at that warning.
+        if (isLooser && result.warnings !== undefined) return false;
         return !matchOf(this.listedFor(one), result, this.scenarios.pathOf(one)).isAccepted;
       });
   }
@@ -146,13 +149,15 @@ export class Verifier {
   }
 
   private async decide(entry: number, signal?: AbortSignal, search?: Suspect<KnownCase>['search']) {
+    if (this.doubt !== undefined)
+      return void this.answers.set(entry, { answer: 'cannot-tell', reason: this.doubt });
     const { cases } = this.file.findings[entry];
     const found = await recheckEntry({
       cases,
       checks: this.checks,
       search,
       signal,
-      // What other runs meet is no reason to accept it: see `KnownFindings.summary`.
+      // What other runs meet is no reason to accept it: see `standingOf`.
       isMetElsewhere: false,
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
@@ -164,9 +169,8 @@ export class Verifier {
         ),
     });
     if (signal?.aborted === true) return;
-    const reason = found.answer === 'still-fails' ? undefined : this.doubt;
-    this.answers.set(entry, reason === undefined ? found : { answer: 'cannot-tell', reason });
-    if (found.answer === 'fixed' && reason === undefined) this.revision += 1;
+    this.answers.set(entry, found);
+    if (found.answer === 'fixed') this.revision += 1;
     this.refresh();
   }
 
