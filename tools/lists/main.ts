@@ -1,0 +1,138 @@
+// `npm run lists -- LIBRARY [ID…]` makes each change to a copy of a library, and runs the push job of `init` with the
+// library's list of known bugs. A harmless change must stay green, a look-alike must be red, and only a fix is "fixed".
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { globSync } from 'tinyglobby';
+import { loadModules } from '../../apps/system/engine-loader.ts';
+import { runToEnd } from '../../apps/system/execute.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
+import type { Summary } from '../implementations/measure.ts';
+import { LibraryCopy } from '../mutants/copy.ts';
+import { LIBRARIES } from '../mutants/libraries.ts';
+import { Switches } from '../mutants/switches.ts';
+import { type Change, CHANGES } from './changes.ts';
+
+const PUSH_RUNS = '200';
+/** Runs whose hashes are compared, to see that a harmless change is no trivial one. */
+const HASHED_RUNS = 10;
+const UPDATES_MAX = 10;
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    /** For the rates. With 0, the list gets none, and the job has no random runs. */
+    runs: { type: 'string', default: '1000' },
+    /** In place of the whole suite. It still reruns all scenarios of the list. */
+    topic: { type: 'string' },
+    /** Keeps the list and its rates, and takes them from there the next time. */
+    keep: { type: 'string' },
+    jobs: { type: 'string', default: '1' },
+  },
+});
+const [name, ...ids] = positionals;
+const library = LIBRARIES.find((one) => one.name === name);
+const all = CHANGES.filter((change) => change.library === name);
+if (library === undefined || ids.some((id) => all.every((change) => change.id !== id))) {
+  const names = (library ? all.map(({ id }) => id) : LIBRARIES.map((one) => one.name)).join(', ');
+  console.error(`type npm run lists -- LIBRARY [ID…], and choose from ${names}`);
+  process.exit(2);
+}
+
+const copy = new LibraryCopy(library, process.cwd());
+const folder = resolve(values.keep ?? copy.folder);
+const list = join(folder, library.known);
+const switches = new Switches(
+  join(copy.folder, 'switches'),
+  all.map(({ id }) => id),
+);
+let sessions = 0;
+try {
+  const filler = { version: 1, area: '', summary: '', source: '', set: '' } as const;
+  const errors = copy.plant(
+    all.map((change) => ({ ...filler, ...change, edits: [...change.edits] })),
+  );
+  if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
+  const adapter = switches.commandFor(copy.buildAdapter('planted'));
+  if (!existsSync(list)) prepareList(adapter);
+  const hashes = await hashesOf(adapter);
+  for (const change of all.filter(({ id }) => ids.length === 0 || ids.includes(id))) {
+    switches.set(change.id);
+    const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
+    const differing = changed?.filter((hash, at) => hash !== hashes[at]).length;
+    const hashed = changed ? `, ${differing} of ${HASHED_RUNS} hashes differ` : '';
+    console.log(`${change.kind} ${change.id}: ${pushJob(change, adapter)}${hashed}`);
+  }
+} finally {
+  copy.remove();
+}
+
+/** Copies the list, and updates it on the unchanged library until it has rates. */
+function prepareList(adapter: string): void {
+  for (const path of globSync(['adapters/known/*.json', 'adapters/*/findings/**/*.raft']))
+    cpSync(path, join(folder, path));
+  for (let round = 1; values.runs !== '0'; round += 1) {
+    const { knownFindings } = fuzz(adapter, values.runs, '--update-known');
+    console.log(`update ${round}: ${knownFindings?.added} new cases in ${dirname(list)}`);
+    if (knownFindings?.recorded) return;
+    if (round === UPDATES_MAX) throw new Error(`no rates: ${knownFindings?.whyUnrecorded}`);
+  }
+}
+
+/** A look-alike needs no suite once it is red, and only the suite says what is fixed. */
+function pushJob({ id, kind }: Change, adapter: string): string {
+  const parts = new Map<string, Summary>();
+  if (kind !== 'fix' && values.runs !== '0') parts.set('fuzz', fuzz(adapter, PUSH_RUNS));
+  if (kind !== 'look-alike' || !parts.get('fuzz')?.status)
+    parts.set('suite', whitewater(adapter, 'suite', ...(values.topic ? [values.topic] : [])));
+  const red = [...parts].filter(([, { status }]) => status !== 0);
+  const reasons = red.map(([part, { status, failed, knownFindings }]) => {
+    const risen = knownFindings?.risen?.map((one) => `${one.signature} in ${one.count} runs`) ?? [];
+    return `${part}: status ${status}, ${[`${failed} failed`, ...risen].join(', ')}`;
+  });
+  const lists = [...parts.values()].flatMap(({ knownFindings }) => knownFindings ?? []);
+  const fixed = lists.flatMap((one) => one.fixed ?? []).map(({ reason }) => `fixed: ${reason}`);
+  const undecided = lists
+    .flatMap((one) => one.undecided ?? [])
+    .map(({ reason, why }) => `cannot tell: ${reason} (${why})`);
+  return [
+    red.length === 0 ? 'green' : `red (${reasons.join('; ')})`,
+    ...(switches.struck().includes(id) ? [] : ['it changed no run']),
+    ...new Set([...fixed, ...undecided]),
+  ].join(', ');
+}
+
+function fuzz(adapter: string, runs: string, ...more: string[]): Summary {
+  const out = join(copy.folder, `out-${++sessions}`);
+  const words = ['--seed', '1', '--runs', runs, '--jobs', values.jobs, '--no-shrink', '--out', out];
+  return whitewater(adapter, 'fuzz', ...words, ...more);
+}
+
+function whitewater(adapter: string, ...words: string[]): Summary {
+  const options = ['--adapter', adapter, '--known', list, '--no-cause', '--json'];
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ['bin/whitewater.js', ...words, ...options],
+    {
+      encoding: 'utf8',
+      maxBuffer: 2 ** 30,
+    },
+  );
+  const summary = stdout.split('\n').findLast((line) => line.startsWith('{"type":"summary"'));
+  if (summary === undefined) throw new Error(`${words.join(' ')} did not finish: ${stderr}`);
+  return JSON.parse(summary) as Summary;
+}
+
+async function hashesOf(adapter: string): Promise<string[]> {
+  const { RandomRun, raft } = await loadModules({ adapter });
+  const hashes = [];
+  for (let index = 0; index < HASHED_RUNS; index += 1) {
+    const spec = { seed: `1.${index}`, profile: 'everything', overrides: {} } as const;
+    const run = new RandomRun({ ...spec, edition: NEWEST_EDITION }, { raft });
+    hashes.push((await runToEnd(run, new AbortController().signal, {})).hash);
+  }
+  raft?.end();
+  return hashes;
+}
