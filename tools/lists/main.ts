@@ -57,8 +57,9 @@ try {
   if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
   const adapter = switches.commandFor(copy.buildAdapter('planted'));
   if (!existsSync(list)) prepareList(adapter);
-  const hashes = await hashesOf(adapter);
-  for (const change of all.filter(({ id }) => ids.length === 0 || ids.includes(id))) {
+  const chosen = ids.length === 0 ? all : ids.flatMap((id) => all.filter((one) => one.id === id));
+  const hashes = chosen.some(({ kind }) => kind === 'harmless') ? await hashesOf(adapter) : [];
+  for (const change of chosen) {
     switches.set(change.id);
     const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
     const differing = changed?.filter((hash, at) => hash !== hashes[at]).length;
@@ -81,16 +82,18 @@ function prepareList(adapter: string): void {
   }
 }
 
-/** A look-alike needs no suite once it is red, and only the suite says what is fixed. */
+/** A look-alike stops at its first failure. The suite reruns all scenarios of the list, so it says what is fixed. */
 function pushJob({ id, kind }: Change, adapter: string): string {
   const parts = new Map<string, Summary>();
-  if (kind !== 'fix' && values.runs !== '0') parts.set('fuzz', fuzz(adapter, PUSH_RUNS));
-  if (kind !== 'look-alike' || !parts.get('fuzz')?.status)
-    parts.set('suite', whitewater(adapter, 'suite', ...(values.topic ? [values.topic] : [])));
+  const bail = kind === 'look-alike' ? ['--bail'] : [];
+  const suite = whitewater(adapter, 'suite', ...(values.topic ? [values.topic] : []), ...bail);
+  parts.set('suite', suite);
+  const isDecided = kind === 'fix' || (kind === 'look-alike' && suite.status !== 0);
+  if (!isDecided && values.runs !== '0') parts.set('fuzz', fuzz(adapter, PUSH_RUNS, ...bail));
   const red = [...parts].filter(([, { status }]) => status !== 0);
-  const reasons = red.map(([part, { status, failed, knownFindings }]) => {
+  const reasons = red.map(([part, { status, knownFindings }]) => {
     const risen = knownFindings?.risen?.map((one) => `${one.signature} in ${one.count} runs`) ?? [];
-    return `${part}: status ${status}, ${[`${failed} failed`, ...risen].join(', ')}`;
+    return `${part}: ${[`status ${status}`, ...risen].join(', ')}`;
   });
   const lists = [...parts.values()].flatMap(({ knownFindings }) => knownFindings ?? []);
   const fixed = lists.flatMap((one) => one.fixed ?? []).map(({ reason }) => `fixed: ${reason}`);
