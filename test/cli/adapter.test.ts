@@ -6,9 +6,10 @@ import { parseFile } from '../../dsl/index.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { executeTest } from '../../apps/system/execute.ts';
-import { engineWith, failureOf, folderWith, whitewater } from './surroundings.ts';
+import { engineWith, failureOf, folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 
 const ADAPTER = `
@@ -108,7 +109,7 @@ test('a ticket records the implementation, and another one causes a warning', as
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } } as const;
   const made = ticketOf('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
-  expect((await tested(['replay', made])).err).toMatchInlineSnapshot(`
+  expect((await tested(['replay', made, '--no-cause'])).err).toMatchInlineSnapshot(`
     "warning: this replay id was made with still-raft-1.1, and this is still-raft-1.2: the run and its hash may differ
     "
   `);
@@ -155,4 +156,25 @@ test('a command is quoted as usual, and nothing in it is expanded', () => {
   expect(() => wordsOf('  ')).toThrowErrorMatchingInlineSnapshot(
     `[UsageError: --adapter needs a command]`,
   );
+});
+
+test.each([
+  [['run', 'd.raft'], 'd.raft:3: check 0.term is 9'],
+  [['replay', '1.1', '--nodes', '1', '--ticks', '3'], '.plan.raft:'],
+])('%j names a failure before it searches for the cause', async (words, place) => {
+  const host = hostIn(
+    folderWith({ ...FILES, 'd.raft': 'cluster of 1\ntick 3\ncheck 0.term is 9' }),
+  );
+  const early: string[] = [];
+  const write = (text: string): void => {
+    early.push(text, host.out.text());
+    host.interrupt();
+  };
+  const adapter = ['--adapter', `"${process.execPath}" "${host.folder}/adapter.mjs" 1.2`];
+  await runCommandLine([...words, ...adapter], { ...host, err: { ...host.err, write } });
+  const [notice, reportSoFar] = early;
+  expect([notice.startsWith('✗ '), reportSoFar.includes('✗')]).toEqual([true, false]);
+  expect(notice).toContain(place);
+  // Ctrl-C skips the search, and keeps the report.
+  expect(host.out.text()).toContain(notice.split('\n')[0]);
 });

@@ -29,6 +29,7 @@ import {
   testedOptions,
 } from '../../../sim/view/index.ts';
 import { accountLines } from '../report/account.ts';
+import { announceAndExplain } from '../report/announce.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
@@ -110,14 +111,18 @@ export async function replayCommand(
   const { interrupted } = host;
   const plan = (): string => run.planText([`replay id ${replayId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
+  const explain: Parameters<typeof savedRun>[3] = (...failed) =>
+    typed.json === true
+      ? explainTest(...failed, interrupted, progress)
+      : announceAndExplain(...failed, host, progress);
   const saved = isNews
-    ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, progress)
+    ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, explain)
     : undefined;
   // A trace file has the text of the random run, so its failure names the lines of that.
-  const own =
-    isNews && (saved === undefined || traced !== undefined)
-      ? await explainTest(engine, test, result, interrupted, progress)
-      : result;
+  let own = result;
+  if (isNews && saved === undefined) own = await explain(engine, test, result);
+  else if (isNews && traced !== undefined)
+    own = await explainTest(engine, test, result, interrupted, progress);
   const outcome: TestOutcome = {
     warnings,
     known,

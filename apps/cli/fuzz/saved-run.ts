@@ -5,10 +5,9 @@ import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import { executeTest, explainTest, isSilent } from '../../system/execute.ts';
+import { executeTest, isSilent } from '../../system/execute.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import type { Host } from '../../system/host.ts';
-import type { Progress } from '../../system/progress.ts';
 
 const FOLDER = 'whitewater-out/replays';
 
@@ -24,7 +23,7 @@ export async function savedRun(
   { plan, result, file: chosen }: FailedRun,
   engine: Engine,
   host: Host,
-  progress: Progress,
+  explain: (engine: Engine, test: TestCase, result: TestResult) => Promise<TestResult>,
 ): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
   const { seed, hash } = result;
   const file = chosen ?? `${FOLDER}/${hash}.plan.raft`;
@@ -32,9 +31,9 @@ export async function savedRun(
   if (test === undefined || isSilent(result)) return undefined;
   const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
   if (again.hash !== hash) return undefined;
-  const { failure } = await explainTest(engine, test, again, host.interrupted, progress);
-  if (failure === undefined) return undefined;
+  if (again.failure === undefined) return undefined;
   const notes = [...result.notes, ...(chosen === undefined ? [save(plan, file, host)] : [])];
+  const { failure = again.failure } = await explain(engine, test, again);
   return { test, result: { ...result, file, test: test.name, line: test.line, failure, notes } };
 }
 

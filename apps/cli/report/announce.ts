@@ -1,0 +1,51 @@
+// Says what has failed before the search for its cause begins, because the report waits for that search.
+
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { hanging, openingOf, printable } from '../../../sim/view/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { explainTest } from '../../system/execute.ts';
+import { type Host, lineWidth } from '../../system/host.ts';
+import type { Progress } from '../../system/progress.ts';
+import { paintFor } from '../paint.ts';
+import { reportLook } from './failure.ts';
+
+/** On the built-in Raft, most searches are over before anybody could read a line. */
+const BUILT_IN_DELAY_MS = 1_000;
+
+/** As `explainTest`, but first writes the headline and the place of the failure to standard error. */
+export function announceAndExplain(
+  engine: Engine,
+  test: TestCase,
+  result: TestResult,
+  { err, now, interrupted }: Host,
+  progress: Progress,
+): Promise<TestResult> {
+  const { failure } = result;
+  if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
+    return Promise.resolve(result);
+  let due = now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
+  const announceIfDue = (): void => {
+    if (now() < due) return;
+    due = Infinity;
+    const style = paintFor(err);
+    const { title, facts } = openingOf(failure, { ...reportLook(err, style), detail: 'brief' });
+    const place = facts.flatMap(([label, text]) =>
+      label === 'where' ? `  where  ${printable(text)}` : [],
+    );
+    const lines = [...place, '  searching for the cause (--no-cause skips this)'];
+    const width = lineWidth(err);
+    progress.hide();
+    const all = [
+      ...hanging(`✗ ${title}`, width).map(style.bad),
+      ...lines.flatMap((line) => hanging(line, width)),
+    ];
+    err.write(`${all.join('\n')}\n`);
+  };
+  announceIfDue();
+  return explainTest(engine, test, result, interrupted, {
+    update: (share, facts) => {
+      announceIfDue();
+      progress.update(share, facts);
+    },
+  });
+}
