@@ -184,11 +184,18 @@ async function knowing(
 
 /** Changes to the array of patterns count from the next run on. */
 function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: string): Modules {
-  const knownIn = (test?: TestCase): KnownPattern[] => {
-    const place = test && { path: resolve(folder, test.file), test: test.name };
-    return rulesAmong(patternsIn(patterns, place));
-  };
-  return { ...withOptions(modules, (test) => ({ known: knownIn(test) })), patterns };
+  const shared = (test?: TestCase) => ({ known: knownIn(patterns, folder, test) });
+  return { ...withOptions(modules, shared), patterns };
+}
+
+/** The known findings that a run gets. A random run has no test. */
+export function knownIn(
+  patterns: readonly KnownPattern[],
+  folder: string,
+  test?: TestCase,
+): KnownPattern[] {
+  const place = test && { path: resolve(folder, test.file), test: test.name };
+  return rulesAmong(patternsIn(patterns, place));
 }
 
 async function modulesOf(

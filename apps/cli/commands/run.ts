@@ -9,6 +9,7 @@ import {
   editionOption,
   nonEmpty,
   type Setting,
+  wholeNumber,
 } from '../commander.ts';
 import { REPORTERS, type SeedRange, TRACE_FORMS } from '../run/options.ts';
 import {
@@ -71,6 +72,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
     .summary('run the bundled test suite on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
   withRunOptions(suite)
+    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
     .addHelpText('after', SUITE_HELP)
     .action(async (topics, options) => {
       const { suiteCommand } = await import('../suite/command.ts');

@@ -16,6 +16,7 @@ import { withOptions } from '../../system/with-options.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
+import { listedScenario, suiteTest } from '../suite/test-task.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
 import { bugOf, digestOf, NOTHING, sumOf } from './totals.ts';
@@ -51,7 +52,7 @@ export interface TestOrder {
 }
 
 /** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
-export const TASKS = { batch, repeat, trace, test, shrink, example };
+export const TASKS = { batch, repeat, trace, test, shrink, example, suiteTest, listedScenario };
 
 /** Ticks between two signs of life. */
 const SLICE_TICKS = 200;

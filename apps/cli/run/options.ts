@@ -41,6 +41,8 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly isSuite?: true | undefined;
   /** The topics of the suite that were typed. */
   readonly topics?: readonly string[];
+  /** Threads for the suite. Default: one for each core. */
+  readonly jobs?: number | undefined;
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;

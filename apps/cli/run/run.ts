@@ -5,14 +5,16 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { isSilent, SILENCE, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
+import { breathe } from '../../system/host.ts';
 import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
 import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
+import { Lookahead } from '../suite/lookahead.ts';
 import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
 import { listedFailures } from './listed-failures.ts';
-import { hasErrors, listOf, type LoadedFile, loadFile, pickTests } from './load.ts';
+import { hasErrors, listOf, type Loaded, type LoadedFile, loadFile, pickTests } from './load.ts';
 import type { RunOptions } from './options.ts';
 import { Tally } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
@@ -60,6 +62,9 @@ class Run {
   private readonly tools: RunTools;
   private readonly tally: Tally;
   private readonly runner: TestRunner;
+  private readonly lookahead: Lookahead;
+  /** Files that were read for it, until it is their turn. */
+  private readonly readAhead = new Map<FoundFile, Loaded>();
   private readonly score: Score;
   private readonly causes: TestCauses;
   private readonly used = new Set<string>();
@@ -79,7 +84,8 @@ class Run {
     this.tally = new Tally(tools.host);
     this.causes = new TestCauses(tools.engine);
     this.score = new Score(tools.engine.implementation);
-    this.runner = new TestRunner(options, tools, this.tally, files.length);
+    this.lookahead = new Lookahead(options, tools, () => this.allTests());
+    this.runner = new TestRunner(options, tools, this.tally, this.lookahead, files.length);
   }
 
   async go(): Promise<RunEnd> {
@@ -106,6 +112,7 @@ class Run {
       if (!(error instanceof UsageError)) throw error;
       mistake = error;
     } finally {
+      await this.lookahead.close();
       progress.hide();
       if (this.silent >= SILENT_RUNS_MAX) this.tools.host.err.write(`${SILENCE}\n`);
       const counts = this.tally.summary(this.files.length, this.interrupted);
@@ -175,6 +182,24 @@ class Run {
     return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
   }
 
+  /** The tests of the suite from the current file on. A file with a mistake is reported when it is its turn. */
+  private async allTests(): Promise<TestCase[]> {
+    const { engine, host } = this.tools;
+    const tests: TestCase[] = [];
+    for (const file of this.files.slice(this.runner.filesDone)) {
+      if (this.interrupted) break;
+      const read = loadFile(engine, file, host.folder);
+      this.readAhead.set(file, read);
+      try {
+        if (read.ok) tests.push(...pickTests(read.loaded, this.options.grep).filter(isInSuite));
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+      }
+      await breathe();
+    }
+    return tests;
+  }
+
   private async runFile(file: FoundFile): Promise<void> {
     const loaded = this.load(file);
     if (loaded === undefined) return;
@@ -186,7 +211,8 @@ class Run {
   /** Reads a file, and reports it if it cannot be run. */
   private load(file: FoundFile): LoadedFile | undefined {
     const { engine, host, reporter, progress } = this.tools;
-    const read = loadFile(engine, file, host.folder);
+    const read = this.readAhead.get(file) ?? loadFile(engine, file, host.folder);
+    this.readAhead.delete(file);
     if (!read.ok) {
       this.tally.badFiles += 1;
       progress.hide();

@@ -13,8 +13,11 @@ import {
 } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { internalMistake } from '../mistakes.ts';
+import { announceAndExplain } from '../report/announce.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';
+import type { Lookahead } from '../suite/lookahead.ts';
 import { placeOf } from '../suite/score.ts';
+import { searchedFor } from '../suite/test-task.ts';
 import { checkDeterminism } from './determinism.ts';
 import type { LoadedFile } from './load.ts';
 import type { RunOptions } from './options.ts';
@@ -35,8 +38,16 @@ export class TestRunner {
   private readonly options: RunOptions;
   private readonly tools: RunTools;
   private readonly tally: Tally;
+  private readonly lookahead: Lookahead;
 
-  constructor(options: RunOptions, tools: RunTools, tally: Tally, files: number) {
+  constructor(
+    options: RunOptions,
+    tools: RunTools,
+    tally: Tally,
+    lookahead: Lookahead,
+    files: number,
+  ) {
+    this.lookahead = lookahead;
     this.options = options;
     this.tools = tools;
     this.tally = tally;
@@ -98,10 +109,7 @@ export class TestRunner {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
       }
-      // The search for a cause learns from the lines that fail in changed tests.
-      const searched = isOnlyOfSuite(result) ? test : { ...test, suite: undefined };
-      if (known?.match(result).isAccepted !== true)
-        result = await explainTest(engine, searched, result, signal, this.tools.progress);
+      if (known?.match(result).isAccepted !== true) result = await this.explained(test, result);
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
@@ -127,7 +135,12 @@ export class TestRunner {
     const { engine, host, known } = this.tools;
     const { settings } = this;
     const signal = host.interrupted;
-    const run = (): Promise<TestResult> => executeTest(engine, test, settings, signal, listener);
+    const run = async (): Promise<TestResult> => {
+      const result = await this.lookahead.resultOf(test, settings.seed);
+      if (result === undefined) return executeTest(engine, test, settings, signal, listener);
+      listener.progress?.(result.ticks);
+      return result;
+    };
     if (known === undefined) return run();
     if (this.options.updateKnown) {
       let result;
@@ -144,6 +157,20 @@ export class TestRunner {
     return run();
   }
 
+  /** A failure with its cause. The suite may have hundreds, which its progress line counts instead of naming them. */
+  private async explained(test: TestCase, result: TestResult): Promise<TestResult> {
+    if (result.failure === undefined) return result;
+    const { engine, host, progress } = this.tools;
+    const { isSuite, json, output, reporter = json ? 'json' : 'text' } = this.options;
+    const searched = searchedFor(test, result);
+    if (!isSuite && (reporter === 'text' || output !== undefined))
+      return announceAndExplain(engine, searched, result, host, progress);
+    return (
+      this.lookahead.examinedOf(result) ??
+      explainTest(engine, searched, result, host.interrupted, progress)
+    );
+  }
+
   /** With `--strict`, examines a pass. */
   private async strictly(
     outcome: TestOutcome,
@@ -158,11 +185,9 @@ export class TestRunner {
         this.filesDone / this.files,
         () => `${printable(test.name)}, leaving out lines`,
       );
-    const strict = await finishReruns(
-      engine.strictResult(test, all, result),
-      host.interrupted,
-      show,
-    );
+    const strict =
+      this.lookahead.examinedOf(result) ??
+      (await finishReruns(engine.strictResult(test, all, result), host.interrupted, show));
     return {
       ...outcome,
       result: strict ?? { ...result, verdict: 'interrupted' },

@@ -16,7 +16,7 @@ import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from '
 import { ratesFor, type Sample } from './rates.ts';
 import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
 import { lostReports, reliesOn, reportsField } from './reports.ts';
-import { Scenarios } from './scenarios.ts';
+import { type ScenarioRun, Scenarios } from './scenarios.ts';
 import { standingOf } from './standing.ts';
 import { shippedNameOf, type TestPlace } from './suite-tests.ts';
 import type { KnownSummary } from './summary.ts';
@@ -122,6 +122,20 @@ export class KnownFindings {
     return this.verifier.verify(
       ({ one }) => this.scenarios.pathOf(one) === path && (isOwn || (one.test ?? name) === name),
       signal,
+    );
+  }
+
+  /** Returns the runs that `verify` is going to make. From now on, it asks `madeAhead` for a result first. */
+  runAhead(madeAhead: Scenarios['madeAhead']): ScenarioRun[] {
+    this.scenarios.madeAhead = madeAhead;
+    return this.verifier.openRuns();
+  }
+
+  /** Whether a test is the scenario of a case. */
+  isScenario({ file, name }: TestCase): boolean {
+    const path = resolve(this.folder, file);
+    return casesOf(this.file).some(
+      ({ one }) => (one.test ?? name) === name && this.scenarios.pathOf(one) === path,
     );
   }
 

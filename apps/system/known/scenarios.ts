@@ -2,10 +2,10 @@
 
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
-import { runToEnd } from '../execute.ts';
+import { type RunListener, runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { portFor, shownPath, withSlashes } from '../files/port.ts';
@@ -32,7 +32,26 @@ export function scenarioPath(list: string, { scenario }: Reference): string {
   return resolve(dirname(list), scenario);
 }
 
+/** A run of the scenario of a case. */
+export interface ScenarioRun {
+  readonly test: TestCase;
+  readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
+}
+
+/** Waivers of the command do not apply, because they fix no bug. */
+export function runScenario(
+  { raft, TestRun, createRandomPort }: Modules,
+  { test, options }: ScenarioRun,
+  signal: AbortSignal,
+  listener: RunListener = {},
+): Promise<TestResult> {
+  const run = new TestRun(test, { ...options, waive: undefined, raft, random: createRandomPort() });
+  return runToEnd(run, signal, listener);
+}
+
 export class Scenarios {
+  /** Returns the result of a run that a thread has made. */
+  madeAhead: ((run: ScenarioRun) => Promise<TestResult | undefined>) | undefined;
   private readonly list: string;
   private readonly folder: string;
   private readonly modules: Modules;
@@ -90,17 +109,26 @@ export class Scenarios {
     signal: AbortSignal = new AbortController().signal,
     otherSeed?: string,
   ): Promise<TestResult> {
-    const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
-    const { edition } = one;
-    const seed = otherSeed ?? one.seed ?? '1';
-    const test = { ...found, suite, ...(otherSeed !== undefined && { seed: null }) };
-    const { raft, TestRun, createRandomPort } = this.modules;
-    const options = { seed, edition, known: known.rules, raft, random: createRandomPort() };
-    const result = await runToEnd(new TestRun(test, options), signal, {});
+    const run = this.runOf(one, found, known, otherSeed);
+    const result = (await this.madeAhead?.(run)) ?? (await runScenario(this.modules, run, signal));
     // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
     await breathe();
     await breathe();
     return result;
+  }
+
+  runOf(
+    one: KnownCase,
+    found: TestCase,
+    known: Record<'rules' | 'lines', readonly FindingPattern[]>,
+    otherSeed?: string,
+  ): ScenarioRun {
+    const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
+    const test = { ...found, suite, ...(otherSeed !== undefined && { seed: null }) };
+    return {
+      test,
+      options: { seed: otherSeed ?? one.seed ?? '1', edition: one.edition, known: known.rules },
+    };
   }
 
   /** The test of a case, or a sentence if it cannot be run. */

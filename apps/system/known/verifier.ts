@@ -17,7 +17,7 @@ import {
   rulesAmong,
 } from './match.ts';
 import { movedFinding } from './moved.ts';
-import type { Scenarios } from './scenarios.ts';
+import type { ScenarioRun, Scenarios } from './scenarios.ts';
 
 /** What the scenario of a case does instead, on its own seed. */
 export interface Stale {
@@ -196,13 +196,28 @@ export class Verifier {
 
   /** An adapter can end for reasons of its machine, so a crash that is not listed counts only if it repeats. */
   private async run(one: KnownCase, test: TestCase, signal?: AbortSignal, seed?: string) {
-    const place = { path: this.scenarios.pathOf(one), test: test.name };
-    const patterns = patternsIn(this.listedFor(one), place);
-    const known = { rules: rulesAmong(patterns), lines: patterns.filter(isOfLine) };
+    const { place, patterns, known } = this.knownFor(one, test);
     const result = await this.scenarios.run(one, test, known, signal, seed);
     const hasCrashed = isKilled(result) || result.failure?.finding?.rule === 'crash';
     if (!hasCrashed || matchOf(patterns, result, place.path).isAccepted) return result;
     return this.scenarios.run(one, test, known, signal, seed);
+  }
+
+  /** The first runs of the cases that are not verified yet. */
+  openRuns(): ScenarioRun[] {
+    return casesOf(this.file).flatMap(({ one }) => {
+      const test = this.trialOf(one) === undefined ? this.scenarios.testOf(one) : '';
+      return typeof test === 'string'
+        ? []
+        : this.scenarios.runOf(one, test, this.knownFor(one, test).known);
+    });
+  }
+
+  private knownFor(one: KnownCase, test: TestCase) {
+    const place = { path: this.scenarios.pathOf(one), test: test.name };
+    const patterns = patternsIn(this.listedFor(one), place);
+    const known = { rules: rulesAmong(patterns), lines: patterns.filter(isOfLine) };
+    return { place, patterns, known };
   }
 
   /** A scenario runs with stale cases too, so that its result does not depend on which others have run. */
