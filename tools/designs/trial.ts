@@ -3,6 +3,7 @@
 import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, connectionTo, checkConformance } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
@@ -26,7 +27,10 @@ export function randomRun(
   overrides: RunSpec['overrides'] = {},
 ): Trial {
   const raft = new Adapter(() => connectionTo(create));
-  const run = new RandomRun({ seed, profile: 'everything', overrides, edition: '0.6' }, { raft });
+  const run = new RandomRun(
+    { seed, profile: 'everything', overrides, edition: NEWEST_EDITION },
+    { raft },
+  );
   while (!run.advance(1000));
   return { run, result: run.result() };
 }
