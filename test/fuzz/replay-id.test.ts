@@ -33,7 +33,41 @@ function plain(spec: RunSpec): unknown {
   return JSON.parse(JSON.stringify(spec));
 }
 
+// The compiler asks for a value here whenever a run gets a new option.
+const OVERRIDES: Required<RunSpec['overrides']> = {
+  nodes: 4,
+  learners: 1,
+  ticks: 9,
+  gap: 7,
+  clients: 2,
+  keys: 3,
+  pace: 'steady',
+  unrestricted: true,
+  branches: [{ tick: 5, seed: 'b' }],
+};
+const SPEC: Required<RunSpec> = {
+  seed: 'other',
+  profile: 'network',
+  overrides: OVERRIDES,
+  edition: '0.6',
+  failOn: 'outcome',
+  waive: ['vote-cleared'],
+};
+
 describe('a ticket', () => {
+  it.each([
+    ...Object.entries(SPEC).map(([name, value]) => [name, { [name]: value }] as const),
+    ...Object.entries(OVERRIDES).map(
+      ([name, value]) => [name, { overrides: { [name]: value } }] as const,
+    ),
+  ])('keeps the option %s', (_, change) => {
+    const usual: RunSpec = { seed: '1', profile: 'everything', overrides: {} };
+    const spec = { ...usual, ...change };
+    const read = readTicket(ticketOf('0.5.0', spec));
+    expect(ticketOf('0.5.0', spec)).not.toBe(ticketOf('0.5.0', usual));
+    expect(read.ok && read.spec).toEqual(spec);
+  });
+
   it('is read back as the run it names', () => {
     fc.assert(
       fc.property(specs, (spec) => {
