@@ -37,6 +37,7 @@ test('a rule that fails most tests leads, with the smallest case and the line to
 
     ✗ Vote forgotten within its term · the built-in Raft passes"
   `);
+  expect(out.match(/WHY IT IS SAFE/g)).toHaveLength(1);
   expect(out.match(/^ {2}reproduce .*/gm)).toEqual([expect.stringContaining('c.raft')]);
   const objects = objectsOf(await whitewater(folder, [...RUN, '--json']));
   expect(objects.filter(({ type }) => type === 'test')).toHaveLength(4);

@@ -120,7 +120,7 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
     .addOption(htmlOption().conflicts('update'))
     .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
-    .option('--coverage', 'list each rule as checked, waived or off, and why')
+    .option('--coverage', 'list each rule as on, waived or off, and why')
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(
       new Option('--repl-on-failure', 'open the REPL at the first failure').conflicts([

@@ -71,6 +71,21 @@ export function commonCauseReminder(
   return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
 }
 
+/** The same in a report that has begun with `commonCauseLines`. */
+export function commonCausePointer(
+  cause: CommonCause | undefined,
+  style: Style,
+  width: number,
+): string[] {
+  if (cause === undefined) return [];
+  const headline = hanging(`${headlineOf(cause)}.`, width).map(style.bad);
+  return [
+    ...headline,
+    ...indented(hanging('The report above begins with what to do about it.', width - 2)),
+    '',
+  ];
+}
+
 /** For reports that have no sections. */
 export function commonCauseSentences(cause: CommonCause | undefined): string[] {
   if (cause === undefined) return [];

@@ -30,7 +30,7 @@ import {
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
 import { accountLines, briefAccountLines, isWholeTest, nextStepLine } from './account.ts';
-import { type CommonCause, commonCauseLines, commonCauseReminder } from './common-cause.ts';
+import { type CommonCause, commonCauseLines, commonCausePointer } from './common-cause.ts';
 import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
 import {
@@ -200,7 +200,7 @@ export class TextReporter implements Reporter {
       lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
     }
     lines.push(...warningLines(summary.ruleWarnings, style, this.width));
-    lines.push(...commonCauseReminder(summary.commonCause, style, this.width));
+    lines.push(...commonCausePointer(summary.commonCause, style, this.width));
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }

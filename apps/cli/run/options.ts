@@ -52,7 +52,7 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly output?: string | undefined;
   /** A folder for the pages of failures. */
   readonly html?: string | undefined;
-  /** List the rules as checked, waived or off. */
+  /** List the rules as on, waived or off. */
   readonly coverage?: true | undefined;
   /** Print stacks, library logs, waivers and skips in full. */
   readonly verbose?: true | undefined;

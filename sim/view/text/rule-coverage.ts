@@ -1,4 +1,5 @@
-// Which rules were checked, waived or off. Rules with the same reason share a paragraph.
+// Which rules were on, waived or off. That a rule was on does not say that a run gave it anything to check.
+// Rules with the same reason share a paragraph.
 
 import type { RuleCoverage } from '../../index.ts';
 import { printable } from './printable.ts';
@@ -30,14 +31,14 @@ export function renderRuleCoverage(
       ),
     ]);
   return [
-    ...title('checked', checked),
+    ...title('on', checked),
     ...(checked.length === 0
       ? []
       : names(
           checked.map(({ rule }) => rule),
           '  ',
         )),
-    ...title('checked, but waived in some runs', waived),
+    ...title('on, but waived in some runs', waived),
     ...byReason(
       waived.flatMap(({ rule, waivers = [] }) =>
         waivers.map(({ reason, runs }) => [reason, `${rule} (${counted(runs, 'run')})`] as const),
