@@ -132,7 +132,9 @@ async function filesInFolder(
   endings: readonly string[],
 ): Promise<string[]> {
   const patterns = endings.map((ending) => `**/*${ending}`);
-  const { found, refused } = await search(patterns, path, { caseSensitiveMatch: false });
+  // Otherwise a folder such as `My.Raft` would stand for all files in it.
+  const ofFiles = { caseSensitiveMatch: false, expandDirectories: false };
+  const { found, refused } = await search(patterns, path, ofFiles);
   const { found: ignoreFiles } = await search([`**/${IGNORE_FILE}`], path, { dot: true });
   const ignored = new Set<string>();
   for (const file of ignoreFiles) for (const each of await ignoredBy(file)) ignored.add(each);
@@ -171,6 +173,7 @@ async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
   const matches = async (glob: string): Promise<string[]> => {
     const { found, refused } = await search([glob], startOf(named), {
       ignore: ['**/node_modules/**'],
+      expandDirectories: !/\*\.\w+$/.test(glob),
     });
     return [...found, ...refused];
   };
@@ -228,7 +231,7 @@ function byPath(files: readonly string[]): string[] {
 async function search(
   patterns: readonly string[],
   cwd: string,
-  options: Pick<GlobOptions, 'ignore' | 'dot' | 'caseSensitiveMatch'> = {},
+  options: Pick<GlobOptions, 'ignore' | 'dot' | 'caseSensitiveMatch' | 'expandDirectories'> = {},
 ): Promise<{ readonly found: readonly string[]; readonly refused: ReadonlySet<string> }> {
   const { glob } = await import('tinyglobby');
   const refused = new Set<string>();

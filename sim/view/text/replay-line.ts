@@ -209,7 +209,8 @@ function pathOf(file: string): string {
  */
 export function quoted(word: string): string {
   if (commandShell() === 'windows') return quotedForWindows(word);
-  if (/^[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
+  // In zsh, `=name` is the path of a program.
+  if (/^(?!=)[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
   if (/\p{Cc}/u.test(word)) return `$'${word.replace(/[\\'\p{Cc}]/gu, escaped)}'`;
   if (!/["$`\\!]/.test(word)) return `"${word}"`;
   return `'${word.replaceAll("'", `'\\''`)}'`;
