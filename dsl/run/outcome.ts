@@ -344,6 +344,7 @@ export class Outcome {
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
+    const noted = verdict === 'failed' ? this.warnings.listForFailure() : warnings;
     return {
       file: test.file,
       test: test.name,
@@ -368,7 +369,7 @@ export class Outcome {
       notes: [
         ...world.notes,
         ...this.hostNotes(),
-        ...warnings.map((warning) => noteOf(warning, test)),
+        ...noted.map((warning) => noteOf(warning, test)),
       ],
     };
   }

@@ -3,9 +3,27 @@ import { currentName } from '../run/old-names.ts';
 import { RANDOM_FAULTS } from '../run/random-faults.ts';
 import { RANDOM_PROFILES } from '../run/random-port.ts';
 import { numberOf } from '../run/scope.ts';
+import { didYouMean, type Hint } from '../syntax/diagnostics.ts';
 import { after, count, either, list, orNone, statement, valueOf } from '../syntax/index.ts';
 
 const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
+
+/** What other tools and papers call them. */
+const OTHER_WORDS: readonly (readonly [RegExp, string])[] = [
+  [/member|conf/i, 'reconfiguration'],
+  [/kill|restart|reboot/i, 'crashes'],
+  [/split/i, 'partitions'],
+  [/latenc/i, 'delays'],
+  [/packet|message/i, 'network'],
+  [/time|drift/i, 'clock'],
+  [/sync|^io$/i, 'disk'],
+];
+
+function hintFor(word: string): string | Hint {
+  const meant = OTHER_WORDS.find(([words]) => words.test(word))?.[1];
+  if (meant !== undefined) return didYouMean(meant);
+  return `the profiles are ${RANDOM_PROFILES.join(', ')}; \`docs/reference/language.md\` lists the faults`;
+}
 
 const fault = valueOf(
   'FAULT',
@@ -13,7 +31,7 @@ const fault = valueOf(
   ({ text }) => text,
   (one, by) => {
     if (!NAMES.includes(currentName(one.text.toLowerCase())))
-      by.oneOf(one, NAMES, 'profile or fault');
+      by.oneOf(one, NAMES, 'profile or fault', hintFor(one.text));
   },
 );
 

@@ -80,8 +80,9 @@ export class OperandChecker {
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'number') {
         const counted = /^the (number of .*)/.exec(what)?.[1];
-        if (counted === undefined) this.mustBe(operand, value, what, 'a number', hint);
-        else this.wrong(operand, value, `a ${counted}`, hint);
+        const advice = listingHint(operand, value) ?? hint;
+        if (counted === undefined) this.mustBe(operand, value, what, 'a number', advice);
+        else this.wrong(operand, value, `a ${counted}`, advice);
       } else if (value.value < least || value.value > most) {
         const shown =
           value.text.length > 20 ? `a number of ${value.text.length} digits` : grouped(value.value);
@@ -233,7 +234,7 @@ export class OperandChecker {
   /** Reports that `value`, which `place` is or stands for, is of the wrong kind. */
   wrong(place: Operand, value: Operand, expected: string, hint?: string | Hint): void {
     const message = `expected ${expected}, but ${described(place, value, kindText(value))}`;
-    this.accept('wrong-kind', value.span, message, hint);
+    this.accept('wrong-kind', value.span, message, listingHint(place, value) ?? hint);
   }
 
   private mustBe(
@@ -248,11 +249,11 @@ export class OperandChecker {
   }
 
   /** Looks a name up in a list of names. Answers whether it is there. */
-  oneOf(name: Name, names: readonly string[], what: string): boolean {
+  oneOf(name: Name, names: readonly string[], what: string, advice?: string | Hint): boolean {
     const word = name.text.toLowerCase();
     if (names.includes(word)) return true;
     const message = `there is no ${what} \`${name.text}\``;
-    const hint = nearestHint(name.text, names);
+    const hint = nearestHint(name.text, names) ?? advice;
     this.accept('unknown-name', name.span, message, hint);
     return false;
   }
@@ -269,6 +270,20 @@ export const CLIENTS_MAX = 1_000;
 
 /** The longest delay of a message or a write, and the longest timeout. */
 export const MAX_DELAY = 100_000;
+
+/** More numbers than these are abbreviated in a hint. */
+const LISTED_MAX = 20;
+
+/** For `for $t in 0..8`, which gives the variable one value: the range. */
+function listingHint(place: Operand, value: Operand): string | undefined {
+  if (place.kind !== 'variable' || value.kind !== 'range') return undefined;
+  const { low, high } = value;
+  if (low.kind !== 'number' || high.kind !== 'number' || high.value < low.value) return undefined;
+  const count = high.value - low.value + 1;
+  const numbers = Array.from({ length: count > LISTED_MAX ? 3 : count }, (_, at) => low.value + at);
+  const list = [...numbers, ...(count > LISTED_MAX ? ['…', high.value] : [])].join(' ');
+  return `a range is one value; to run the test with each number, list them: \`for $${place.name} in ${list}\``;
+}
 
 function described(place: Operand, value: Operand, shown: string): string {
   return place.kind === 'variable' ? `\`$${place.name}\` is ${shown}` : `this is ${shown}`;

@@ -3,9 +3,8 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import { isWithin } from '../conditions/count.ts';
-import { holds } from '../conditions/evaluate.ts';
 import { compares, isOfCluster, kindOf, propertyText } from '../conditions/readings.ts';
-import { numberOf, type Scope, textOf } from '../run/scope.ts';
+import { numberOf, type Scope } from '../run/scope.ts';
 import type { Condition, Path, Predicate } from '../syntax/ast.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
@@ -134,49 +133,4 @@ function bySize(
   return isConstant
     ? { value, reason: `every count from 0 to ${length} nodes gives the same result` }
     : undefined;
-}
-
-/** The value of a predicate about a command or value that is in none of the `sent` commands. */
-export function byCommands(
-  predicate: Predicate,
-  scope: Scope,
-  sent: () => string,
-): Constant | undefined {
-  const unused = byKey(predicate, scope, sent);
-  if (unused !== undefined) return unused;
-  const asked = valueAskedFor(predicate, scope);
-  // `with logs` makes commands, and state machines can compose values.
-  if (
-    asked === undefined ||
-    !/^(?!e\d+$|nothing$|nil$)[\w-]+$/i.test(asked.text) ||
-    sent().includes(asked.text)
-  )
-    return undefined;
-  return { value: asked.isDenied, reason: `no client sends \`${asked.text}\`` };
-}
-
-/** The value of a comparison with a key that no request names. */
-function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
-  if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
-  const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
-  if (key === undefined || scope.world.setup.machine !== undefined) return undefined;
-  if (predicate.kind === 'compare' && predicate.right.kind === 'path') return undefined;
-  if (sent().split(/\s/).includes(key)) return undefined;
-  return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
-}
-
-function valueAskedFor(
-  predicate: Predicate,
-  scope: Scope,
-): { text: string; isDenied: boolean } | undefined {
-  if (predicate.kind === 'has' || predicate.kind === 'quorum')
-    return { text: textOf(predicate.command, scope), isDenied: predicate.not !== null };
-  if (
-    predicate.kind !== 'compare' ||
-    predicate.right.kind === 'path' ||
-    scope.world.setup.machine !== undefined
-  )
-    return undefined;
-  if (!/^(stateMachine\.|data$)/i.test(propertyText(predicate))) return undefined;
-  return { text: textOf(predicate.right, scope), isDenied: predicate.comparison === 'is not' };
 }

@@ -1,14 +1,16 @@
 // The warnings that a single run shows. A statement that runs several times gets a warning only if it was idle every time.
 
 import { askText, type Rule, type World } from '../../sim/index.ts';
+import { predicatesOf } from '../conditions/condition.ts';
 import { holds, markEvents } from '../conditions/evaluate.ts';
 import type { Place } from '../run/frames.ts';
 import type { RunState } from '../run/run.ts';
 import type { Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
-import { byCommands, keyOf, whyCertain } from './certain.ts';
+import { keyOf, selectorText, whyCertain } from './certain.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
+import { byCommands } from './unsent.ts';
 
 /** One execution of a statement. `remark` is asked when warnings are listed, in the run that lists them. */
 interface Execution {
@@ -39,6 +41,8 @@ export class Warnings {
   /** The moment at which the statements ended; empty before. */
   private endedAt = '';
   private sent: string | null = null;
+  /** The last wait for a new leader that an earlier change of leader has ended at once. */
+  private misread: { place: Place; remark: Remark } | null = null;
 
   constructor(state: RunState) {
     this.state = state;
@@ -54,6 +58,7 @@ export class Warnings {
     copy.previous = this.previous;
     copy.hasRules = this.hasRules;
     copy.endedAt = this.endedAt;
+    copy.misread = this.misread;
     return copy;
   }
 
@@ -98,6 +103,12 @@ export class Warnings {
   /** Call it after the last statement. */
   end(): void {
     this.endedAt = momentOf(this.state.world);
+  }
+
+  /** Those that may explain why a later line has failed. */
+  listForFailure(): readonly Warning[] {
+    const { misread, state } = this;
+    return misread === null ? [] : [warningAt(misread.place, misread.remark, state.test)];
   }
 
   /** The warnings so far. */
@@ -207,14 +218,25 @@ export class Warnings {
     };
   }
 
-  private alreadyTrue({ variables }: Place, condition: Condition): Remark | undefined {
+  private alreadyTrue(place: Place, condition: Condition): Remark | undefined {
     const { world } = this.state;
-    if (this.dependsOnSeed) return undefined;
+    const { variables } = place;
+    const isOfNewLeader = predicatesOf(condition).some(
+      (one) => 'selector' in one && selectorText(one, { world, variables }) === 'old-leader',
+    );
+    if (this.dependsOnSeed && !isOfNewLeader) return undefined;
     if (!holds(condition, { world, variables }, 'eventually', markEvents(condition, world)))
       return undefined;
     const [check] = printStatements([
       { action: { kind: 'check', condition }, span: condition.span },
     ]);
+    if (isOfNewLeader && check.includes('old-leader not in leader')) {
+      const message = `was already true at tick ${world.now}: it is read as \`${check.slice('check '.length)}\`, and the leader had changed before`;
+      const hint =
+        'to wait for the next one, write `let $before = leader` before the fault, and then `tick until leader not in {$before}`';
+      this.misread = { place, remark: { kind: 'already-true', message, hint } };
+    }
+    if (this.dependsOnSeed) return undefined;
     return {
       kind: 'already-true',
       message: `was already true at tick ${world.now}`,

@@ -1,0 +1,101 @@
+// Predicates about a command, key or value that no client of the test has sent. They have one value throughout the run.
+
+import { holds } from '../conditions/evaluate.ts';
+import { propertyText } from '../conditions/readings.ts';
+import { type Scope, textOf } from '../run/scope.ts';
+import type { Operand, Predicate } from '../syntax/ast.ts';
+import { resolved } from '../syntax/operands.ts';
+import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import type { Constant } from './certain.ts';
+
+/** `sent` returns the requests of all clients, one on each line. */
+export function byCommands(
+  predicate: Predicate,
+  scope: Scope,
+  sent: () => string,
+): Constant | undefined {
+  return (
+    byCommand(predicate, scope, sent) ??
+    byKey(predicate, scope, sent) ??
+    byValue(predicate, scope, sent)
+  );
+}
+
+/** `0 has committed foo`, `quorum of voters has foo`, `2 nodes have applied foo`. */
+function byCommand(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+  const asked = 'which' in predicate ? predicate.which : predicate;
+  if (asked === null || !('command' in asked)) return undefined;
+  const text = textOf(asked.command, scope);
+  if (isOfFirstLogs(text) || hasWords(sent(), text)) return undefined;
+  const reason = `no client sends \`${text}\``;
+  if (!('which' in predicate)) return { value: asked.not !== null, reason };
+  // Otherwise it still counts the nodes that have the role.
+  const isConstant = asked.not === null || /^nodes?$/i.test(predicate.role.text);
+  return isConstant ? { value: holds(predicate, scope, 'always'), reason } : undefined;
+}
+
+/** A comparison with a key that no request names. */
+function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+  if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
+  const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
+  if (key === undefined || scope.world.setup.machine !== undefined) return undefined;
+  if (predicate.kind === 'compare' && predicate.right.kind === 'path') return undefined;
+  if (sent().split(/\s/).includes(key)) return undefined;
+  return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
+}
+
+/** `0.stateMachine.x is foo`, `0.stateMachine.x in {foo bar}`, `client 1 got foo`. */
+function byValue(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+  const asked =
+    scope.world.setup.machine === undefined ? valuesAskedFor(predicate, scope) : undefined;
+  const texts = asked?.values.map((value) => textOf(value, scope)) ?? [];
+  const mayOccur = (text: string): boolean =>
+    !/^[\w-]+$/.test(text) ||
+    isOfFirstLogs(text) ||
+    NOTHING.includes(text.toLowerCase()) ||
+    mayBeComposed(text, sent());
+  if (asked === undefined || texts.length === 0 || texts.some(mayOccur)) return undefined;
+  return { value: asked.isDenied, reason: `no client sends \`${texts.join('` or `')}\`` };
+}
+
+function valuesAskedFor(
+  predicate: Predicate,
+  { variables }: Scope,
+): { values: readonly Operand[]; isDenied: boolean } | undefined {
+  if (predicate.kind === 'client') {
+    if (predicate.asked.kind !== 'got') return undefined;
+    const answer = resolved(predicate.asked.answer, variables);
+    const isOutcome =
+      answer.kind === 'word' && ['ok', ...REQUEST_ERRORS].includes(answer.text.toLowerCase());
+    return isOutcome ? undefined : { values: [answer], isDenied: false };
+  }
+  if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
+  if (!/^(stateMachine\.|data$)/i.test(propertyText(predicate))) return undefined;
+  if (predicate.kind === 'among') {
+    const set = resolved(predicate.values, variables);
+    return { values: set.kind === 'set' ? set.items : [set], isDenied: predicate.not };
+  }
+  const { right, comparison } = predicate;
+  if (right.kind === 'path' || (comparison !== 'is' && comparison !== 'is not')) return undefined;
+  return { values: [right], isDenied: comparison === 'is not' };
+}
+
+/** `with logs` makes these commands. */
+function isOfFirstLogs(text: string): boolean {
+  return /^e\d+$/i.test(text);
+}
+
+/** Whether each word of a text is a whole word of the requests. */
+function hasWords(sent: string, text: string): boolean {
+  const words = new Set(sent.split(/\s+/));
+  return text.split(/\s+/).every((word) => words.has(word));
+}
+
+/** Appends put values together. */
+function mayBeComposed(text: string, sent: string): boolean {
+  if (hasWords(sent, text)) return true;
+  return (
+    /\bappend\b|\+=/.test(sent) &&
+    sent.split(/\s+/).some((word) => word !== '' && text.includes(word))
+  );
+}

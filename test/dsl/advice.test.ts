@@ -1,0 +1,63 @@
+// Lines that look right and are not get advice that fits.
+
+import { expect, test } from 'vitest';
+import { parse, run } from './helpers.ts';
+
+const lines = (text: string): string => text.replaceAll('; ', '\n');
+
+test.each([
+  ['for $t in 0..3; cluster of 3; tick $t', '`for $t in 0 1 2 3`'],
+  ['for $n in 0..2; cluster of 3; crash $n', '`for $n in 0 1 2`'],
+  ['for $t in 1..500; cluster of 3; tick $t', '`for $t in 1 2 3 … 500`'],
+  ['cluster of 3; run random 9 ticks with crashes, membership', '`reconfiguration`'],
+  ['cluster of 3; run random 9 ticks with gremlins', 'the profiles are'],
+])('%s', (text, hint) => {
+  expect(parse(lines(text)).diagnostics.at(0)?.hint).toContain(hint);
+});
+
+test('`start` of a node that has not joined offers `add`', () => {
+  const { failure } = run(lines('cluster of 3; elect 0; start 3; add 4'));
+  expect(failure?.why.join()).toContain('`add 3`');
+});
+
+test('a failure after a wait for a second new leader says how that was read', () => {
+  const above = 'cluster of 3; elect 0; elect 1; tick 5';
+  const [fault, check] = ['transfer leadership to 2', 'check 2.state is leader'];
+  const { verdict, notes } = run(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
+  const [, before, wait] = /write `(.*?)` .* `(.*?)`/.exec(notes.join()) ?? [];
+  expect(verdict).toBe('failed');
+  expect(run(lines(`${above}; ${before}; ${fault}; ${wait}; ${check}`)).verdict).toBe('passed');
+});
+
+const isNoted = (line: string): boolean => {
+  const text = `cluster of 3; elect 0; ${line}; client 1 writes key = value; client 2 sends foo; tick 5`;
+  return run(lines(text)).notes.some((note) => note.includes('no client'));
+};
+
+test.each([
+  'never the change is committed',
+  'never 2 nodes have applied bar',
+  'never at least 1 node has bar',
+  'always no leader has committed bar',
+  'always 3 nodes have not applied bar',
+  'never 0 has committed fo',
+  'never 0 has "key = other"',
+  'never quorum of voters has bar',
+  'never client 1 got "bar"',
+  'never 0.stateMachine.key is "val"',
+  'never 0.stateMachine.key in {a b}',
+  'never 0.stateMachine.other is 1',
+])('nothing produces what `%s` asks for', (line) => {
+  expect(isNoted(line)).toBe(true);
+});
+
+test.each([
+  'check no node has foo',
+  'check 0 has not "key = value"',
+  'never client 1 got not-leader',
+  'never client 2 got nothing',
+  'check 0.stateMachine.key not in {a value}',
+  'client 3 appends a to x; client 3 appends b to x; never 0.stateMachine.x is ba',
+])('something may produce what `%s` asks for', (line) => {
+  expect(isNoted(line)).toBe(false);
+});
