@@ -38,5 +38,6 @@ test('each design has a bug', () => {
 function attemptsAt({ shownBy }: DesignBug): ((create: () => Answerer) => TestResult)[] {
   if (typeof shownBy !== 'number') return [(create) => runText(create, shownBy.join('\n'))];
   const seeds = Array.from({ length: RUNS_MAX }, (_, offset) => String(shownBy + offset));
-  return seeds.map((seed) => (create) => randomRun(create, seed, { ticks: 200 }).result);
+  // The numbers are those of runs in this edition.
+  return seeds.map((seed) => (create) => randomRun(create, seed, { ticks: 200 }, '0.6').result);
 }

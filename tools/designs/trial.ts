@@ -25,12 +25,10 @@ export function randomRun(
   create: () => Answerer,
   seed: string,
   overrides: RunSpec['overrides'] = {},
+  edition = NEWEST_EDITION,
 ): Trial {
   const raft = new Adapter(() => connectionTo(create));
-  const run = new RandomRun(
-    { seed, profile: 'everything', overrides, edition: NEWEST_EDITION },
-    { raft },
-  );
+  const run = new RandomRun({ seed, profile: 'everything', overrides, edition }, { raft });
   while (!run.advance(1000));
   return { run, result: run.result() };
 }
