@@ -71,8 +71,7 @@ function nextSteps(summary: KnownSummary): string[] {
     risen && added === undefined && accept,
     added !== undefined && writtenLine(summary, added),
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
-    whyUnchanged &&
-      `warning: ${file} was not updated, because ${whyUnchanged}; use the adapter that wrote it, or start a new list`,
+    whyUnchanged && `warning: ${file} was not updated, because ${whyUnchanged}`,
     needsSuite &&
       `note: ${file} now has version ${version}, which must name its suite tests; ${update}`,
     version === 1 &&

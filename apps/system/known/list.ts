@@ -81,14 +81,17 @@ export class KnownFindings {
     this.lost = lostReports(this.file, about);
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
-    this.whyUnchanged = isUpdated && reliesOn(this.file, this.lost) ? doubt : undefined;
-    if (isUpdated && this.whyUnchanged === undefined) {
-      delete this.file.reports;
-      Object.assign(this.file, reportsField(about));
-    }
     this.scenarios = new Scenarios(this.path, this.folder, modules);
     const checks = { implementation: about, ...(failOn && { failOn }) };
     this.verifier = new Verifier(this.file, this.scenarios, checks, doubt);
+    const looser = `--fail-on ${failOn} lets some of its rules only warn; leave that option out`;
+    const less = `${doubt}; use the adapter that wrote it, or start a new list`;
+    const why = reliesOn(this.file, this.lost) ? less : this.verifier.isLooser ? looser : undefined;
+    this.whyUnchanged = isUpdated ? why : undefined;
+    if (isUpdated && why === undefined) {
+      delete this.file.reports;
+      Object.assign(this.file, reportsField(about));
+    }
     this.updater = new Updater(this.file, this.scenarios, this.verifier);
     this.patterns = this.verifier.patterns;
   }

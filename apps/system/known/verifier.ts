@@ -86,18 +86,22 @@ export class Verifier {
     return this.trials.get(runKeyOf(one));
   }
 
+  /** Whether the command's --fail-on lets a listed rule only warn. The checks then see other findings in the same run. */
+  get isLooser(): boolean {
+    const { file, checks } = this;
+    if (checks.failOn === undefined) return false;
+    return casesOf(file).some(({ one }) => onlyWarns(patternOf(one), checks));
+  }
+
   /** The scenarios that have ended in a failure that users of the cluster see, and that the list does not have. */
   unlistedOutcomes(): Trial[] {
-    if (this.file.version === 1) return [];
-    const isLooser = casesOf(this.file).some(({ one }) => onlyWarns(patternOf(one), this.checks));
+    if (this.file.version === 1 || this.isLooser) return [];
     const firsts = casesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
     return firsts
       .flatMap(({ one }) => this.trialOf(one) ?? [])
       .filter(({ one, result }) => {
         const { level, evidence } = result.failure ?? {};
         if (level !== 'harm' && evidence !== 'outcome') return false;
-        // With the list's own --fail-on, the run would have ended at that warning.
-        if (isLooser && result.warnings !== undefined) return false;
         return !matchOf(this.listedFor(one), result, this.scenarios.pathOf(one)).isAccepted;
       });
   }

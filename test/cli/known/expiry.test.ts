@@ -91,7 +91,12 @@ test('with a looser --fail-on, a known failure stays known, and nothing is fixed
   const { run, isIntact } = project([caseOf(EARLY)]);
   expect(await run(...looser)).toMatchObject({ fixed: [], undecided: [{ entry: 0 }] });
   inject(() => [EARLY, 'states-differ']);
-  expect(await run(...looser)).toMatchObject({ status: 0, added: 0, stale: [] });
+  expect(await run(...looser)).toMatchObject({ status: 0, stale: [] });
+  // Neither the listed scenario nor the test adds its new failure.
+  inject(() => ['states-differ']);
+  const other = await run('one.raft', ...looser.slice(1));
+  expect(other.whyUnchanged).toContain('--fail-on outcome');
+  expect(other.status).toBe(1);
   isIntact();
 });
 
