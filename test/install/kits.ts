@@ -1,5 +1,5 @@
 // Each project of `init` must build, and pass `check-adapter` and its first test. So must its first
-// adapter after the steps of its README.
+// adapter after the steps of its README, and an error of its library must lead to a saved test.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { quoted } from '../../sim/view/index.ts';
 import { REPORTS } from '../../sim/index.ts';
 import type { Shell } from './shell.ts';
 import { afterStep } from './steps.ts';
+import { checkThrow, plantThrow } from './thrown.ts';
 
 const PASSED = /✓ a planted fault/;
 
@@ -16,6 +17,7 @@ const PASSED = /✓ a planted fault/;
 export async function checkKit(language: string, shell: Shell): Promise<void> {
   const { next, programs, project } = await initIn(shell, language);
   const [first, ...others] = programs;
+  plantThrow(project, language);
   const checkFirst = async (): Promise<void> => {
     assert.match(await shell.run(next), PASSED);
     await checkFirstTest(project, first);
@@ -29,6 +31,8 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
     }
   };
   await Promise.all([checkFirst(), checkOthers()]);
+  // Other programs may share the small Raft, so this comes last.
+  await checkThrow(project, language, first);
 }
 
 /** Builds every step, and runs the suite and random runs on each, with all rules fatal. */
