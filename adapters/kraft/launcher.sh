@@ -1,5 +1,5 @@
 #!/bin/sh
 # build.sh appends the jar to this script, so that the adapter is one file. It also archives the
 # classes that warm-up.jsonl loads. Without that archive, the adapter only starts more slowly.
-exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn32m -Xlog:disable \
+exec java -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn32m -Xlog:disable \
   "-XX:${KRAFT_ARCHIVE:-SharedArchiveFile}=${0%/*}/../kraft/target/adapter.jsa" -jar "$0" "$@"

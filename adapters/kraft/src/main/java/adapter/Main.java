@@ -3,6 +3,7 @@ package adapter;
 import java.util.List;
 import whitewater.Adapter;
 import whitewater.Protocol.About;
+import whitewater.Protocol.Bound;
 import whitewater.Protocol.Capability;
 import whitewater.Protocol.Contract;
 import whitewater.Protocol.Fixed;
@@ -21,9 +22,13 @@ public final class Main {
               "claims-better-log",
               "A leader that resigns before its first append reports its epoch as the last epoch of"
                   + " its log. It won that epoch, so it has every entry committed up to that"
-                  + " epoch."),
-          new Waiver(
+                  + " epoch."));
+
+  private static final List<Bound> BOUNDS =
+      List.of(
+          new Bound(
               "leads-without-quorum",
+              3,
               "CheckQuorum runs every 1.5 fetch timeouts, so a leader may step down only 3 timeouts"
                   + " after it lost its quorum. It has no lease, and commits nothing meanwhile."));
 
@@ -48,6 +53,7 @@ public final class Main {
         new About(4, "Kafka KRaft", "4.4.0", can, options)
             .failOn(About.FailOn.CONVENTION)
             .waivers(WAIVERS)
+            .bounds(BOUNDS)
             .settings(List.of(Server.SNAPSHOT_PIECE))
             .fixed(new Fixed().preVote(true).checkQuorum(true).noOp(true))
             .contract(contract),
