@@ -66,7 +66,9 @@ class Outbox:
     # The rest is for the kit.
 
     def note_stack(self, at: Occasion) -> None:
-        if self.start.get("stacks") and (found := stack_at(at, traceback.walk_stack(sys._getframe()))):
+        if self.start.get("stacks") and (
+            found := stack_at(at, traceback.walk_stack(sys._getframe()))
+        ):
             self.out.setdefault("stacks", []).extend(found)
 
     def hold(self, write: Write) -> None:

@@ -77,7 +77,9 @@ class Errors(unittest.TestCase):
 
     def test_from_protocol_4_on_a_panic_has_the_frames_of_the_library(self) -> None:
         answer = self.answer(lambda: library.wrap(library.crash), protocol=4)
-        self.assertEqual(re.findall(r"'function': 'tests.library.(\w+)'", answer), ["crash", "wrap"])
+        self.assertEqual(
+            re.findall(r"'function': 'tests.library.(\w+)'", answer), ["crash", "wrap"]
+        )
         self.assertEqual(answer.count("'function'"), 2)
         self.assertNotIn("stacks", self.answer(library.crash))
 
