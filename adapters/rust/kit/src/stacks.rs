@@ -26,7 +26,9 @@ impl Taken {
     pub fn stack(&self, adapter_files: &[&str]) -> Option<Stack> {
         let is_of_library = |frame: &Frame| {
             let file = frame.file.replace('\\', "/");
-            !NEUTRAL.iter().chain(adapter_files).any(|it| file.contains(&it.replace('\\', "/")))
+            let mut others = NEUTRAL.iter().chain(adapter_files);
+            // Below `main`, there are frames of the C library.
+            file.ends_with(".rs") && !others.any(|it| file.contains(&it.replace('\\', "/")))
         };
         let all = frames_in(&self.trace.to_string());
         // Frames above the place of the panic are those of helpers with `#[track_caller]`.
