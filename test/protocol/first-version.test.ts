@@ -68,7 +68,8 @@ test.each([
     const create = () => {
       const usual = createAdapter() as (call: Call) => object;
       return (call: Call): unknown => {
-        if (call.call === 'hello') return { ...usual(call), failOn: undefined, protocol, can: ['campaign', 'reads'] };
+        if (call.call === 'hello')
+          return { ...usual(call), failOn: undefined, protocol, can: ['campaign', 'reads'] };
         return call.call === 'read' ? { refused: 'no leader', write: {} } : usual(call);
       };
     };
