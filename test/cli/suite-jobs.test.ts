@@ -18,7 +18,9 @@ function spyOnWorkers(before: Before = () => undefined): string[] {
     tasks.push(task);
     return before(task, order);
   });
-  const spy = vi.spyOn(THREADS, 'openWorkers').mockImplementation(setup.openWorkers);
+  const spy = vi
+    .spyOn(THREADS, 'openWorkers')
+    .mockImplementation((...given) => setup.openWorkers(...given));
   onTestFinished(() => spy.mockRestore());
   return tasks;
 }

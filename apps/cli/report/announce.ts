@@ -17,15 +17,16 @@ export function announceAndExplain(
   engine: Engine,
   test: TestCase,
   result: TestResult,
-  { err, now, interrupted }: Host,
+  host: Host,
   progress: Progress,
 ): Promise<TestResult> {
   const { failure } = result;
+  const { err, interrupted } = host;
   if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
     return Promise.resolve(result);
-  let due = now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
+  let due = host.now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
   const announceIfDue = (): void => {
-    if (now() < due) return;
+    if (host.now() < due) return;
     due = Infinity;
     const style = paintFor(err);
     const { title, facts } = openingOf(failure, { ...reportLook(err, style), detail: 'brief' });

@@ -59,8 +59,9 @@ export class Lookahead {
 
   /** The result of a run. Undefined if the caller must make it. Tests and seeds come in their order. */
   async resultOf(test: TestCase, seed: string): Promise<TestResult | undefined> {
-    const { now, interrupted } = this.tools.host;
-    if (this.jobs === 1 || now() < this.startsAt || interrupted.aborted) return undefined;
+    const { host } = this.tools;
+    const { interrupted } = host;
+    if (this.jobs === 1 || host.now() < this.startsAt || interrupted.aborted) return undefined;
     this.workers ??= await this.start();
     const place = {
       test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
