@@ -88,7 +88,7 @@ function whyNoAnswer(result: TestResult): string | undefined {
 }
 
 function whyNotSilent(result: TestResult, { property, rule }: RuleId): string | undefined {
-  const { failure, tolerated = [], warnings = [], waived = [] } = result;
+  const { failure, warnings = [], waived = [] } = result;
   // A line that only warns is named after its kind of claim.
   const warning = warnings.find((one) =>
     property === 'statement' ? one.property === property : one.rule === rule,
@@ -98,9 +98,9 @@ function whyNotSilent(result: TestResult, { property, rule }: RuleId): string | 
     return `the rule \`${rule}\` is waived`;
   // All panics share one rule.
   if (rule === 'crash') return undefined;
-  const alike = [...tolerated, failure?.finding].find(
-    (one) => one?.property === property && one.rule === rule,
-  );
+  // What a run goes on past is another bug, which is known and ends no run.
+  const { finding } = failure ?? {};
+  const alike = finding?.property === property && finding.rule === rule ? finding : undefined;
   return alike && `it now shows ${detailedName(alike)}`;
 }
 

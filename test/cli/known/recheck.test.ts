@@ -64,6 +64,8 @@ test('a bug that the command has met needs no run', async () => {
 
 test('another bug matters only if it ends the run too early', async () => {
   expect((await ask({ a: STALL })).answer).toBe('fixed');
+  const known = { ...BUG, facts: ['other'], tick: 1, message: 'a known bug with the same rule' };
+  expect((await ask({ a: { tolerated: [known] } })).answer).toBe('fixed');
   expect((await ask({ 'a 4': PANIC })).made).toContain('a 12');
   expect((await ask({ 'a 4': PANIC })).answer).toBe('fixed');
   expect((await ask({ 'a 1': PANIC })).answer).toBe('cannot-tell');
