@@ -18,6 +18,8 @@ import { Budget, type Cure, reduced, Trials, type Work } from './trials.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
 const BUDGET_TICKS = 200_000;
+/** The work that each of those ticks allows. A unit takes far longer behind an adapter. */
+const WORK_PER_TICK = { builtIn: 40, adapter: 3 };
 /** Ticks up to which a run is repeated for its events. Those of a longer run would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;
 /** Seeds that show whether a failure is a matter of chance. */
@@ -27,6 +29,8 @@ const SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 export interface CauseOptions extends RunOptions {
   /** Simulated ticks to spend on changed tests. Default 200,000. */
   readonly budget?: number;
+  /** Work to spend on them, as `ShrinkProgress.work` counts it. Default: a few seconds' worth. */
+  readonly budgetWork?: number | undefined;
   /** Starts a test on the same implementation without a planted bug. */
   readonly twin?: ((test: TestCase, options: RunOptions) => TestRun) | undefined;
 }
@@ -42,7 +46,7 @@ export function withCause(test: TestCase, result: TestResult, options: CauseOpti
 
 /**
  * Adds `failure.cause` to the result of a test. The answer depends only on the test and the options, because the budget is
- * in simulated ticks. Golden lines that differ, limits, silent adapters, violations that were expected but did not
+ * in simulated ticks and work. Golden lines that differ, limits, silent adapters, violations that were expected but did not
  * occur, and failures that do not repeat get no cause.
  */
 export function* findCause(
@@ -62,7 +66,9 @@ export function* findCause(
   const { failure, hash } = (yield* new Budget(Infinity).finish(original)) ?? {};
   if (failure === undefined || hash !== result.hash) return result;
   const obstacle = obstacleOf(original.scope.world);
-  const budget = new Budget(options.budget ?? BUDGET_TICKS);
+  const ticks = options.budget ?? BUDGET_TICKS;
+  const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : 'adapter'];
+  const budget = new Budget(ticks, options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS));
   // The failure has just repeated itself without remembered answers.
   const raft = options.raft?.remembering?.() ?? options.raft;
   const search = new Search(test, { ...options, raft }, failure, original, budget);
@@ -97,7 +103,7 @@ class Search {
     this.budget = budget;
     this.trials = new Trials(test, options, failure, budget);
     // With a budget of its own, so that a long search can still prove what it has found.
-    this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS));
+    this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS, budget.work));
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
     const { suspects, goal } = this.trials;
@@ -162,7 +168,7 @@ class Search {
       }),
       untried: this.untried,
       runs: budget.runs,
-      budget: budget.ticks,
+      budget: budget.lastTick,
     };
   }
 
@@ -294,7 +300,7 @@ class Search {
   private *eventsWith(cure: ProvenCure | undefined): Work<readonly TraceEvent[] | undefined> {
     if (cure === undefined || this.failure.events.length === 0) return undefined;
     const run = new TestRun(cure.edited, { ...this.options, trace: true });
-    return (yield* new Budget(TRACED_TICKS_MAX).finish(run))?.trace;
+    return (yield* new Budget(TRACED_TICKS_MAX, this.budget.work).finish(run))?.trace;
   }
 
   /** What the same command makes of the test without the adapter or the bug, and without their known findings. */
@@ -304,7 +310,8 @@ class Search {
     const isTwin = twin !== undefined;
     const options = { ...this.options, known: undefined, raft: undefined, trace: isTwin };
     const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
-    const result = yield* new Budget(TRACED_TICKS_MAX).finish(run);
+    const work = WORK_PER_TICK.builtIn * TRACED_TICKS_MAX;
+    const result = yield* new Budget(TRACED_TICKS_MAX, work).finish(run);
     if (result === null) return null;
     // A recorded run goes on without the options that an implementation lacks.
     const gaps = [

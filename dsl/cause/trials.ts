@@ -1,5 +1,6 @@
 // Runs of a failed test with something changed, within a budget.
 
+import { Meter } from '../run/meter.ts';
 import type { Failure, TestResult } from '../run/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
@@ -15,29 +16,44 @@ const SLICE_TICKS = 200;
 /** The most other lines that are left out because they fail in a changed test. */
 const CASUALTIES_MAX = 8;
 
-/** Simulated ticks to spend. A statement counts as a tick, and a tick of more than five nodes as several. */
+/**
+ * Simulated ticks to spend, and work as `Meter` counts it, because a livelock takes no ticks. A statement counts as a tick,
+ * and a tick of more than five nodes as several.
+ */
 export class Budget {
-  readonly ticks: number;
+  private readonly ticks: number;
+  readonly work: number;
   runs = 0;
-  spent = 0;
+  private spent = 0;
+  private worked = 0;
 
-  constructor(ticks: number) {
+  constructor(ticks: number, work = Infinity) {
     this.ticks = ticks;
+    this.work = work;
+  }
+
+  /** The ticks after which it ends, or has ended for lack of work. */
+  get lastTick(): number {
+    return this.worked >= this.work ? this.spent : this.ticks;
   }
 
   get isSpent(): boolean {
-    return this.spent >= this.ticks;
+    return this.spent >= this.ticks || this.worked >= this.work;
   }
 
   /** Runs to the end. Returns null if the budget ends first. */
   *finish(run: TestRun): Work<TestResult | null> {
-    const before = this.spent;
+    const { spent, worked } = this;
+    const meter = Meter.of(run.scope.world, this.work - worked);
     this.runs += 1;
     while (!this.isSpent) {
       const hasEnded = run.advance(SLICE_TICKS);
-      this.spent = before + (1 + run.ticks + run.statements) * Math.ceil(run.nodes / 5);
-      yield Math.min(100, Math.trunc((100 * this.spent) / this.ticks));
-      if (hasEnded) return run.result();
+      const result = hasEnded && !meter.isExhausted ? run.result() : null;
+      this.spent = spent + (1 + run.ticks + run.statements) * Math.ceil(run.nodes / 5);
+      this.worked = worked + meter.work + (result === null ? 0 : meter.aftermathOf(result));
+      const share = Math.max(this.spent / this.ticks, this.worked / this.work);
+      yield Math.min(100, Math.trunc(100 * share));
+      if (hasEnded) return result;
     }
     return null;
   }

@@ -6,15 +6,18 @@ import type { TestResult } from './result.ts';
 
 /** What each step costs. The unit is a tick of one node. */
 const WORK = {
+  tick: 2,
   /** Behind an adapter. The fast path of the built-in Raft shows no messages to listeners. */
   message: 4,
   /** For each node of a new or a copied world. */
-  node: 40,
+  node: 60,
   /** An adapter that has crashed starts again. */
-  restart: 8_000,
+  restart: 6_000,
   /** An adapter that does not answer is awaited twice. */
   silence: 400_000,
 };
+
+const REPEATS_PER_WORK = 3;
 
 /** Leaves a run from wherever it is, even from a `settle` or a copied world. */
 class Exhausted extends Error {}
@@ -42,7 +45,7 @@ export class Meter implements Listener {
   }
 
   tickEnded(): void {
-    this.add(this.world.nodes.length);
+    this.add(WORK.tick + this.world.nodes.length);
   }
 
   copy({ nodes }: WorldView): Listener {
@@ -66,8 +69,17 @@ export class Meter implements Listener {
 }
 
 class MessageMeter extends Meter {
+  private messages = 0;
+
   sent(): void {
+    this.messages += 1;
     this.add(WORK.message);
+  }
+
+  /** An adapter copies a node by repeating its calls. */
+  override copy(world: WorldView): Listener {
+    this.work += Math.floor(this.messages / REPEATS_PER_WORK);
+    return super.copy(world);
   }
 
   hurried(): void {
