@@ -8,7 +8,7 @@ export { createRandomPort } from './generate/generator.ts';
 export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { RandomRun } from './run/random-run.ts';
-export { allotWork, LAB_WORK } from './shrink/budget.ts';
+export { allotWork, CAUSE_WORK, LAB_WORK } from './shrink/budget.ts';
 export { failedOn } from './shrink/render.ts';
 export { BUDGET_RUNS, type Engine as ShrinkEngine, type ShrinkOptions } from './shrink/options.ts';
 export { Shrinker, type ShrinkProgress, type Shrunk } from './shrink/shrinker.ts';

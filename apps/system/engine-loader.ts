@@ -98,6 +98,8 @@ export type Modules = typeof Language &
     readonly twin?: Language.CauseOptions['twin'];
     /** Whether the search for causes is left out. */
     readonly skipsCause?: boolean;
+    /** A smaller budget for that search than the usual one. */
+    readonly causeWork?: number | undefined;
     /** With `--known`: the cases that count, and outside threads, their list. */
     readonly patterns?: readonly KnownPattern[];
     readonly known?: KnownFindings;
@@ -127,7 +129,8 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
     start: (test, settings) => new TestRun(test, { raft, ...settings, random }),
     findCause: modules.skipsCause
       ? undefined
-      : (test, result) => findCause(test, result, { random, raft, twin }),
+      : (test, result) =>
+          findCause(test, result, { random, raft, twin, budgetWork: modules.causeWork }),
     strictResult: (test, all, result) =>
       modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
   };

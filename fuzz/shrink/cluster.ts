@@ -4,6 +4,8 @@ import type { ClusterAction, Operand } from '../../dsl/index.ts';
 import type { Language } from '../language.ts';
 import type { Draft } from './draft.ts';
 
+export type Option = ClusterAction['options'][number];
+
 /** How many voters and learners a cluster starts with. */
 export function sizesOf({ size, options }: ClusterAction): { voters: number; learners: number } {
   const learners = options.find((option) => option.kind === 'learners');
@@ -41,6 +43,7 @@ export function withNamedOptions(draft: Draft, text: string, language: Language)
   return withOptions(draft, [...others, ...added], language);
 }
 
-function nameOf(option: ClusterAction['options'][number]): string {
+/** The name of an option, in lower case. */
+export function nameOf(option: Option): string {
   return 'name' in option ? option.name.text.toLowerCase() : option.kind;
 }

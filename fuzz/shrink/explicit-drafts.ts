@@ -2,8 +2,9 @@
 
 import type { TraceEvent } from '../../sim/index.ts';
 import type { Language, Line } from '../language.ts';
-import { type Draft, ticksOf, withLines } from './draft.ts';
+import { type Draft, spliced, ticksOf, withLines } from './draft.ts';
 import type { Finished } from './reproducer.ts';
+import { waitOf } from './waits.ts';
 
 /** A line, and what happened while it ran. */
 interface Step {
@@ -13,77 +14,164 @@ interface Step {
   readonly events: readonly TraceEvent[];
 }
 
-/** Other lines for a step; undefined leaves it as it is. */
+/** Other lines for a step; undefined leaves it as it is. `timeout` is the longest election timeout. */
 type Rewrite = (step: Step, timeout: number) => readonly string[] | undefined;
 
 const REWRITES: readonly Rewrite[] = [
-  (step) => elected(step, () => []),
+  (step) => elected(step, waitOf),
   (step) => elected(step, () => ['settle']),
-  (step) => elected(step, (rest) => wait(rest)),
   (step, timeout) => longer(step, () => timeout),
-  (step) => timedOut(step, () => ['settle']),
-  (step) => timedOut(step, (rest) => wait(rest)),
+  (step) => prompted(step, 'campaign'),
+  (step) => prompted(step, 'time out'),
+  (step) => timedOut(step),
+  (step) => elected(step, () => []),
+  (step) => awaited(step, waitOf),
   (step) => awaited(step, () => []),
-  (step) => awaited(step, (rest) => wait(rest)),
   (step) => longer(step, (ticks) => ticks),
   (step, timeout) => longer(step, () => 4 * timeout),
+  (step) => shorter(step),
 ];
 
-/** The likeliest first. `run` is a traced run of the draft. */
-export function* explicitDrafts(draft: Draft, run: Finished, language: Language): Generator<Draft> {
-  const { trace = [] } = run.result;
-  const timeout = run.world.nodes[0].options.electionTimeoutTicksMax;
-  const steps = draft.lines.map((line, at) => ({
+/** The text of a line without its draws. */
+const CERTAINTIES: readonly ((text: string) => string)[] = [
+  (text) => text.replace(/\b\d+\.\.(\d+)\b/g, '$1').replace(/\b\d+%/g, '100%'),
+  (text) => text.replace(/\b(\d+)\.\.\d+\b/g, '$1').replace(/ in any order$/, ''),
+];
+
+/**
+ * The likeliest first. `lucky` is a traced run of the draft that shows the bug, and `unlucky` a run with another seed that
+ * does not.
+ */
+export function* explicitDrafts(
+  draft: Draft,
+  lucky: Finished,
+  unlucky: Finished,
+  language: Language,
+): Generator<Draft> {
+  const { trace = [] } = lucky.result;
+  const timeout = lucky.world.nodes[0].options.electionTimeoutTicksMax;
+  const steps = stepsOf(draft, lucky);
+  const changes = REWRITES.map((rewrite) => steps.map((step) => rewrite(step, timeout)));
+  const changed = (texts: (typeof changes)[number], places: readonly number[]): Draft[] => {
+    if (places.every((at) => texts[at] === undefined)) return [];
+    const lines = draft.lines.flatMap((line, at) =>
+      places.includes(at) && texts[at] !== undefined ? language.valid(texts[at]) : [line],
+    );
+    return [withLines(draft, lines)];
+  };
+  const all = [...steps.keys()];
+  const suspects = divergences(lucky, unlucky);
+  const first = trace.find(isWin);
+  if (first !== undefined && !steps.some((step) => isOrdered(first, step)))
+    yield spliced(draft, 0, 0, ...language.valid([`elect ${first.node}`]));
+  for (const certain of CERTAINTIES) {
+    const texts = steps.map(({ line: { text } }) =>
+      certain(text) === text ? undefined : [certain(text)],
+    );
+    yield* changed(texts, all);
+  }
+  for (const at of suspects) for (const texts of changes) yield* changed(texts, [at]);
+  // The last election can be one of the final recovery.
+  const last = trace.findLast(isWin);
+  if (last?.line === 0 && lucky.at === steps.length) {
+    for (const end of [[`elect ${last.node}`], ['heal', `elect ${last.node}`]])
+      yield spliced(draft, steps.length, 0, ...language.valid(end));
+  }
+  for (const texts of changes) yield* changed(texts, all);
+  for (const texts of changes)
+    for (const at of all) if (!suspects.includes(at)) yield* changed(texts, [at]);
+}
+
+/** A draft in which `elect` chooses each leader that a timer has chosen in a traced run. */
+export function withElections(draft: Draft, lucky: Finished, language: Language): Draft {
+  const lines = stepsOf(draft, lucky).flatMap((step) => {
+    const texts = ticksOf(step.line) === undefined ? undefined : elected(step, waitOf);
+    return texts === undefined ? step.line : language.valid(texts);
+  });
+  return withLines(draft, lines);
+}
+
+function stepsOf({ lines }: Draft, { starts, result: { trace = [] } }: Finished): Step[] {
+  return lines.map((line, at) => ({
     line,
-    start: run.starts[at] ?? 0,
+    start: starts[at]?.tick ?? 0,
     events: trace.filter((event) => event.line === at + 1),
   }));
-  for (const rewrite of REWRITES) {
-    const changes = steps.map((step) => rewrite(step, timeout));
-    const places = [...changes.keys()].filter((at) => changes[at] !== undefined);
-    for (const some of [...(places.length > 1 ? [places] : []), ...places.map((at) => [at])]) {
-      const lines = draft.lines.flatMap((line, at) =>
-        some.includes(at) ? language.valid(changes[at] ?? []) : [line],
-      );
-      yield withLines(draft, lines);
-    }
-  }
 }
 
-type After = (rest: number) => readonly string[];
+/** The places of the first line after which two runs have other leaders, and of the first after which they have other roles. */
+function divergences(one: Finished, other: Finished): readonly number[] {
+  const views = [(state: string) => String(state === 'leader'), (state: string) => state];
+  const places = views.map((view) => {
+    const after = ({ starts }: Finished, at: number): string | undefined =>
+      starts[at + 1]?.states.map(view).join();
+    return [...one.starts.keys()].find((at) => after(one, at) !== after(other, at));
+  });
+  return [...new Set(places)].flatMap((at) => at ?? []);
+}
 
-function elected(step: Step, after: After): readonly string[] | undefined {
-  const won = step.events.findLast(
-    ({ change }) => change?.kind === 'role' && change.to === 'leader',
-  );
+function isWin({ change }: TraceEvent): boolean {
+  return change?.kind === 'role' && change.to === 'leader';
+}
+
+/** Whether a step has asked for an election, in time for it to be the one that was won. */
+function isOrdered(won: TraceEvent, { line, start }: Step): boolean {
+  return start <= won.tick && /^(elect|campaign|time out|nominate) /.test(line.text);
+}
+
+/** The lines for what is left of a wait. */
+type Rest = (ticks: number) => readonly string[];
+
+function elected(step: Step, rest: Rest): readonly string[] | undefined {
+  const won = step.events.findLast(isWin);
   if (won === undefined || step.line.statement.action.kind === 'elect') return undefined;
-  return [`elect ${won.node}`, ...after(restOf(step, won))];
+  return [`elect ${won.node}`, ...rest(ticksAfter(won, step))];
 }
 
-function timedOut(step: Step, after: After): readonly string[] | undefined {
-  const began = step.events.find(
-    ({ change }) => change?.kind === 'role' && change.to.endsWith('candidate'),
+/** Starts the election that a timer has started, in the same tick. */
+function prompted(step: Step, verb: string): readonly string[] | undefined {
+  const began = campaignIn(step);
+  if (began === undefined) return undefined;
+  const before = waitOf(began.tick - step.start);
+  return [...before, `${verb} ${began.node}`, ...waitOf(ticksAfter(began, step))];
+}
+
+/** The same at once, before any other timer can expire. */
+function timedOut(step: Step): readonly string[] | undefined {
+  const began = campaignIn(step);
+  return began && [`time out ${began.node}`, ...waitOf(ticksAfter(began, step))];
+}
+
+/** The start of the last election that was won in a wait, or else of its first one. */
+function campaignIn({ line, events }: Step): TraceEvent | undefined {
+  if (ticksOf(line) === undefined) return undefined;
+  const starts = events.filter(
+    ({ change }) =>
+      change?.kind === 'role' && change.from === 'follower' && change.to.endsWith('candidate'),
   );
-  if (began === undefined || ticksOf(step.line) === undefined) return undefined;
-  return [`time out ${began.node}`, ...after(restOf(step, began))];
+  const won = events.findLast(isWin);
+  return starts.findLast(({ node, i }) => node === won?.node && i < won.i) ?? starts.at(0);
 }
 
-function awaited(step: Step, after: After): readonly string[] | undefined {
+/** Waits for the last change of a role in a wait. */
+function awaited(step: Step, rest: Rest): readonly string[] | undefined {
   const last = step.events.findLast(({ change }) => change?.kind === 'role');
   if (last?.change?.kind !== 'role' || ticksOf(step.line) === undefined) return undefined;
-  return [`tick until ${last.node}.state is ${last.change.to}`, ...after(restOf(step, last))];
+  return [`tick until ${last.node}.state is ${last.change.to}`, ...rest(ticksAfter(last, step))];
 }
 
 function longer({ line }: Step, more: (ticks: number) => number): readonly string[] | undefined {
   const ticks = ticksOf(line);
-  return ticks === undefined ? undefined : wait(ticks + more(ticks));
+  return ticks === undefined ? undefined : waitOf(ticks + more(ticks));
+}
+
+/** With other seeds, a timer may expire too early. */
+function shorter({ line }: Step): readonly string[] | undefined {
+  const ticks = ticksOf(line) ?? 0;
+  return ticks > 3 ? waitOf(ticks >> 1) : undefined;
 }
 
 /** The ticks of a wait after one of its events. */
-function restOf({ line, start }: Step, { tick }: TraceEvent): number {
+function ticksAfter({ tick }: TraceEvent, { line, start }: Step): number {
   return start + (ticksOf(line) ?? 0) - tick;
-}
-
-function wait(ticks: number): readonly string[] {
-  return ticks > 0 ? [ticks === 1 ? 'tick' : `tick ${ticks}`] : [];
 }

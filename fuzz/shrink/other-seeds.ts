@@ -20,11 +20,16 @@ export interface Sample {
 const SEEDS = [DEFAULT_SEED, ...Array.from({ length: 15 }, (_, at) => `shrink.${at + 1}`)];
 /** With one miss in 16, a scenario most likely fails with 17 or more of 20 new seeds. */
 const MISSES_MAX = 1;
+/** So many without a miss say as much. */
+const FLAWLESS = 12;
+/** The most seeds of a quick check. */
+const SCREEN_MAX = 3;
 
 export class OtherSeeds {
   private readonly reproducer: Reproducer;
   /** The last to have missed come first, so that an unreliable draft mostly costs one run. */
   private order = SEEDS;
+  private readonly missed = new Set<string>();
 
   constructor(reproducer: Reproducer) {
     this.reproducer = reproducer;
@@ -35,9 +40,10 @@ export class OtherSeeds {
     const misses: string[] = [];
     let costliest: Hit | undefined;
     const faithful: string[] = [];
-    for (const seed of this.order) {
+    for (const [tried, seed] of this.order.entries()) {
+      if (tried >= FLAWLESS && misses.length === 0 && faithful.includes(DEFAULT_SEED)) break;
       yield null;
-      const hit = this.reproducer.hit({ ...draft, seed });
+      const hit = this.reproducer.hit({ ...draft, seed }, true);
       if (hit === null && this.reproducer.isSpent) return null;
       if (hit?.isFaithful === true) faithful.push(seed);
       if (hit !== null) {
@@ -45,12 +51,25 @@ export class OtherSeeds {
         continue;
       }
       misses.push(seed);
+      this.missed.add(seed);
       this.order = [seed, ...this.order.filter((other) => other !== seed)];
       if (misses.length > most || (costliest === undefined && misses.length >= patience))
         return null;
     }
     const isReliable = faithful.includes(DEFAULT_SEED) && misses.length <= MISSES_MAX;
     return { misses, isReliable, faithful: faithful.at(0), costliest };
+  }
+
+  /** Whether a draft suits the seeds that others have missed last, as far as a reliable one did. */
+  *screen(draft: Draft, reliable: Sample | null): Steps<boolean> {
+    const hard = this.order.filter(
+      (seed) => this.missed.has(seed) && reliable?.misses.includes(seed) !== true,
+    );
+    for (const seed of hard.slice(0, SCREEN_MAX)) {
+      yield null;
+      if (this.reproducer.hit({ ...draft, seed }, true) === null) return false;
+    }
+    return true;
   }
 
   /** Null unless a draft is reliable, and misses no more seeds than another one did. */

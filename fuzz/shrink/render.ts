@@ -92,6 +92,7 @@ function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
   // That time ran out says less than what is still missing.
   if (verdict === 'stalled') return `The cluster does not recover: ${failure.observed}.`;
   const message = failure.message.trimEnd().replace(/\.$/, '');
+  if (failure.finding?.rule === 'crash') return `${message}.`;
   const name = failure.property?.name;
   if (name !== undefined) return `Violation of ${name}: ${message}.`;
   // `this is false` becomes `one leader is false: there is no leader`.
@@ -104,7 +105,7 @@ function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
 
 /** Foreign text without line breaks and characters that a terminal would obey, cut to `most` characters. */
 function oneLine(text: string, most: number): string {
-  const letters = [...text.replace(/[\s\p{Cc}\p{Cf}\p{Cs}]+/gu, ' ').trim()];
+  const letters = [...text.replace(/[\s\p{Cc}\p{Cf}\p{Cs}\ufffd]+/gu, ' ').trim()];
   return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : letters.join('');
 }
 

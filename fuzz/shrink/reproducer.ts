@@ -13,9 +13,11 @@ import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type Ending, type Target, targetOf } from './target.ts';
 
 /** How a run has shown the bug. */
-export interface Hit extends Cost {
+export interface Hit extends Cost, Pick<Ending, 'at'> {
   /** Whether it can stand for the original run. */
   readonly isFaithful: boolean;
+  /** Its work with a restart of the adapter. */
+  readonly price: number;
 }
 
 /** What a run took, without a restart of the adapter. */
@@ -28,10 +30,16 @@ interface Cost {
 
 export interface Finished extends Ending {
   readonly world: World;
-  /** By place: the tick in which a line began, if the run came to it. */
-  readonly starts: readonly (number | undefined)[];
+  /** By place: how things stood before a line, and after the last one, if the run came there. */
+  readonly starts: readonly (Start | undefined)[];
   /** Null if it was ended at its bounds. */
   readonly cost: Cost | null;
+}
+
+interface Start {
+  readonly tick: number;
+  /** That of each node. */
+  readonly states: readonly string[];
 }
 
 /** Ticks that a candidate may take beyond those of the original test, so that it can converge. */
@@ -39,7 +47,9 @@ const EXTRA_TICKS = 600;
 /** A candidate may take so many times the work of the smallest test, and some more. */
 const THOROUGH = { times: 10, more: 200_000, recovery: Infinity };
 /** The same with `budgetWork`. Most candidates pass, and would spend most of their time in the final recovery. */
-const FRUGAL = { times: 2, more: 4_000, recovery: 600 };
+const FRUGAL = { times: 2, more: 4_000, recovery: 100 };
+/** With another seed, the same bug may come some ticks later. */
+const PATIENT_RECOVERY = 800;
 const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
 /** A clean engine may pass where the other one fails early. */
 const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
@@ -86,10 +96,17 @@ export class Reproducer {
     return this.raft !== this.options.raft;
   }
 
-  /** Whether a share of the runs or of the work is spent. */
-  hasSpent(percent: number): boolean {
+  /** Whether a share of the runs or of the work is spent, or would be after `more` work. */
+  hasSpent(percent: number, more = 0): boolean {
     const { budgetRuns = BUDGET_RUNS, budgetWork = Infinity } = this.options;
-    return this.runs * 100 >= budgetRuns * percent || this.work * 100 >= budgetWork * percent;
+    return (
+      this.runs * 100 >= budgetRuns * percent || (this.work + more) * 100 >= budgetWork * percent
+    );
+  }
+
+  /** Whether some work is more than a share of the budget. */
+  exceeds(percent: number, work: number): boolean {
+    return work * 100 > (this.options.budgetWork ?? Infinity) * percent;
   }
 
   get isSpent(): boolean {
@@ -99,11 +116,13 @@ export class Reproducer {
   /** Runs the original test and remembers how it fails. Null when it does not fail as it should. */
   learn(draft: Draft): Ending | null {
     this.bounds = UNBOUNDED;
+    this.known.clear();
     let ending = this.run(draft);
     this.target = targetOf(ending, this.options);
     // The reason of a failed check is in the trace.
     if (this.isFailedCheck) this.target = targetOf((ending = this.run(draft, true)), this.options);
     if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
+    this.known.set(this.keyOf(draft), this.hitIn(ending));
     this.first = ending.cost;
     this.boundBy(ending.cost);
     return ending;
@@ -114,21 +133,32 @@ export class Reproducer {
     const { first } = this;
     const allowed = this.isFrugal ? FRUGAL : THOROUGH;
     this.bounds = {
-      ticks: Math.max(ticks, first.ticks + EXTRA_TICKS),
-      work: Math.max(work, allowed.times * Math.min(work, first.work)) + allowed.more,
+      ticks: Math.max(ticks, first.ticks) + EXTRA_TICKS,
+      work: work + (allowed.times - 1) * Math.min(work, first.work) + allowed.more,
       recovery: allowed.times * recovery + allowed.recovery,
     };
   }
 
+  /** Lets candidates do several times what a run has done, with some ticks in between, until the next `boundBy`. */
+  allowRounds({ ticks, work }: Cost, rounds: number, pause: number): void {
+    const { bounds } = this;
+    this.bounds = {
+      ...bounds,
+      ticks: bounds.ticks + rounds * (ticks + pause),
+      work: bounds.work + rounds * work,
+    };
+  }
+
   /** Null unless a draft shows the bug and, if there is a clean engine, passes there. */
-  hit(draft: Draft): Hit | null {
-    const key = `${this.isPlan ? 'plan' : 'file'} ${draft.seed}\n${draftText(draft)}`;
-    let hit = this.known.get(key);
+  hit(draft: Draft, isPatient = false): Hit | null {
+    const key = this.keyOf(draft);
+    const ownKey = isPatient && this.isFrugal ? `patient ${key}` : key;
+    let hit = this.known.get(key) ?? this.known.get(ownKey);
     if (hit === undefined) {
       if (this.isSpent) return null;
-      hit = this.hitIn(this.run(draft, this.isFailedCheck));
+      hit = this.hitIn(this.run(draft, this.isFailedCheck, isPatient));
       if (hit !== null && !this.passesWhenClean(draft)) hit = null;
-      this.known.set(key, hit);
+      this.known.set(hit === null ? ownKey : key, hit);
     }
     return hit;
   }
@@ -157,9 +187,11 @@ export class Reproducer {
   }
 
   /** Runs a draft once. */
-  run(draft: Draft, trace = false): Finished {
+  run(draft: Draft, trace = false, isPatient = true): Finished {
     const { lenient = false } = this.options;
-    const ending = this.finish(this.engine, draft, this.bounds, { lenient, trace });
+    const recovery = this.bounds.recovery + (isPatient ? PATIENT_RECOVERY : 0);
+    const bounds = { ...this.bounds, recovery };
+    const ending = this.finish(this.engine, draft, bounds, { lenient, trace });
     const { verdict, failure } = ending.result;
     const isBreakdown =
       ending.cost !== null &&
@@ -182,10 +214,19 @@ export class Reproducer {
     return { ...UNBOUNDED, work };
   }
 
+  private keyOf(draft: Draft): string {
+    return `${this.isPlan ? 'plan' : 'file'} ${draft.seed}\n${draftText(draft)}`;
+  }
+
   private hitIn(ending: Finished): Hit | null {
     const { target } = this;
     if (ending.cost === null || target?.shows(ending) !== true) return null;
-    return { ...ending.cost, isFaithful: target.standsFor(ending) };
+    return {
+      ...ending.cost,
+      at: ending.at,
+      price: ending.work,
+      isFaithful: target.standsFor(ending),
+    };
   }
 
   private passesWhenClean(draft: Draft): boolean {
@@ -195,14 +236,17 @@ export class Reproducer {
 
   private finish(engine: Engine, draft: Draft, bounds: Cost, options: RunOptions): Finished {
     this.runs += 1;
+    const starts: (Start | undefined)[] = [];
+    const reach = (at: number): void => {
+      starts[at] ??= { tick: world.now, states: world.nodes.map(({ state }) => state) };
+    };
+    const onStatement: RunOptions['onStatement'] = ({ statement }) =>
+      reach(statement.span.line - 1);
     let recoveryFrom: number | undefined;
     const onLastStatement = (): void => {
+      reach(draft.lines.length);
       recoveryFrom = meter.work;
       meter.most = Math.min(meter.most, meter.work + bounds.recovery);
-    };
-    const starts: (number | undefined)[] = [];
-    const onStatement: RunOptions['onStatement'] = ({ statement }) => {
-      starts[statement.span.line - 1] ??= world.now;
     };
     const { raft, isPlan: plan } = this;
     const given = { ...options, raft, known: this.options.known, plan, seed: draft.seed };
@@ -248,9 +292,11 @@ export class Reproducer {
   }
 }
 
-/** A statement, and the one after its colon, moved to a line. */
+/** A statement, and those after its colon or in its block, moved to a line. */
 function atLine({ action }: Statement, line: number): Statement {
   const span = spanOf(line);
+  if (action.kind === 'repeat')
+    return { span, action: { ...action, body: action.body.map((each) => atLine(each, line)) } };
   if (!('statement' in action)) return { span, action };
   return { span, action: { ...action, statement: atLine(action.statement, line) } };
 }

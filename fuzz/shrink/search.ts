@@ -32,6 +32,7 @@ export interface Best {
 
 /** A longer draft will probably lose more lines. */
 const SHORT_LINES_MAX = 16;
+const TENTATIVE_PASSES_MAX = 3;
 /** Random mutations end after this share of the budget. The rest makes the result minimal. */
 const MUTATIONS_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
@@ -52,6 +53,8 @@ export class Search {
   private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
   private improvedAt = 0;
+  /** Whether candidates only change the current draft, and get only a few seeds. */
+  private isTentative = false;
 
   constructor(reproducer: Reproducer, language: Language, best: Best, { raft }: ShrinkOptions) {
     this.reproducer = reproducer;
@@ -87,13 +90,36 @@ export class Search {
     const draft = 'larger' in candidate ? candidate.larger : candidate;
     if (draft === candidate && !isSmaller(draft, this.current)) return false;
     if (!this.fails(draft)) return false;
-    if (isSmaller(draft, this.best.draft)) {
+    if (this.isTentative) {
+      if (!(yield* this.seeds.screen(draft, this.best.sample))) return false;
+    } else if (isSmaller(draft, this.best.draft)) {
       const sample = this.isReliable ? yield* this.seeds.asReliable(draft, this.best.sample) : null;
       if (this.isReliable && sample === null) return false;
       this.adopt(draft, sample);
     }
     this.current = draft;
     return true;
+  }
+
+  /**
+   * Makes a pass, and tries all seeds only on its result, because that is most of the work of a candidate that succeeds.
+   * A seed that the result misses is tried on each candidate when the pass is repeated.
+   */
+  *inOneStep(pass: (search: Search) => Pass): Pass {
+    const { current: before, best } = this;
+    if (!this.isReliable || before !== best.draft) return yield* pass(this);
+    for (let attempt = 0; attempt < TENTATIVE_PASSES_MAX; attempt += 1) {
+      this.isTentative = true;
+      try {
+        yield* pass(this);
+      } finally {
+        this.isTentative = false;
+      }
+      const result = this.current;
+      this.current = before;
+      if (result === before || (yield result)) return;
+    }
+    if (!this.reproducer.isFrugal) yield* pass(this);
   }
 
   /** Whether a draft is a valid test, and fails like the original one. */
@@ -103,10 +129,11 @@ export class Search {
   }
 
   /** Makes a draft that `fails` the best and the current one, whatever its size. */
-  adopt(draft: Draft, sample: Sample | null): void {
+  adopt(draft: Draft, sample: Sample | null, isFile = !this.reproducer.isPlan): void {
     const { reproducer } = this;
+    reproducer.isPlan = !isFile;
     if (sizeOf(draft).cost < sizeOf(this.best.draft).cost) this.improvedAt = reproducer.runs;
-    this.best = { draft, isFile: !reproducer.isPlan, sample };
+    this.best = { draft, isFile, sample };
     this.current = draft;
     const hit = reproducer.hit(draft);
     if (hit !== null) reproducer.boundBy(sample?.costliest ?? hit);

@@ -58,7 +58,7 @@ export class Shrinker {
   private readonly options: ShrinkOptions;
   private readonly language: Language;
   private readonly reproducer: Reproducer;
-  private readonly stage: Stage = { phase: 'remove statements' };
+  private readonly stage: Stage = { phase: 'remove statements', isCut: false };
   private readonly steps: Steps<void> | null;
   private shrunk: Shrunk;
   /** What `shrunk` is made from. */
@@ -141,6 +141,7 @@ export class Shrinker {
       if (ending === null) continue;
       reproducer.runs = 0;
       const best = { draft, isFile: !isPlan, sample: null };
+      this.verified = { best, cost: ending.work, work: reproducer.work };
       this.keep(best, ending);
       return best;
     }
@@ -168,13 +169,13 @@ export class Shrinker {
       if (!reproducer.isSpent) step = passes.next(isAccepted);
     }
     if (search.best !== this.confirmed && !this.confirm(search.best)) return false;
-    this.isDone = step.done === true && !reproducer.isSpent;
+    this.isDone = step.done === true && !reproducer.isSpent && !this.stage.isCut;
     return true;
   }
 
   private isDue(best: Best): boolean {
     const { best: last, cost, work } = this.verified;
-    if (last === null || best === last) return last === null;
+    if (last === null || best === last) return false;
     const isHalved = 2 * sizeOf(best.draft).cost <= sizeOf(last.draft).cost;
     return isHalved || this.reproducer.work - work >= CONFIRMATION_INTERVAL * cost;
   }

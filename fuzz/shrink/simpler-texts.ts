@@ -6,10 +6,10 @@
 const LOW_NUMBERS = [0, 1, 2, 5];
 
 /**
- * A keyword in the place of a command, a key or a value. It is valid, but it looks like a mistake.
+ * A keyword in the place of a command, a key or a value, or client 0. It is valid, but it looks like a mistake.
  */
 const MISLEADING =
-  /(?:=|->|\b(?:client|sends|writes|reads|deletes|appends|cas)) (?:to|from|without|redirects|by|lease|index|stale|expecting|sends|writes|reads|deletes|appends|cas|retries|within)\b/;
+  /(?:=|->|\b(?:client|sends|writes|reads|deletes|appends|cas)) (?:to|from|without|redirects|by|lease|index|stale|expecting|sends|writes|reads|deletes|appends|cas|retries|within)\b|^client 0 /;
 
 /** Simpler texts for a line, the shortest first. */
 export function simplerTexts(text: string): readonly string[] {

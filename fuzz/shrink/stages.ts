@@ -1,74 +1,129 @@
-// The order of the passes. Those that remove the most for the least work come first, then the test is made independent of
-// its seed, and what is left of the budget makes it minimal.
+// The order of the passes. Those that remove the most for the least work come first. Then the test is made independent of
+// its seed, before its waits are cut to what that seed needs, and the rest of the budget makes it minimal.
 
 import { isSmaller } from './draft.ts';
 import { makeDeterministic } from './passes/make-deterministic.ts';
 import { makeElectionsExplicit } from './passes/make-elections-explicit.ts';
 import { mutateRandomly } from './passes/mutate-randomly.ts';
 import { nameLeader } from './passes/name-leader.ts';
-import { removeChunks, removeTail } from './passes/remove-lines.ts';
+import {
+  removeChunks,
+  removeEach,
+  removeKinds,
+  removeLargeChunks,
+  removeTail,
+} from './passes/remove-lines.ts';
 import { removeSeed } from './passes/remove-seed.ts';
 import { makeTimesRelative, shortenTimes } from './passes/shorten-times.ts';
-import { shrinkCluster } from './passes/shrink-cluster.ts';
+import { removeNodes, removeOtherOptions, shrinkCluster } from './passes/shrink-cluster.ts';
 import { simplifyLines } from './passes/simplify-lines.ts';
 import { startFromLogs } from './passes/start-from-logs.ts';
 import type { Pass, Search } from './search.ts';
+import { withJoinedWaits } from './waits.ts';
 
 /** What a caller can watch. */
 export interface Stage {
   /** What is being tried. */
   phase: string;
+  /** Whether the last passes were ended early, to leave some of the budget for the seed. */
+  isCut: boolean;
 }
 
 /** The share of the budget after which the seed is removed, even if the draft could be smaller. */
-const REDUCTION_PERCENT = 60;
+const REDUCTION_PERCENT = 65;
+/** The same for the second try. */
+const REFINEMENT_PERCENT = 80;
+/** The same for a draft that is too long to explain anything, and seldom fails with other seeds. */
+const UNREADABLE_PERCENT = 95;
+const READABLE_LINES_MAX = 22;
+/** Work is left for so many runs with other seeds. */
+const SEED_RUNS = 16;
 /** The most random mutations. Many need no run, so the budget does not bound them. */
 const MUTATIONS_MAX = 20_000;
 
 export function* allPasses(search: Search, stage: Stage): Pass {
   const { reproducer } = search;
-  yield* until(() => reproducer.hasSpent(REDUCTION_PERCENT), reduce(search, stage));
-  search.current = search.best.draft;
-  stage.phase = 'remove the seed';
-  yield* search.becomeFile();
-  yield* removeSeed(search);
-  if (!reproducer.isFrugal) yield* mutate(search, stage);
-  stage.phase = 'make it minimal';
-  yield* minimize(search);
-  if (!search.best.isFile) {
-    yield* search.becomeFile();
-    if (search.best.isFile) yield* minimize(search);
+  const isLate = (percent: number): boolean => {
+    const { draft } = search.best;
+    if (draft.lines.length > READABLE_LINES_MAX) return reproducer.hasSpent(UNREADABLE_PERCENT);
+    const reserve = SEED_RUNS * (reproducer.hit(draft)?.price ?? 0);
+    // If even half of the budget would not pay for the seeds, a smaller draft is worth more.
+    if (reproducer.exceeds(50, reserve)) return reproducer.hasSpent(UNREADABLE_PERCENT);
+    return reproducer.hasSpent(percent) || reproducer.hasSpent(100, reserve);
+  };
+  yield* until(() => isLate(REDUCTION_PERCENT), reduce(search, stage));
+  yield* shedSeed(search, stage);
+  if (!search.isReliable) {
+    stage.isCut = !(yield* until(() => isLate(REFINEMENT_PERCENT), refine(search, stage)));
+    yield* shedSeed(search, stage);
+    if (!search.isReliable) return;
+    stage.isCut = false;
   }
-  if (search.isReliable) return;
-  stage.phase = 'remove the seed';
-  yield* removeSeed(search);
-  if (search.isReliable) yield* minimize(search);
+  yield* refine(search, stage);
 }
 
 function* reduce(search: Search, stage: Stage): Pass {
-  const { isFailedCheck } = search.reproducer;
   stage.phase = 'remove statements';
   yield* removeTail(search);
-  yield* removeChunks(search);
+  yield* removeKinds(search);
+  yield* removeLargeChunks(search);
+  yield* removeEach(search, 1);
   stage.phase = 'shrink the cluster';
-  yield* shrinkCluster(search);
-  yield* removeChunks(search);
+  yield* removeOtherOptions(search);
+  yield* removeNodes(search);
+  stage.phase = 'remove statements';
+  yield* makeTimesRelative(search);
+  yield* removeTail(search);
+  yield withJoinedWaits(search.current, search.language);
+  if (search.isLong) yield* removeLargeChunks(search);
+  yield* removeEach(search, 1);
   stage.phase = 'remove randomness';
   yield* makeDeterministic(search);
-  stage.phase = 'shorten times';
+}
+
+function* shedSeed(search: Search, stage: Stage): Pass {
+  stage.phase = 'remove the seed';
+  search.current = search.best.draft;
   yield* makeTimesRelative(search);
-  if (!isFailedCheck) yield* startFromLogs(search);
-  yield* removeTail(search);
-  yield* removeChunks(search);
+  yield* search.becomeFile();
+  search.current = search.best.draft;
+  yield* removeSeed(search);
+}
+
+function* refine(search: Search, stage: Stage): Pass {
   stage.phase = 'simplify';
+  if (search.reproducer.isFrugal) yield* search.inOneStep(polish);
+  else yield* searchThoroughly(search, stage);
+  if (search.best.isFile) return;
+  yield* search.becomeFile();
+  if (search.best.isFile && !search.reproducer.isFrugal) yield* minimize(search);
+}
+
+/** One round of the passes that are worth a small budget. It ends with a draft that needs every line. */
+function* polish(search: Search): Pass {
+  if (search.isLong) yield* removeLargeChunks(search);
+  yield* removeEach(search, 1);
+  yield* shrinkCluster(search);
+  yield* removeEach(search, 2);
+  yield* simplifyLines(search);
+  yield* shortenTimes(search);
+  while (yield* removeEach(search, 1)) continue;
+  yield withJoinedWaits(search.current, search.language);
+}
+
+function* searchThoroughly(search: Search, stage: Stage): Pass {
   yield* minimize(search);
-  if (isFailedCheck) return;
-  stage.phase = 'make elections explicit';
-  const before = search.current;
-  yield* makeElectionsExplicit(search);
-  if (search.current === before) return;
+  if (!search.reproducer.isFailedCheck && !search.isReliable) {
+    stage.phase = 'make elections explicit';
+    const before = search.current;
+    yield* makeElectionsExplicit(search);
+    if (search.current !== before) yield* minimize(search);
+    search.preferShorter();
+  }
+  yield* search.becomeFile();
+  yield* mutate(search, stage);
+  stage.phase = 'make it minimal';
   yield* minimize(search);
-  search.preferShorter();
 }
 
 function* mutate(search: Search, stage: Stage): Pass {
@@ -82,33 +137,29 @@ function* mutate(search: Search, stage: Stage): Pass {
   search.current = search.best.draft;
 }
 
-/** Repeats the passes of `round` until none of them finds anything smaller. */
+/** Repeats some passes until none of them finds anything smaller. */
 function* minimize(search: Search): Pass {
+  const { isFailedCheck } = search.reproducer;
+  // A violated property does not depend on how the logs came about, but the reason of a failed check may.
+  const last = isFailedCheck ? nameLeader : startFromLogs;
   let before;
   do {
     before = search.current;
-    yield* round(search);
+    for (const pass of [removeChunks, shrinkCluster, simplifyLines, shortenTimes, last])
+      yield* search.inOneStep(pass);
+    if (search.current === before) yield* makeDeterministic(search);
   } while (search.current !== before);
 }
 
-function* round(search: Search): Pass {
-  const before = search.current;
-  const { isFailedCheck } = search.reproducer;
-  yield* shortenTimes(search);
-  yield* removeChunks(search);
-  yield* simplifyLines(search);
-  // A violated property does not depend on how the logs came about, but the reason of a failed
-  // check may.
-  if (!isFailedCheck) yield* startFromLogs(search);
-  yield* shrinkCluster(search);
-  if (isFailedCheck) yield* nameLeader(search);
-  if (search.current === before) yield* makeDeterministic(search);
-}
-
-/** A pass that ends early once a condition holds. */
-function* until(isOver: () => boolean, pass: Pass): Pass {
+/** A pass that ends early once a condition holds. Returns whether it came to its own end. */
+function* until(isOver: () => boolean, pass: Pass): Pass<boolean> {
   for (let step = pass.next(false); step.done !== true;) {
     const isAccepted = yield step.value;
-    step = isOver() ? pass.return() : pass.next(isAccepted);
+    if (isOver()) {
+      pass.return();
+      return false;
+    }
+    step = pass.next(isAccepted);
   }
+  return true;
 }

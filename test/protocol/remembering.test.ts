@@ -125,7 +125,7 @@ test('a shrinker that is stopped at any time has no result that rests on such an
   let isFirst = true;
   const once = (): boolean => isFirst && !(isFirst = false);
   const { adapter, callsIn } = distant(panicking((ticks) => ticks >= 7 || (ticks === 0 && once())));
-  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter, budgetRuns: 30 });
+  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter, budgetRuns: 120 });
   const texts = new Set<string>();
   while (!shrinker.advance(1)) expect(callsIn(() => texts.add(shrinker.best.text))).toBe(0);
   texts.add(shrinker.best.text);

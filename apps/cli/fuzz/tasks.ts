@@ -116,7 +116,8 @@ async function test(
   heartbeat: Heartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
-  const engine = engineOf(order.skipsCause ? { ...modules, skipsCause: true } : modules);
+  const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_WORK };
+  const engine = engineOf(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
   const files = { read: (name: string) => sources.get(name) };
   const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
   if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);

@@ -1,28 +1,63 @@
-// Removes lines: those after the failure, then large chunks, then single lines.
+// Removes lines: those after the failure, then all of a kind, then large chunks, then single lines.
 
+import type { Line } from '../../language.ts';
 import { spliced, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
+import { isWait, withJoinedWaits } from '../waits.ts';
+
+/** Fewer lines of one kind are left to `removeChunks`. */
+const KIND_LINES_MIN = 3;
 
 /** Removes the lines after the one that failed. */
-export function* removeTail(search: Search): Pass {
-  const { reproducer, current } = search;
-  const ending = reproducer.run(current, reproducer.isFailedCheck);
-  const isEarly = ending.at + 1 < current.lines.length;
-  yield isEarly ? withLines(current, current.lines.slice(0, ending.at + 1)) : null;
+export function* removeTail({ reproducer, current }: Search): Pass {
+  const end = (reproducer.hit(current)?.at ?? Infinity) + 1;
+  yield end < current.lines.length ? withLines(current, current.lines.slice(0, end)) : null;
+}
+
+/**
+ * Removes all requests of clients, all crashes, and so on. A random run has many kinds of lines, a bug needs few of them,
+ * and the others keep their times.
+ */
+export function* removeKinds(search: Search): Pass {
+  const { language } = search;
+  yield withJoinedWaits(search.current, language);
+  for (const kindOf of [familyOf, ({ statement }: Line) => statement.action.kind]) {
+    const counts = new Map<string, number>();
+    for (const line of search.current.lines)
+      if (!isWait(line)) counts.set(kindOf(line), (counts.get(kindOf(line)) ?? 0) + 1);
+    for (const [kind, count] of [...counts].sort(([, one], [, other]) => other - one)) {
+      if (count < KIND_LINES_MIN || !search.isLong) break;
+      const { current } = search;
+      const others = current.lines.filter((line) => isWait(line) || kindOf(line) !== kind);
+      yield withJoinedWaits(withLines(current, others), language);
+    }
+  }
+}
+
+/** Its first word. */
+function familyOf({ text }: Line): string {
+  return text.split(/\s/, 1)[0];
 }
 
 /** Delta debugging: removes half of the lines, a quarter, and so on, down to single lines. */
 export function* removeChunks(search: Search): Pass {
-  let size = Math.max(1, search.current.lines.length >> 1);
-  for (;;) {
-    let isShorter = false;
-    // Backwards, because late lines often depend on early ones, but hardly ever the other way
-    // round.
-    for (let end = search.current.lines.length; end > 0; end -= size) {
-      const start = Math.max(0, end - size);
-      if (yield spliced(search.current, start, end - start)) isShorter = true;
-    }
-    if (size > 1) size >>= 1;
-    else if (!isShorter) return;
+  yield* removeLargeChunks(search);
+  while (yield* removeEach(search, 1)) continue;
+}
+
+/** The same down to pairs of lines. */
+export function* removeLargeChunks(search: Search): Pass {
+  for (let size = search.current.lines.length >> 1; size > 1; size >>= 1)
+    yield* removeEach(search, size);
+}
+
+/** Tries once without each chunk of a size. Returns whether one could go. */
+export function* removeEach(search: Search, size: number): Pass<boolean> {
+  let isShorter = false;
+  // Backwards, because late lines often depend on early ones, but hardly ever the other way round.
+  for (let end = search.current.lines.length; end > 0; end -= size) {
+    const start = Math.max(0, end - size);
+    if (yield spliced(search.current, start, end - start)) isShorter = true;
   }
+  return isShorter;
 }

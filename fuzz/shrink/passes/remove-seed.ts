@@ -1,40 +1,81 @@
 // Makes a test fail with nearly any seed. The seed mostly decides which node is elected and when, so this says in a line what
-// luck has done. The test may get longer.
+// luck has done. Where no line can, the test tries its luck many times. It may get longer.
 
 import { DEFAULT_SEED, type Draft } from '../draft.ts';
-import { explicitDrafts } from '../explicit-drafts.ts';
+import { explicitDrafts, withElections } from '../explicit-drafts.ts';
 import type { Sample } from '../other-seeds.ts';
+import { repeatedDrafts, ROUNDS } from '../repeated-drafts.ts';
 import type { Pass, Search } from '../search.ts';
 
 /** A change gets a try with one seed for so many that the draft has missed, because it may need a second change to suit all. */
-const MISSES_PER_TRY = 5;
-
-/** Climbs from change to change, while each lets more seeds show the bug. */
-export function* removeSeed(search: Search): Pass {
-  const { draft } = search.best;
-  const first = search.best.sample ?? (yield* search.seeds.sample(draft));
-  if (first === null) return;
-  search.adopt(draft, first);
-  let reached: Sampled | null = { draft, sample: first };
-  while (reached !== null && !reached.sample.isReliable) reached = yield* improved(search, reached);
-  if (reached !== null) search.adopt(reached.draft, reached.sample);
-}
+const MISSES_PER_TRY = 6;
+/** With `budgetWork`, so many changes are tried before the next step. Later ones seldom help. */
+const FRUGAL_CHANGES_MAX = 14;
 
 interface Sampled {
   readonly draft: Draft;
   readonly sample: Sample;
 }
 
-function* improved(search: Search, { draft, sample }: Sampled): Pass<Sampled | null> {
+/** Climbs from change to change, while each lets more seeds show the bug. */
+export function* removeSeed(search: Search): Pass {
+  const { reproducer, seeds } = search;
+  const { draft } = search.best;
+  const sample = search.best.sample ?? (yield* seeds.sample(draft));
+  if (sample === null) return;
+  search.adopt(sample.isReliable ? { ...draft, seed: DEFAULT_SEED } : draft, sample);
+  let reached: Sampled = { draft, sample };
+  while (!reached.sample.isReliable) {
+    const better = yield* moreExplicit(search, reached);
+    if (better === null)
+      return reproducer.isFailedCheck ? undefined : yield* repeat(search, reached);
+    reached = better;
+  }
+  if (reached.draft !== draft) search.adopt(reached.draft, reached.sample);
+}
+
+function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled | null> {
+  const { reproducer, seeds, language } = search;
   const { length } = sample.misses;
   const tries = Math.ceil(length / MISSES_PER_TRY);
-  const run = search.reproducer.run(draft, true);
-  for (const candidate of explicitDrafts(draft, run, search.language)) {
-    const better = yield* search.seeds.sample(candidate, Math.max(0, length - 1), tries);
+  // One miss fewer is mostly chance.
+  const most = Math.max(0, length - Math.ceil(length / 8));
+  const lucky = reproducer.run(draft, true);
+  yield null;
+  const unlucky = reproducer.run({ ...draft, seed: sample.misses.at(0) ?? DEFAULT_SEED });
+  let left = reproducer.isFrugal ? FRUGAL_CHANGES_MAX : Infinity;
+  for (const candidate of explicitDrafts(draft, lucky, unlucky, language)) {
+    if (left-- === 0) break;
+    const better = yield* seeds.sample(candidate, most, tries);
     if (better === null || (length === 0 && !better.isReliable)) continue;
     const seed = better.isReliable ? DEFAULT_SEED : better.faithful;
     if (seed !== undefined && search.fails({ ...candidate, seed }))
       return { draft: { ...candidate, seed }, sample: better };
   }
   return null;
+}
+
+function* repeat(search: Search, { draft }: Sampled): Pass {
+  const { reproducer, seeds, language } = search;
+  const lucky = reproducer.run(draft, true);
+  const { world, cost } = lucky;
+  if (cost === null) return;
+  const timeout = world.nodes[0].options.electionTimeoutTicksMax;
+  reproducer.isPlan = true;
+  reproducer.allowRounds(cost, ROUNDS, timeout);
+  try {
+    for (const candidate of repeatedDrafts(
+      withElections(draft, lucky, language),
+      timeout,
+      language,
+    )) {
+      // A miss takes all rounds, so one at the start is enough.
+      const sample = yield* seeds.sample(candidate, 1, 1);
+      const seedless = { ...candidate, seed: DEFAULT_SEED };
+      if (sample?.isReliable === true && search.fails(seedless))
+        return search.adopt(seedless, sample);
+    }
+  } finally {
+    search.adopt(search.best.draft, search.best.sample, search.best.isFile);
+  }
 }

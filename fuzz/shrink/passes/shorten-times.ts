@@ -1,24 +1,25 @@
 // Makes waits shorter. Absolute times become durations first, so that a wait disappears with the
 // lines around it.
 
-import type { Language, Line } from '../../language.ts';
-import { type Draft, spliced, ticksOf, withLines } from '../draft.ts';
+import type { Line } from '../../language.ts';
+import { spliced, ticksOf, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
+import { waitOf, withJoinedWaits } from '../waits.ts';
 
 /** Durations to try before any others. */
 const DURATIONS = [1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 60, 100];
+const ROUND_DURATIONS = [1, 5, 20, 100];
 
 /** Replaces `tick to T` by `tick N`. */
 export function* makeTimesRelative(search: Search): Pass {
   const { lines } = search.current;
-  let now = 0;
-  const relative = lines.flatMap((line): readonly Line[] => {
+  if (lines.every(({ statement }) => statement.action.kind !== 'tickTo')) return;
+  const { starts } = search.reproducer.run(search.current);
+  const relative = lines.flatMap((line, at): readonly Line[] => {
     const { action } = line.statement;
-    now += ticksOf(line) ?? 0;
-    if (action.kind !== 'tickTo' || action.time.kind !== 'number') return [line];
-    const ticks = action.time.value - now;
-    now = Math.max(now, action.time.value);
-    return ticks > 0 ? search.language.valid([`tick ${ticks}`]) : [];
+    const start = starts[at];
+    if (action.kind !== 'tickTo' || action.time.kind !== 'number' || !start) return [line];
+    return search.language.valid(waitOf(action.time.value - start.tick));
   });
   yield { larger: withLines(search.current, relative) };
 }
@@ -26,19 +27,20 @@ export function* makeTimesRelative(search: Search): Pass {
 /** Replaces every wait by a shorter one or by `settle`, then joins waits that follow each other. */
 export function* shortenTimes(search: Search): Pass {
   for (let at = search.current.lines.length - 1; at >= 0; at -= 1) yield* shortenWait(search, at);
-  for (let at = search.current.lines.length - 2; at >= 0; at -= 1) {
-    const joined = joinWaits(search.current, at, search.language);
-    if (joined !== null) yield joined;
-  }
+  yield withJoinedWaits(search.current, search.language);
 }
 
 function* shortenWait(search: Search, at: number): Pass {
   const ticks = ticksAt(search, at);
   if (ticks === undefined) return;
-  const shorter = DURATIONS.filter((duration) => duration < ticks).map(tickText);
+  const { isFrugal } = search.reproducer;
+  const durations = isFrugal ? ROUND_DURATIONS : DURATIONS;
+  const shorter = durations.filter((duration) => duration < ticks).flatMap(waitOf);
   for (const wait of search.language.valid(['settle', ...shorter])) {
     if (yield spliced(search.current, at, 1, wait)) return;
   }
+  // The very shortest wait is the likeliest to need a lucky seed.
+  if (isFrugal) return;
   // A binary search for the shortest duration between those.
   for (let step = ticks >> 1; step > 0;) {
     const left = (ticksAt(search, at) ?? 0) - step;
@@ -48,18 +50,7 @@ function* shortenWait(search: Search, at: number): Pass {
   }
 }
 
-function tickText(ticks: number): string {
-  return ticks === 1 ? 'tick' : `tick ${ticks}`;
-}
-
 function ticksAt(search: Search, at: number): number | undefined {
   const line = search.current.lines[at];
   return line === undefined ? undefined : ticksOf(line);
-}
-
-function joinWaits(draft: Draft, at: number, language: Language): Draft | null {
-  const [one, other] = draft.lines.slice(at, at + 2).map(ticksOf);
-  if (one === undefined || other === undefined) return null;
-  const [wait] = language.valid([`tick ${one + other}`]);
-  return wait === undefined ? null : spliced(draft, at, 2, wait);
 }

@@ -3,7 +3,7 @@
 import type { Language } from '../../language.ts';
 import { type Draft, spliced } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
-import { nodesIn, withOptions } from '../cluster.ts';
+import { nameOf, nodesIn, type Option, withOptions } from '../cluster.ts';
 import { removeNode } from '../renumber.ts';
 
 /** Waits that may replace an option, such as one that speeds up an election. */
@@ -13,14 +13,21 @@ export function* shrinkCluster(search: Search): Pass {
   yield { ...search.current, convergence: true };
   yield* removeOptions(search);
   yield* shortenLogs(search);
-  yield* exchangeOptionsForWait(search);
+  if (!search.reproducer.isFrugal) yield* exchangeOptionsForWait(search);
   yield* removeNodes(search);
 }
 
-function* removeOptions(search: Search): Pass {
-  yield withOptions(search.current, [], search.language);
+/** Keeps those that set times, because the waits of a draft would fit other times only by luck. */
+export function* removeOtherOptions(search: Search): Pass {
+  yield* removeOptions(search, (option) => /timeout|heartbeat/.test(nameOf(option)));
+}
+
+function* removeOptions(search: Search, mustStay = (_: Option): boolean => false): Pass {
+  const kept = search.current.cluster.action.options.filter(mustStay);
+  yield withOptions(search.current, kept, search.language);
   for (let at = search.current.cluster.action.options.length - 1; at >= 0; at -= 1) {
     const { options } = search.current.cluster.action;
+    if (mustStay(options[at])) continue;
     yield withOptions(search.current, options.toSpliced(at, 1), search.language);
   }
 }
@@ -61,7 +68,7 @@ function withShorterLog(draft: Draft, node: number, language: Language): Draft |
 }
 
 /** Removes nodes one by one, then in pairs, because majorities differ for even and odd numbers. */
-function* removeNodes(search: Search): Pass {
+export function* removeNodes(search: Search): Pass {
   const { language } = search;
   for (let node = nodesIn(search.current) - 1; node >= 0; node -= 1) {
     const smaller = removeNode(search.current, node, language);

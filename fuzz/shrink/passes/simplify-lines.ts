@@ -8,7 +8,7 @@ import { simplerTexts } from '../simpler-texts.ts';
 export function* simplifyLines(search: Search): Pass {
   const { reproducer } = search;
   // The check that failed must stay as it is.
-  const failed = reproducer.isFailedCheck ? reproducer.run(search.current).at : null;
+  const failed = reproducer.isFailedCheck ? reproducer.hit(search.current)?.at : null;
   for (let at = 0; at < search.current.lines.length; at += 1) {
     const line = search.current.lines[at];
     // Waits have their own pass.
@@ -23,7 +23,8 @@ function* simplifyLine(search: Search, at: number): Pass {
   for (let isSimpler = true; isSimpler;) {
     isSimpler = false;
     const text = search.current.lines[at]?.text ?? '';
-    for (const line of search.language.valid([...plainerTexts(text), ...simplerTexts(text)])) {
+    const texts = search.reproducer.isFrugal ? likelyTexts(text) : simplerTexts(text);
+    for (const line of search.language.valid([...plainerTexts(text), ...texts])) {
       // The language understands some lines that lack a word, but they are no simpler to read.
       if (wordsIn(search.language.printed(line.statement)?.text ?? '') > wordsIn(line.text))
         continue;
@@ -32,6 +33,13 @@ function* simplifyLine(search: Search, at: number): Pass {
       if (isSimpler) break;
     }
   }
+}
+
+/** Those without the last words, or without a range or a share. Lower numbers seldom make a test easier to read. */
+function likelyTexts(text: string): readonly string[] {
+  if (text.includes('\n')) return [];
+  const isRandom = /\d\.\.\d|%/.test(text);
+  return simplerTexts(text).filter((simpler) => isRandom || text.startsWith(`${simpler} `));
 }
 
 /** Without two of its words, `writes x = v1 to leader` writes the value `leader`, which would confuse a reader. */
@@ -63,7 +71,8 @@ function* lowerClientNumbers(search: Search): Pass {
     [...text.matchAll(/\b(?:client |c)(\d+)\b/g)].map(([, number]) => Number(number)),
   );
   for (const client of [...new Set(numbers)].sort((a, b) => b - a)) {
-    for (let lower = 1; lower < client; lower += 1) {
+    const end = search.reproducer.isFrugal ? Math.min(2, client) : client;
+    for (let lower = 1; lower < end; lower += 1) {
       if (yield withClient(search, client, lower)) break;
     }
   }

@@ -159,7 +159,7 @@ describe('shrink', () => {
 });
 
 describe('a shrink that ends immediately', () => {
-  const long = `cluster of 3\n${'tick\nclient foo\n'.repeat(30)}${'check 0.term is 77'}\n`;
+  const long = `cluster of 3\n${'tick\nclient foo\n'.repeat(30)}${'check 0 has not foo'}\n`;
 
   test('says that it found nothing smaller yet, and prints only the beginning', async () => {
     const folder = folderWith({ 'long.raft': long });

@@ -1,0 +1,106 @@
+// Budgets of work: for a session, a bug, a candidate and the search for a cause.
+
+import { describe, expect, it } from 'vitest';
+import * as dsl from '../../dsl/index.ts';
+import { allotWork, Shrinker } from '../../fuzz/index.ts';
+import { stillAdapter } from './still-adapter.ts';
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+describe('the work of a session', () => {
+  const search = { runs: 1_000, ticks: 200_000 };
+  const bug = { ticks: 100, statements: 30 };
+
+  it('does not grow with the number of bugs, and goes to the first ones', () => {
+    const budgets = allotWork(search, Array<typeof bug>(1_000).fill(bug));
+    expect(sum(budgets)).toBeLessThanOrEqual(allotWork(search, [bug])[0]);
+    expect(budgets).toEqual(budgets.toSorted((a, b) => b - a));
+    expect([budgets[0] > 0, budgets[999]]).toEqual([true, 0]);
+  });
+
+  it('grows with the search, above a floor', () => {
+    const [none, short, usual] = [0, 4, 1_000].map(
+      (runs) => allotWork({ runs, ticks: 200 * runs }, [bug])[0],
+    );
+    expect(none).toBeGreaterThan(0);
+    expect(short).toBe(none);
+    expect(usual).toBeGreaterThan(short);
+    expect(allotWork(search, [])).toEqual([]);
+  });
+
+  it('favours long runs and stalls', () => {
+    const stall = { ...bug, finding: { property: 'convergence' } };
+    const [tiny, usual, costly] = allotWork(search, [{ ticks: 0, statements: 3 }, bug, stall]);
+    expect([tiny < usual, usual < costly]).toEqual([true, true]);
+  });
+});
+
+describe('the work of a bug', () => {
+  const text = `cluster of 5\n${'tick 20\nclient foo\n'.repeat(20)}check 2.term is 9\n`;
+
+  it('ends the search, at the same step however it is advanced', () => {
+    const [one, other] = [1, 50].map((runs) => {
+      const shrinker = new Shrinker(dsl, text, { budgetWork: 20_000 });
+      while (!shrinker.advance(runs)) continue;
+      return [shrinker.isCut, shrinker.progress, shrinker.best.text] as const;
+    });
+    expect(one).toEqual(other);
+    const [isCut, { work }, best] = one;
+    expect([isCut, work >= 20_000, work < 30_000]).toEqual([true, true, true]);
+    expect(best.length).toBeLessThan(text.length);
+  });
+
+  it('makes one run, or confirms one, in a step', () => {
+    let starts = 0;
+    class TestRun extends dsl.TestRun {
+      constructor(...given: ConstructorParameters<typeof dsl.TestRun>) {
+        super(...given);
+        starts += 1;
+      }
+    }
+    const shrinker = new Shrinker({ ...dsl, TestRun }, text, { budgetWork: 200_000 });
+    for (let isDone = false; !isDone;) {
+      starts = 0;
+      isDone = shrinker.advance(1);
+      expect(starts).toBeLessThanOrEqual(3);
+    }
+    expect(shrinker.isCut).toBe(false);
+  });
+
+  it('is not spent on an adapter that has died', () => {
+    let isDead = false;
+    const raft = stillAdapter(({ call }) => {
+      if (isDead) throw new Error('gone');
+      return call === 'campaign' ? { panic: 'no' } : undefined;
+    });
+    const lines = 'isolate 1\ntick 5\nheal\n'.repeat(10);
+    const shrinker = new Shrinker(dsl, `cluster of 3\n${lines}campaign 0\n`, { raft });
+    const { text: before } = shrinker.best;
+    isDead = true;
+    while (!shrinker.advance(1)) continue;
+    expect(shrinker.progress.runs).toBeLessThan(20);
+    expect([shrinker.isCut, shrinker.best.text]).toEqual([true, before]);
+    expect(shrinker.obstacle?.message).toContain('gone');
+  });
+});
+
+describe('the work of a run', () => {
+  it('has a bound that also ends a copy of the cluster', () => {
+    const text = 'cluster of 3 with electionTimeout 5000\ncheck {0 1} recover alone\n';
+    const run = new dsl.TestRun(dsl.parseFile('test.raft', text).tests[0]);
+    const meter = dsl.Meter.of(run.scope.world, 1_000);
+    expect([run.advance(1), run.ticks, meter.isExhausted]).toEqual([true, 0, true]);
+    expect(meter.work).toBeLessThan(1_010);
+  });
+
+  it('bounds the search for a cause, which says what it has left out', () => {
+    const text = `cluster of 3\n${'isolate 1\ntick 30\nheal\n'.repeat(5)}check 0.term is 77\n`;
+    const [test] = dsl.parseFile('test.raft', text).tests;
+    const [bounded, whole] = [3_000, undefined].map(
+      (budgetWork) => dsl.withCause(test, dsl.runTest(test), { budgetWork }).failure?.cause,
+    );
+    expect(bounded?.runs).toBeLessThan(6);
+    expect(bounded?.untried).not.toEqual([]);
+    expect(whole?.untried).toEqual([]);
+  });
+});
