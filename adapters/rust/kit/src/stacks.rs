@@ -46,7 +46,9 @@ fn frames_in(text: &str) -> Vec<Frame> {
     let lines: Vec<_> = text.lines().map(str::trim).collect();
     let frame_in = |pair: &[&str]| {
         let mut place = pair[1].strip_prefix("at ")?.rsplitn(3, ':').skip(1);
-        let (line, file) = (place.next()?.parse().ok()?, place.next()?.into());
+        let (line, file) = (place.next()?.parse().ok()?, place.next()?);
+        // A path below the current folder is printed as a relative one.
+        let file = std::path::absolute(file).ok()?.to_string_lossy().into_owned();
         let name = pair[0].trim_start_matches(|c: char| c.is_ascii_digit() || c == ':');
         Some(Frame { function: plain_name(name.trim()), file, line })
     };
