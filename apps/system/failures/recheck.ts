@@ -135,7 +135,7 @@ async function onMoreSeeds<Scenario>(
 
 function whyTooShort(search: Suspect<unknown>['search']): string | undefined {
   const { runs = 0, rate } = search ?? {};
-  const why = 'it showed only with some seeds';
+  const why = 'it may show only with some seeds';
   if (rate === undefined || rate.count === 0)
     return `${why}, and no rate is recorded for a search like this one`;
   const needed = runsToRuleOut(rate);

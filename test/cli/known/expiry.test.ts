@@ -78,7 +78,7 @@ test('an entry whose scenarios all need their seed stays undecided without a sea
   const { out } = await whitewater(folder, ['run', 'seeded.raft', ...words]);
   expect(out.split('\n').slice(2, 4)).toMatchInlineSnapshot(`
     [
-      "cannot tell: A (seeded.raft: it showed only with some seeds, and no rate is recorded for a search like this one)",
+      "cannot tell: A (seeded.raft: it may show only with some seeds, and no rate is recorded for a search like this one)",
       "if you know that such a bug is fixed, delete its entry from k.json",
     ]
   `);
