@@ -1,7 +1,7 @@
 // `npm run bench -- shrinking`: what shrinking and explaining add to a fuzz session, and how good its scenarios are.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
@@ -60,6 +60,7 @@ async function main(): Promise<void> {
       const scenarios = await scenariosIn(out, adapter);
       all.push(...scenarios);
       rows.push([`${name}, seed ${seed}`, ...timeCells(search, whole), ...sizeCells(scenarios)]);
+      progress(`bench: ${rows.at(-1)?.join(', ') ?? ''}`);
       progress(`bench: statements ${scenarios.map(({ statements }) => statements).join(' ')}`);
     }
   }
@@ -76,13 +77,14 @@ function programOf(name: string): { name: string; adapter: string } {
   return { name, adapter };
 }
 
-/** The shell's `times` counts every process that was waited for, which Node cannot. */
+/** The shell's `times` counts every process that was waited for, which Node cannot. The report stays in `out`. */
 function timedSession(words: readonly string[], out: string): Times {
   rmSync(out, { recursive: true, force: true });
-  const fuzz = [process.execPath, 'bin/whitewater.js', 'fuzz', '--json', '--out', out, ...words];
-  const script = '"$@" >/dev/null; status=$?; times; exit $status';
+  mkdirSync(out, { recursive: true });
+  const fuzz = [process.execPath, 'bin/whitewater.js', 'fuzz', '--out', out, ...words];
+  const script = '"$@" >"$0"; status=$?; times; exit $status';
   const start = performance.now();
-  const { status, stdout, stderr } = spawnSync('sh', ['-c', script, 'sh', ...fuzz], {
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', script, join(out, 'report.txt'), ...fuzz], {
     cwd: root,
     encoding: 'utf8',
     maxBuffer: Infinity,
@@ -95,7 +97,7 @@ function timedSession(words: readonly string[], out: string): Times {
 
 /** One for each bug: its shrunk scenario, or else its recorded run. */
 async function scenariosIn(out: string, adapter: string): Promise<Scenario[]> {
-  const names = existsSync(out) ? readdirSync(out).filter((name) => name.endsWith('.raft')) : [];
+  const names = readdirSync(out).filter((name) => name.endsWith('.raft'));
   const texts = names
     .filter((name) => !name.endsWith('.plan.raft') || !names.includes(name.replace('.plan', '')))
     .map((name) => readFileSync(join(out, name), 'utf8'));
