@@ -234,7 +234,7 @@ export class OperandChecker {
   /** Reports that `value`, which `place` is or stands for, is of the wrong kind. */
   wrong(place: Operand, value: Operand, expected: string, hint?: string | Hint): void {
     const message = `expected ${expected}, but ${described(place, value, kindText(value))}`;
-    this.accept('wrong-kind', value.span, message, listingHint(place, value) ?? hint);
+    this.accept('wrong-kind', value.span, message, hint ?? listingHint(place, value));
   }
 
   private mustBe(

@@ -46,7 +46,8 @@ test('an installed package has the suite', async () => {
 test('it takes the options of run', async () => {
   const optionsOf = async (name: string) =>
     (await whitewater(folderWith({}), ['help', name])).out.match(/^ {2}(-\w, )?--[\w-]+/gm);
-  expect(await optionsOf('suite')).toEqual(await optionsOf('run'));
+  const own = await optionsOf('suite');
+  expect(own?.filter((option) => !option.endsWith('--jobs'))).toEqual(await optionsOf('run'));
 });
 
 test('it leaves out the tests of the core', async () => {

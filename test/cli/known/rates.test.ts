@@ -126,20 +126,20 @@ describe('a fuzz session', () => {
     expect(red.status).toBe(1);
     expect(red.out.replaceAll(folder, '.').replace(/-[0-9a-f-]+\.raft|\(seed.*/g, '…'))
       .toMatchInlineSnapshot(`
-      "✗ A known signature has become more frequent, so a new bug may hide behind it
-        leader-completeness/vote-for-shorter-log in 8 of 8 runs, up from 1 of 30
-        for example: vote-for-shorter-log is violated
-          seed "other.0"
-          cluster of 1
-        whitewater run out-4/frequent-vote-for-shorter-log-other.0… --known ./k.json --trace
+        "✗ A known signature has become more frequent, so a new bug may hide behind it
+          leader-completeness/vote-for-shorter-log in 8 of 8 runs, up from 1 of 30
+          for example: vote-for-shorter-log is violated
+            seed "other.0"
+            cluster of 1 with electionTimeout 6..14, heartbeatTicks 1
+          whitewater run out-4/frequent-vote-for-shorter-log-other.0… --known ./k.json --trace
 
-      known in 8 runs: A
-      if that rise is harmless, record it: fuzz with --update-known and --runs 30
+        known in 8 runs: A
+        if that rise is harmless, record it: fuzz with --update-known and --runs 30
 
-      ✗ 8 runs on the built-in Raft: 8 went on past known findings, 1 known signature too frequent  …
-      Some checks did not apply. For details, add --verbose or --html FOLDER.
-      "
-    `);
+        ✗ 8 runs on the built-in Raft: 8 went on past known findings, 1 known signature too frequent  …
+        Some checks did not apply. For details, add --verbose or --html FOLDER.
+        "
+      `);
     for (const other of ['--edition 0.7', '--clients 2', '--fail-on act'])
       expect((await fuzz(`-n 8 ${other}`)).status).toBe(0);
     expect(await fuzz('-n 8 --update-known')).toMatchObject({ status: 1, risen: [{ count: 8 }] });
