@@ -68,6 +68,8 @@ export interface WorldSetup {
   readonly coverage?: boolean;
   /** Failed assertions and integrity refusals of the core are noted and do not stop the run. */
   readonly lenient?: boolean;
+  /** @internal A recovery gets far less time than a healthy cluster may need, so a stall is only a suspicion. */
+  readonly impatient?: boolean | undefined;
   /**
    * Events one tick may have, from 1; more break the property `assertion`, since such a tick hardly
    * ends. Default 1,000,000. At least four for each pair of nodes, so that all may campaign at

@@ -34,6 +34,8 @@ export interface RunOptions {
   readonly disabled?: readonly string[];
   /** Report the implementation's own assertions without stopping the run. The default for a test that expects a planted bug to violate a property. */
   readonly lenient?: boolean;
+  /** @internal For the shrinker, which confirms each result without it. See `Setup.impatient`. */
+  readonly impatient?: boolean;
   /** Rules and expectations that are known to break. The run goes on past them, and lists them in `TestResult.tolerated`. */
   readonly known?: readonly FindingPattern[] | undefined;
   /** The weakest evidence that fails the test. Weaker findings are in `TestResult.warnings`. Default: what the adapter asks for, or `convention`. */

@@ -496,6 +496,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     edition: test.edition ?? options.edition,
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
+    impatient: options.impatient,
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
     // A test that expects a violation must see it.
     ...(expected === undefined || options.ignoreExpectedViolation

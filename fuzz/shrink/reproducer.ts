@@ -75,6 +75,8 @@ export class Reproducer {
   private bounds = UNBOUNDED;
   /** The implementation, which may answer from memory. */
   private raft: RaftFactory | undefined;
+  /** Whether a stall counts after a fraction of its deadline, which is most of the work of a candidate that has one. */
+  private isImpatient = false;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
     this.engine = engine;
@@ -92,8 +94,9 @@ export class Reproducer {
     return this.options.budgetWork !== undefined;
   }
 
-  get isRemembering(): boolean {
-    return this.raft !== this.options.raft;
+  /** Whether a draft may fail here, and pass in `verify`. */
+  get takesShortcuts(): boolean {
+    return this.raft !== this.options.raft || this.isImpatient;
   }
 
   /** Whether a share of the runs or of the work is spent, or would be after `more` work. */
@@ -116,6 +119,7 @@ export class Reproducer {
   /** Runs the original test and remembers how it fails. Null when it does not fail as it should. */
   learn(draft: Draft): Ending | null {
     this.bounds = UNBOUNDED;
+    this.isImpatient = false;
     this.known.clear();
     let ending = this.run(draft);
     this.target = targetOf(ending, this.options);
@@ -126,6 +130,16 @@ export class Reproducer {
     this.first = ending.cost;
     this.boundBy(ending.cost);
     return ending;
+  }
+
+  /** From now on, gives a stall less time, if the original test then shows the same one. */
+  tryImpatience(draft: Draft): void {
+    this.isImpatient = true;
+    const hit = this.hitIn(this.run(draft));
+    this.isImpatient = hit?.isFaithful === true;
+    if (hit === null || !this.isImpatient) return;
+    this.known.set(this.keyOf(draft), hit);
+    this.boundBy(hit);
   }
 
   /** Limits candidates by what the smallest test takes. */
@@ -168,19 +182,21 @@ export class Reproducer {
     return this.hitIn(ending)?.isFaithful ?? false;
   }
 
-  /** Runs a draft without remembered answers. That is work, but no run of the search. */
+  /** Runs a draft without remembered answers, and with the whole deadline. That is work, but no run of the search. */
   verify(draft: Draft, asPlan: boolean): Finished {
-    const { raft, runs, isPlan, bounds } = this;
-    Object.assign(this, { raft: this.options.raft, isPlan: asPlan, bounds: this.widest });
+    const { raft, runs, isPlan, bounds, isImpatient } = this;
+    const exact = { raft: this.options.raft, isImpatient: false, bounds: this.widest };
+    Object.assign(this, { ...exact, isPlan: asPlan });
     try {
       return this.run(draft, this.isFailedCheck);
     } finally {
-      Object.assign(this, { raft, runs, isPlan, bounds });
+      Object.assign(this, { raft, runs, isPlan, bounds, isImpatient });
     }
   }
 
-  /** Forgets what drafts came to, and remembers no answers from now on. */
+  /** Forgets what drafts came to, and takes no shortcuts from now on. */
   forget(): void {
+    this.isImpatient = false;
     this.raft = this.options.raft;
     this.known.clear();
     this.boundBy(this.first);
@@ -191,7 +207,11 @@ export class Reproducer {
     const { lenient = false } = this.options;
     const recovery = this.bounds.recovery + (isPatient ? PATIENT_RECOVERY : 0);
     const bounds = { ...this.bounds, recovery };
-    const ending = this.finish(this.engine, draft, bounds, { lenient, trace });
+    const ending = this.finish(this.engine, draft, bounds, {
+      lenient,
+      trace,
+      impatient: this.isImpatient,
+    });
     const { verdict, failure } = ending.result;
     const isBreakdown =
       ending.cost !== null &&

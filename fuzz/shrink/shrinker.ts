@@ -143,19 +143,21 @@ export class Shrinker {
       const best = { draft, isFile: !isPlan, sample: null };
       this.verified = { best, cost: ending.work, work: reproducer.work };
       this.keep(best, ending);
+      if (reproducer.isFrugal && ending.result.verdict === 'stalled' && !reproducer.isFailedCheck)
+        reproducer.tryImpatience(draft);
       return best;
     }
     return null;
   }
 
-  /** Searches again without remembered answers if they turn out to be wrong. */
+  /** Searches again without shortcuts if they turn out to mislead. */
   private *searches(first: Best): Steps<void> {
     if (yield* this.search(first)) return;
     this.reproducer.forget();
     yield* this.search(this.confirmed ?? first);
   }
 
-  /** Returns false if the implementation does not confirm what its remembered answers have shown. */
+  /** Returns false if the implementation does not confirm what its shortcuts have shown. */
   private *search(from: Best): Steps<boolean> {
     const { reproducer } = this;
     const search = new Search(reproducer, this.language, from, this.options);
@@ -180,13 +182,13 @@ export class Shrinker {
     return isHalved || this.reproducer.work - work >= CONFIRMATION_INTERVAL * cost;
   }
 
-  /** Returns false if a draft has failed only with remembered answers. */
+  /** Returns false if a draft has failed only with shortcuts. */
   private confirm(best: Best): boolean {
     const { reproducer } = this;
     const seed = best.sample?.isReliable === true ? DEFAULT_SEED : best.draft.seed;
     const ending = reproducer.verify({ ...best.draft, seed }, !best.isFile);
     this.verified = { best, cost: ending.work, work: reproducer.work };
-    if (!reproducer.isSameFailure(ending)) return !reproducer.isRemembering;
+    if (!reproducer.isSameFailure(ending)) return !reproducer.takesShortcuts;
     this.keep(best, ending);
     return true;
   }

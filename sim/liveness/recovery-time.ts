@@ -11,6 +11,8 @@ import type { AppliedCommands } from '../checks/facts/applied-commands.ts';
 
 /** The usual bound, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;
+/** The same for a world that only looks for suspects. */
+const IMPATIENT_TIMEOUTS = 6;
 
 /** More messages and writes in sequence than an election, a write and a read need. */
 const TRIPS = 24;
@@ -43,6 +45,8 @@ export function tripTicks({ network, settings }: World): number {
 
 /** Ticks in which a healthy cluster usually recovers, elections and requests included. */
 export function usualTicks(world: World, servers: readonly Server[]): number {
+  if (world.setup.impatient === true)
+    return Math.max(IMPATIENT_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
   const waits = RPC_WAITS * Math.max(...servers.map(({ options }) => rpcTicksOf(world, options)));
   return waits + Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
 }

@@ -54,3 +54,20 @@ describe.each(sampleOf(['quorum-too-small', 'commit-index-regress'], 1))('%s', (
     expect(engine.runTest(test, { lenient: true }).verdict).toBe('passed');
   });
 });
+
+it('gives the candidates of a stall less time, and its result the whole deadline', async () => {
+  const engine = await plantBug(loadBug(join(BUGS, 'learners-are-sent-nothing')));
+  const text = `edition 0.8\ncluster of 3 with 1 learner\n${'tick 3\nclient foo\n'.repeat(4)}`;
+  const ticksWith = (scenario: string, impatient: boolean): number => {
+    const result = engine.runTest(engine.parseFile('test.raft', scenario).tests[0], { impatient });
+    expect(result.verdict).toBe('stalled');
+    return result.ticks;
+  };
+  const shrinker = new Shrinker(engine, text, { budgetWork: 200_000 });
+  while (!shrinker.advance(100)) continue;
+  const { best } = shrinker;
+  expect([best.statements, best.needsSeed]).toEqual([1, false]);
+  expect(ticksWith(best.text, true) * 2).toBeLessThan(ticksWith(best.text, false));
+  const [test] = engine.parseFile('test.raft', best.text).tests;
+  expect(best.failure?.message).toBe(engine.runTest(test).failure?.message);
+});
