@@ -84,13 +84,18 @@ function timedSession(words: readonly string[], out: string): Times {
   const fuzz = [process.execPath, 'bin/whitewater.js', 'fuzz', '--out', out, ...words];
   const script = '"$@" >"$0"; status=$?; times; exit $status';
   const start = performance.now();
-  const { status, stdout, stderr } = spawnSync('sh', ['-c', script, join(out, 'report.txt'), ...fuzz], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-  });
+  const { status, stdout, stderr } = spawnSync(
+    'sh',
+    ['-c', script, join(out, 'report.txt'), ...fuzz],
+    {
+      cwd: root,
+      encoding: 'utf8',
+      maxBuffer: Infinity,
+    },
+  );
   const wall = (performance.now() - start) / 1000;
-  if (status !== 0 && status !== 1) throw new Error(`fuzz exited with ${status}: ${stderr}`);
+  if (status !== 0 && status !== 1)
+    throw new Error(`fuzz exited with ${String(status)}: ${stderr}`);
   const parts = [...stdout.matchAll(/(\d+)m\s*([\d.]+)s/g)];
   return { wall, cpu: sumOf(parts.map(([, min, sec]) => 60 * Number(min) + Number(sec))) };
 }

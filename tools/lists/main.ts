@@ -62,7 +62,7 @@ try {
   for (const change of chosen) {
     switches.set(change.id);
     const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
-    const differing = changed?.filter((hash, at) => hash !== hashes[at]).length;
+    const differing = changed?.filter((hash, at) => hash !== hashes[at]).length ?? 0;
     const hashed = changed ? `, ${differing} of ${HASHED_RUNS} hashes differ` : '';
     console.log(`${change.kind} ${change.id}: ${pushJob(change, adapter)}${hashed}`);
   }
@@ -76,9 +76,9 @@ function prepareList(adapter: string): void {
     cpSync(path, join(folder, path));
   for (let round = 1; values.runs !== '0'; round += 1) {
     const { knownFindings } = fuzz(adapter, values.runs, '--update-known');
-    console.log(`update ${round}: ${knownFindings?.added} new cases in ${dirname(list)}`);
+    console.log(`update ${round}: ${knownFindings?.added ?? 0} new cases in ${dirname(list)}`);
     if (knownFindings?.recorded) return;
-    if (round === UPDATES_MAX) throw new Error(`no rates: ${knownFindings?.whyUnrecorded}`);
+    if (round === UPDATES_MAX) throw new Error(`no rates: ${knownFindings?.whyUnrecorded ?? ''}`);
   }
 }
 

@@ -62,7 +62,7 @@ function nextSteps(summary: KnownSummary): string[] {
   const file = quoted(summary.file);
   const update = `run ${commandName()} suite with --update-known`;
   const isRemovable = fixedIn(summary).length > 0 && added === undefined;
-  const accept = `if that rise is harmless, record it: fuzz with --update-known and --runs ${risen?.[0].recordedRuns}`;
+  const accept = `if that rise is harmless, record it: fuzz with --update-known and --runs ${risen?.[0].recordedRuns ?? ''}`;
   return [
     staleIn(summary).length > 0 &&
       `a stale case accepts nothing; restore its scenario, or delete the case from ${file}`,
@@ -73,7 +73,7 @@ function nextSteps(summary: KnownSummary): string[] {
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
     whyUnchanged && `warning: ${file} was not updated, because ${whyUnchanged}`,
     needsSuite &&
-      `note: ${file} now has version ${version}, which must name its suite tests; ${update}`,
+      `note: ${file} now has version ${version ?? ''}, which must name its suite tests; ${update}`,
     version === 1 &&
       `note: ${file} has version 1, which can hide new bugs; to convert it, ${update}`,
   ].filter((line) => typeof line === 'string');

@@ -47,7 +47,10 @@ export async function mergeCommand(
   // Shards, or an earlier merge of them, may have written to the same folder.
   const own = all
     .flatMap(({ summary }) => summary.totals.bugs)
-    .flatMap(({ smallest }) => Object.values(filesOf(smallest, session)));
+    .flatMap(({ smallest }) => {
+      const { plan, shrunk } = filesOf(smallest, session);
+      return [plan, shrunk];
+    });
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
   const reporter = fuzzReporter(options, engineOf(subject.modules), host);
   const workers = spareWorker(setup, subject.tested, host.interrupted);

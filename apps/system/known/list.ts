@@ -84,8 +84,8 @@ export class KnownFindings {
     this.scenarios = new Scenarios(this.path, this.folder, modules);
     const checks = { implementation: about, ...(failOn && { failOn }) };
     this.verifier = new Verifier(this.file, this.scenarios, checks, doubt);
-    const looser = `--fail-on ${failOn} lets some of its rules only warn; leave that option out`;
-    const less = `${doubt}; use the adapter that wrote it, or start a new list`;
+    const looser = `--fail-on ${failOn ?? ''} lets some of its rules only warn; leave that option out`;
+    const less = `${doubt ?? lack}; use the adapter that wrote it, or start a new list`;
     const why = reliesOn(this.file, this.lost) ? less : this.verifier.isLooser ? looser : undefined;
     this.whyUnchanged = isUpdated ? why : undefined;
     if (isUpdated && why === undefined) {

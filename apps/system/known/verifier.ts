@@ -181,7 +181,7 @@ export class Verifier {
   private async rerun(one: KnownCase, seed?: string, signal?: AbortSignal) {
     const test = this.scenarios.testOf(one);
     if (typeof test === 'string') return test;
-    const key = `${runKeyOf(one)} ${seed}`;
+    const key = `${runKeyOf(one)} ${seed ?? ''}`;
     const earlier = seed === undefined ? this.trialOf(one)?.result : this.reruns.get(key);
     const result = earlier ?? (await this.run(one, test, signal, seed));
     if (signal?.aborted !== true) this.reruns.set(key, result);

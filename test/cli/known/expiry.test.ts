@@ -43,7 +43,7 @@ function project(cases: KnownCase[], more: Partial<KnownFile> = {}) {
     words,
     isIntact: () =>
       expect(JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8'))).toMatchObject({ findings }),
-    async run(...typed: string[]) {
+    run: async (...typed: string[]) => {
       const done = await whitewater(folder, ['run', ...typed, ...words, '--json']);
       return { status: done.status, ...(objectsOf(done).at(-1)!.knownFindings as KnownSummary) };
     },

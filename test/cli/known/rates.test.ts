@@ -182,7 +182,7 @@ describe('a fuzz session', () => {
     plant(2, 'other-entry-applied');
     await other.fuzz('-n 4 --update-known --no-shrink');
     const recorded = [list(), other.list()].map(({ rates }) => Object.values(rates![0].signatures));
-    expect(recorded.map((all) => all.toSorted())).toEqual([
+    expect(recorded.map((all) => all.toSorted((one, other) => one - other))).toEqual([
       [0, 2],
       [0, 2],
     ]);
