@@ -1,4 +1,4 @@
-// Removes nodes from a test, or exchanges their numbers, wherever statements name them.
+// Removes nodes from a test, and renumbers the others wherever statements name them.
 
 import { type ClusterAction, type Operand, type Statement, traitsOf } from '../../dsl/index.ts';
 import type { Language, Line } from '../language.ts';
@@ -67,19 +67,6 @@ export function removeNode(draft: Draft, removed: number, language: Language): D
   const newNumber: NewNumber = (node) =>
     node === removed ? null : node > removed ? node - 1 : node;
   return cluster === null ? null : { ...renumbered(draft, newNumber, language), cluster };
-}
-
-/** Exchanges the numbers of two voters. */
-export function exchangeNodes(draft: Draft, one: number, other: number, language: Language): Draft {
-  const newNumber = (node: number): number => (node === one ? other : node === other ? one : node);
-  const { action } = draft.cluster;
-  const options = action.options.map((option) => {
-    if (option.kind !== 'logs') return option;
-    const logs = option.logs.map((log, node) => option.logs[newNumber(node)] ?? log);
-    return { ...option, logs };
-  });
-  const cluster = language.printedCluster({ ...action, options }) ?? draft.cluster;
-  return { ...renumbered(draft, newNumber, language), cluster };
 }
 
 function numberOperand(value: number, { span }: Operand): Operand {

@@ -6,9 +6,7 @@ const STATUS = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
 const ABOUT = { name: 'still', version: '1' };
 
 /** `answer` gets every call but `hello`, and may leave it to the usual answer. */
-export function stillAdapter(
-  answer: (call: Call) => object | undefined,
-): Adapter {
+export function stillAdapter(answer: (call: Call) => object | undefined): Adapter {
   const hello = { protocol: 4, ...ABOUT, can: ['campaign'], options: [] };
   return new Adapter(() =>
     connectionTo(() => (call) => {

@@ -46,6 +46,8 @@ test('Markdown tells what the first bug did, in at most 15 lines before the fold
   await campaign(host, { runs: 4, ticks: '60', shrinkRuns: 2, reporter: 'markdown', bug });
   const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
-  expect(lines[0]).toMatchInlineSnapshot(`"### ✗ 1 bug found in 4 random runs on the planted bug quorum-too-small"`);
+  expect(lines[0]).toMatchInlineSnapshot(
+    `"### ✗ 1 bug found in 4 random runs on the planted bug quorum-too-small"`,
+  );
   expect(lines.join('\n')).toMatch(/^- .*`whitewater run found\//m);
 });
