@@ -1,7 +1,7 @@
 // The configuration that a node uses is the newest in its log, committed or not. If that entry is
 // truncated, the previous one comes back. Source: paper section 6, thesis section 4.1.
 
-import type { Configuration } from './configuration.ts';
+import { type Configuration, sameConfiguration } from './configuration.ts';
 import type { ConfigurationAt, Node } from './node.ts';
 import type { Output } from './output.ts';
 import { syncPeers } from './peers.ts';
@@ -33,7 +33,10 @@ export function rollBackConfigurations(node: Node, from: LogIndex, out: Output):
 
 /** Replaces all configurations by that of a snapshot that replaced the log. */
 export function resetConfigurations(node: Node, only: ConfigurationAt, out: Output): void {
-  const isNews = only.index !== node.configurationIndex;
+  // The entry that the log had at that index may have been of another term.
+  const isNews =
+    only.index !== node.configurationIndex ||
+    !sameConfiguration(only.configuration, node.configuration);
   node.configurations = [only];
   enforce(node, only);
   if (isNews) out.events.push({ kind: 'configuration-adopted', ...only });
