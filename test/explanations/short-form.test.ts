@@ -177,7 +177,6 @@ describe.runIf(IS_LONG)('with a planted bug', () => {
   test('a read of the final check is among the steps', async () => {
     const failure = await planted('read-quorum-off-by-one', 'cluster of 3; elect 0; tick 10');
     expect(failure).toMatchObject({ inFinalCheck: true, finding: { rule: 'read-without-quorum' } });
-    const [read] = /operator\d+\.1/.exec(failure.message)!;
-    expect(stepsOf(failure).at(-1)?.text).toContain(read);
+    expect(stepsOf(failure).at(-1)?.text).toMatch(/^n0 receives the final check’s read, sent in/);
   });
 });

@@ -85,6 +85,7 @@ test('the action may gain optional inputs, but keeps its defaults, outputs and a
   const action = `
 inputs:
   minutes: { default: '10' }
+  adapter: { required: true }
 outputs:
   pages: {}
 runs:
@@ -99,6 +100,8 @@ runs:
       .map(({ what }) => what.split(': ').at(-1));
   expect(breaks('inputs:', 'inputs:\n  seed: {}')).toEqual([]);
   expect(breaks('inputs:', 'inputs:\n  seed: { required: true }')).toEqual(['input seed']);
+  expect(breaks('required: true', "default: ''")).toEqual([]);
+  expect(breaks('  adapter: { required: true }\n', '')).toEqual(['adapter']);
   expect(breaks("'10'", "'5'")).toEqual(['minutes=10']);
   expect(breaks('pages:', 'site:')).toEqual(['pages']);
   expect(breaks('GITHUB_JOB', 'GITHUB_RUN_ID')).toEqual(['pages-raft', 'pages-raft']);

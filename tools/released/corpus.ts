@@ -58,7 +58,8 @@ export function outcomesOf(
   const ofResults = Object.keys({ ...expected.results, ...results }).map((what) => ({
     what,
     was: expected.results[what] ?? 'kept',
-    is: results[what] ?? 'missing',
+    // An input that is no longer required breaks nothing.
+    is: results[what] ?? (expected.results[what] === 'required' ? 'required' : 'missing'),
   }));
   return [...ofNames, ...ofResults].map((each) => ({
     ...each,

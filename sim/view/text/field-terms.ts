@@ -30,5 +30,8 @@ export function withFinalRequests(text: string): string {
       return kind === undefined ? request : `the final check’s ${kind}`;
     },
   );
-  return named === text ? text : named.replace(/^when the final check tries new reads, /, '');
+  if (named === text) return text;
+  return named
+    .replace(/^when the final check tries new reads, /, '')
+    .replace(/\boperator\d+’s client-request \((the final check’s read) read [^)]*\)/, '$1');
 }
