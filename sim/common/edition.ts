@@ -4,7 +4,7 @@
 
 export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8';
 
-/** Everything that differs between editions. */
+/** Everything that differs between editions. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
 export interface Edition {
   readonly name: EditionName;
   /** A test fails if an operation is refused, or if a line about the network names no link. */
@@ -55,11 +55,11 @@ export interface Edition {
   /** A line with several meanings is an error. Otherwise it gets a warning, and runs with one of them. */
   readonly rejectsAmbiguity: boolean;
   /** A fuzz session groups its failures by `bugKeyOf`. Otherwise it groups them by their signature. */
-  readonly groupsByRule: boolean;
+  readonly groupsByRule?: boolean;
   /** Random runs seldom make requests that a library must reject, such as removing the last voter. */
-  readonly avoidsRefusedRequests: boolean;
+  readonly avoidsRefusedRequests?: boolean;
   /** An idle cluster that stays in a committed joint configuration fails. Otherwise it gets a warning. */
-  readonly failsOnIdleJoint: boolean;
+  readonly failsOnIdleJoint?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -85,9 +85,6 @@ const EDITION_0_5: Edition = {
   storesCommitOnRemoval: false,
   catchesUpFirst: false,
   rejectsAmbiguity: false,
-  groupsByRule: false,
-  avoidsRefusedRequests: false,
-  failsOnIdleJoint: false,
   spareEvents: 10_000_000,
 };
 
