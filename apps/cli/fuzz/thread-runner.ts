@@ -1,5 +1,6 @@
 // Makes runs and shrinks plans on the threads of this machine: for a whole fuzz session, for a shard, or for a queue.
 
+import { SILENT_RUNS_MAX } from '../../system/execute.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import type { Difference } from '../report/reporter.ts';
@@ -40,7 +41,9 @@ export class ThreadRunner implements Runner {
   sizeOf({ from, to }: Range, { runs, ticks }: Totals): number {
     const usual = runs === 0 ? RANGE_RUNS : Math.ceil((RANGE_TICKS * runs) / ticks);
     // The first ranges are short, so that a bug is named early, and the last, so that all threads end at about the same time.
-    const [early, late] = [1 + (runs >> 2), Math.ceil((to - from) / (this.width * 4))];
+    // An adapter that never answers is given up within one range.
+    const early = SILENT_RUNS_MAX + (runs >> 2);
+    const late = Math.ceil((to - from) / (this.width * 4));
     return Math.min(RANGE_RUNS, usual, early, late);
   }
 

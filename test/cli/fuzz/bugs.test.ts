@@ -50,7 +50,7 @@ test('a bug is on disk and on standard error before the next runs are made', asy
   const host = hostIn(folderWith({}));
   let early = { err: '', files: [] as string[] };
   const setup = localSetup((task, order) => {
-    if (task === 'batch' && 'from' in order && order.from === 1)
+    if (task === 'batch' && 'from' in order && order.from === 3)
       early = { err: host.err.text(), files: Object.keys(filesIn(join(host.folder, 'found'))) };
   });
   const done = await campaign(host, { ...PLANTED, jobs: 1, shrink: false, json: true }, setup);
