@@ -85,8 +85,8 @@ describe('a campaign that finds bugs', () => {
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
-      ✗ Commit before a quorum has acknowledged · 6 runs
-      ✗ Leader takes over before its votes arrive · 1 run
+      ✗ Leader takes over before its votes arrive · 1 run · may need its seed
+      ✗ Commit before a quorum has acknowledged · 6 runs · may need its seed
       ✗ 12 runs on the planted bug quorum-too-small: 5 passed, 7 failed, 2 bugs, 2 saved scenarios still failing  (seed 1, hash 9a046ff77355be89, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);

@@ -66,8 +66,9 @@ test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', a
   // The other bug breaks a rule first. If that is known, its harm shows.
   await run('local.raft', LOCAL_READ, '--update-known');
   const list = json<KnownFile>(folder, 'known.json');
-  expect(list.findings[0].cases.pop()?.rule).toBe('stale-read');
-  const findings = [list.findings[0], earlyHarm];
+  const local = list.findings.at(-1)!;
+  expect(local.cases.pop()?.rule).toBe('stale-read');
+  const findings = [local, earlyHarm];
   writeFileSync(join(folder, 'known.json'), JSON.stringify({ ...list, findings }));
   const { out, status } = await run('local.raft', LOCAL_READ);
   expect(status).toBe(1);
@@ -143,7 +144,7 @@ test.runIf(IS_LONG)(
     expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
       "✗ Wrong entry applied
         n1 applies a different entry at index 2 than n0 committed
-        where     small.raft:14: tick 100
+        where     small.raft:17: tick 100
         violates  state machine safety (paper Figure 3, section 5.4.3)
         after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
                   a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
