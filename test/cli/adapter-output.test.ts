@@ -154,8 +154,5 @@ if (IS_LONG)
     );
     expect(status).toBe(1);
     expect(out).toContain('3 runs on odd 1: 3 failed, 1 bug');
-    expect(err).toMatchInlineSnapshot(`
-      "stopped early, because the adapter did not answer in 3 runs in a row
-      "
-    `);
+    expect(err).toMatch(/^found in run 1\.0: [^]*\nstopped early, .* in 3 runs in a row\n$/);
   });
