@@ -60,7 +60,7 @@ test('a panic after a request that the library should have rejected comes last',
     blocksOf(
       [avoidable, panic],
       (one) => one,
-      () => [],
+      () => ({ needed: [], kept: [] }),
     ),
   ).toEqual([[panic], [avoidable]]);
 });
@@ -70,16 +70,19 @@ test('bugs share a block if they have the same rule and need the same settings',
     { name: 'panic', symptom: symptom('crash'), needs: ['leaseReads on'] },
     { name: 'a', symptom: symptom('stale-read', ['a']), needs: ['leaseReads on'] },
     { name: 'b', symptom: symptom('stale-read', ['b']), needs: [] },
-    { name: 'c', symptom: symptom('stale-read', ['c']), needs: ['leaseReads on'] },
+    { name: 'c', symptom: symptom('stale-read', ['c']), needs: ['preVote off', 'leaseReads on'] },
+    { name: 'd', symptom: symptom('stale-read', ['d']), needs: [], kept: ['leaseReads on'] },
+    { name: 'e', symptom: symptom('stale-read', ['e']), needs: ['preVote off'] },
   ];
   const blocks = blocksOf(
     bugs,
     (bug) => bug.symptom,
-    (bug) => bug.needs,
+    ({ needs, kept = [] }) => ({ needed: needs, kept }),
   );
   expect(blocks.map((block) => block.map(({ name }) => name))).toEqual([
-    ['a', 'c'],
+    ['a', 'c', 'd'],
     ['b'],
+    ['e'],
     ['panic'],
   ]);
 });

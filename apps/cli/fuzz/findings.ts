@@ -3,8 +3,14 @@
 import { basename } from 'node:path';
 import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
-import { blocksOf, bySeverity, isAvoidable, partitioned } from '../../system/failures/ranking.ts';
-import { statementLines, statementsIn } from '../../system/failures/statements.ts';
+import {
+  blocksOf,
+  bySeverity,
+  isAvoidable,
+  partitioned,
+  type Settings,
+} from '../../system/failures/ranking.ts';
+import { optionsIn, statementLines, statementsIn } from '../../system/failures/statements.ts';
 import { asReady, Triage } from '../../system/failures/triage.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
 import { shortFormOf } from '../../../sim/view/index.ts';
@@ -209,12 +215,13 @@ export class Findings {
       shown.push({ ...report, ...own });
     }
     this.reports.push(...shown);
-    const needsOf = (report: BugReport): readonly string[] => {
+    const settingsOf = (report: BugReport): Settings => {
       const { failure } = (report.outcome ?? this.earlier.showing(nameOf(report)))?.result ?? {};
-      return failure === undefined ? [] : shortFormOf(failure).needs;
+      const text = folder.textOf(report.known ?? report.shrunk);
+      return { needed: failure ? shortFormOf(failure).needs : [], kept: optionsIn(text ?? '') };
     };
     this.bar.hide();
-    for (const block of blocksOf(shown, ({ smallest }) => smallest, needsOf))
+    for (const block of blocksOf(shown, ({ smallest }) => smallest, settingsOf))
       reporter.block?.(block);
   }
 

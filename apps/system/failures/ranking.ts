@@ -29,19 +29,40 @@ export function isAvoidable({ finding }: Symptom): boolean {
   return finding !== undefined && followsInvalidRequest(finding);
 }
 
+/** Options of `cluster of`, such as `leaseReads on`. */
+export interface Settings {
+  /** The test passes without any one of these. */
+  readonly needed: readonly string[];
+  /** All that shrinking left. Without one of them, the test may fail in another way. */
+  readonly kept: readonly string[];
+}
+
 /**
- * Bugs share a block if they have the same rule, and need the same options of `cluster of`. The blocks come worst first,
- * and the bugs of each keep their order.
+ * Bugs share a block if they have the same rule, and the same needed settings. A scenario may need further ones for its
+ * timing, so it goes by the fewest that it has and that some bug of its rule needs. The blocks come worst first, and the
+ * bugs of each keep their order.
  */
 export function blocksOf<Bug>(
   bugs: readonly Bug[],
   symptomOf: (bug: Bug) => Symptom,
-  needsOf: (bug: Bug) => readonly string[],
+  settingsOf: (bug: Bug) => Settings,
 ): Bug[][] {
-  const nameOf = (bug: Bug): string => {
+  const ruleOf = (bug: Bug): string => {
     const symptom = symptomOf(bug);
     const rule = symptom.finding ? ruleName(symptom.finding) : symptom.signature;
-    return JSON.stringify([rule, needsOf(bug).toSorted(), isAvoidable(symptom)]);
+    return JSON.stringify([rule, isAvoidable(symptom)]);
+  };
+  const needs = bugs
+    .map((bug) => ({ rule: ruleOf(bug), settings: settingsOf(bug).needed.toSorted() }))
+    .filter(({ settings }) => settings.length > 0)
+    .sort((one, other) => one.settings.length - other.settings.length);
+  const nameOf = (bug: Bug): string => {
+    const { needed, kept } = settingsOf(bug);
+    const [own, has] = [ruleOf(bug), [...needed, ...kept]];
+    const shared = needs.find(
+      ({ rule, settings }) => rule === own && settings.every((each) => has.includes(each)),
+    );
+    return JSON.stringify([own, shared?.settings]);
   };
   return partitioned(bugs, nameOf).sort(([one], [other]) =>
     bySeverity(symptomOf(one), symptomOf(other)),

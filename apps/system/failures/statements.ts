@@ -12,3 +12,8 @@ export function statementLines(text: string): string[] {
 export function statementsIn(text: string): number {
   return statementLines(text).length;
 }
+
+/** The options of `cluster of`, as the shrinker writes them: on one line. */
+export function optionsIn(text: string): string[] {
+  return /^cluster of \d+ with (.+)$/m.exec(text)?.[1].split(', ') ?? [];
+}
