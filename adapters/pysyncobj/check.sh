@@ -22,14 +22,12 @@ PYTHON
 
 node bin/whitewater.js check-adapter "$original"
 # These are the first runs of the default session. Other defects fail some of them too.
-node bin/whitewater.js fuzz --adapter "$original" --runs 20 --no-shrink --no-cause \
-  --out "$scratch/runs" >/dev/null || (($? == 1))
-shopt -s nullglob
-for run in "$scratch"/runs/state-machine-safety-*.raft; do
+for run in 1.{0..19}; do
   status=0
-  node bin/whitewater.js run "$run" --no-cause --adapter "$original" >"$scratch/report" || status=$?
-  if ((status == 1)) && node bin/whitewater.js run "$run" --no-cause --adapter "$repaired" >/dev/null; then
-    printf 'The black box finds the snapshot defect in %s:\n' "${run##*/}"
+  node bin/whitewater.js replay "$run" --no-cause --adapter "$original" >"$scratch/report" || status=$?
+  if ((status == 1)) && grep -qi 'state.machine.safety' "$scratch/report" &&
+    node bin/whitewater.js replay "$run" --no-cause --adapter "$repaired" >/dev/null; then
+    printf 'The black box finds the snapshot defect in run %s:\n' "$run"
     grep -m 1 '^✗' "$scratch/report"
     exit
   fi
