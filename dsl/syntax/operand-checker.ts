@@ -70,8 +70,8 @@ export class OperandChecker {
     this.any(operand);
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'range') continue;
-      const hint = didYouMean(`"${operandText(value)}"`);
-      this.wrong(operand, value, 'one value', hint);
+      const message = `expected one value, but ${described(operand, value, kindText(value))}`;
+      this.accept('wrong-kind', value.span, message, didYouMean(`"${operandText(value)}"`));
     }
   }
 
@@ -234,7 +234,7 @@ export class OperandChecker {
   /** Reports that `value`, which `place` is or stands for, is of the wrong kind. */
   wrong(place: Operand, value: Operand, expected: string, hint?: string | Hint): void {
     const message = `expected ${expected}, but ${described(place, value, kindText(value))}`;
-    this.accept('wrong-kind', value.span, message, hint ?? listingHint(place, value));
+    this.accept('wrong-kind', value.span, message, listingHint(place, value) ?? hint);
   }
 
   private mustBe(
