@@ -83,7 +83,7 @@ check('a drag cuts one link, several, or the whole cluster in two', async (page)
     [0, /cut 0 <-> 3; cut 0 <-> 4/],
     [220, /partition 0 \| 1 2 3 4/],
   ] as const) {
-    await page.mouse.move(middle - 220, y + height + 10);
+    await page.mouse.move(middle - 170, y + height + 10);
     await page.mouse.down();
     await page.mouse.move(middle + reach, y + height + 10, { steps: 3 });
     await page.mouse.up();

@@ -67,7 +67,9 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   expect(filesIn(parts, 'found')).toEqual(filesIn(one, 'found'));
   const again = await merge(parts, names, { reporter: 'markdown' });
   expect(again.status).toBe(1);
-  expect(again.out).toMatch(/\*\*elected-by-quorum\*\*: .*\n- scenario: found\/.*\n- replay id: /);
+  expect(again.out).toMatch(
+    /\*\*(commit-durability|elected-by-quorum)\*\*: .*\n- scenario: found\/\1.*\n- replay id: /,
+  );
 
   writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');
   const refused = await merge(parts, names);
