@@ -66,6 +66,14 @@ export function checkTraffic(world: World): void {
   else if (world.surplusEvents > 0 || world.now % LOG_INTERVAL === 0) world.checks.rules.logsDue();
 }
 
+/** The deliveries that it takes to send the largest snapshot to every node twice: a request and a response for each chunk. */
+export function snapshotDeliveries({ nodes }: World): number {
+  const chunks = nodes.map(({ core, options }) =>
+    Math.ceil((core?.snapshot?.data.length ?? 0) / options.snapshotChunkSize),
+  );
+  return 4 * nodes.length * Math.max(...chunks);
+}
+
 function usualEvents({ nodes, clients }: World): number {
   return EVENTS_PER_LINK * nodes.length * (nodes.length + clients.size);
 }

@@ -1,9 +1,9 @@
-import { grouped, reportOverrun } from '../../sim/index.ts';
+import { grouped, reportOverrun, snapshotDeliveries } from '../../sim/index.ts';
 import { anyUnmatched } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
 
-/** Deliveries after which it gives up. */
+/** Deliveries after which it gives up, unless a snapshot needs more. */
 const SETTLE_MAX = 10_000;
 
 export const settle = statement({
@@ -17,7 +17,10 @@ export const settle = statement({
     const { world } = run;
     const unmatched = anyUnmatched(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
-    const end = world.trySettling(nodes.length === 0 ? null : ids, SETTLE_MAX);
+    const among = nodes.length === 0 ? null : ids;
+    let end = world.trySettling(among, SETTLE_MAX);
+    const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? snapshotDeliveries(world) : 0);
+    if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
     if (end === 'polling')
       world.note(
         '`settle` gave up',
@@ -25,10 +28,10 @@ export const settle = statement({
       );
     if (end === 'settled' || end === 'polling') return unmatched;
     if (end === 'endless' && world.edition.stopsEndlessExchanges)
-      reportOverrun(world, { of: 'settle', deliveries: SETTLE_MAX });
+      reportOverrun(world, { of: 'settle', deliveries });
     if (world.halted || world.warnings.some(({ rule }) => rule === 'endless-exchange'))
       return undefined;
-    const most = grouped(SETTLE_MAX);
+    const most = grouped(deliveries);
     return {
       message: `the cluster does not settle: after ${most} deliveries there are still messages`,
       expected: `no messages in flight after at most ${most} deliveries`,

@@ -163,7 +163,7 @@ function isUnopposed(world: World, leader: NodeView, target: NodeId): boolean {
     isMember(configuration, core.id);
   const isReady = (server: RunningServer): boolean =>
     (server.id === id || follows(server)) &&
-    needed < server.options.electionTimeoutTicksMin &&
+    needed + backlogOf(world, server) < server.options.electionTimeoutTicksMin &&
     !hasUnknownChange(world, server);
   return (
     !isJoint(configuration) &&
@@ -172,6 +172,11 @@ function isUnopposed(world: World, leader: NodeView, target: NodeId): boolean {
     mayVote(configuration, target) &&
     world.nodes.filter(isRunning).every(isReady)
   );
+}
+
+/** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
+function backlogOf({ now, settings }: World, { disk }: Server): number {
+  return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
 }
 
 /** Whether some node has an entry of a term at an index, or may have had one before it compacted. */
