@@ -65,15 +65,36 @@ lint_python() {
   "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py pysyncobj/reports/*/*.py
 }
 
+lint_c() {
+  local sources others file standard
+  mapfile -t sources < <(find c -name '*.c' -not -path '*/build/*')
+  mapfile -t others < <(find c \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
+  if ! clang-format --dry-run --Werror "${sources[@]}" "${others[@]}"; then
+    echo 'not formatted; in adapters/, type: clang-format -i FILE' >&2
+    return 1
+  fi
+  # Callbacks ignore parameters, and a field that is left out is 0 on purpose.
+  local flags=(-D_GNU_SOURCE -Ic/kit -idirafter "$(gcc -print-file-name=include)" -Werror -Wall -Wextra
+    -Wshadow -Wconversion -Wno-unused-parameter -Wno-missing-field-initializers)
+  gcc -std=gnu11 -fsyntax-only "${flags[@]}" "${sources[@]}"
+  g++ -std=gnu++17 -fsyntax-only "${flags[@]}" -x c++ c/{kit,src}/*.c c/tests/*.cpp
+  # One file at a time, because the check of va_list raises false alarms in all but the first.
+  for file in "${sources[@]}" c/tests/*.cpp; do
+    [[ $file == *.c ]] && standard=gnu11 || standard=gnu++20
+    clang-tidy --quiet "$file" -- "-std=$standard" "${flags[@]}" -fno-caret-diagnostics \
+      -Xclang -analyzer-config -Xclang mode=shallow
+  done
+}
+
 lint_javascript() {
   ../node_modules/.bin/tsc -p .
   ../node_modules/.bin/tsc -p javascript --noEmit
 }
 
-(($# > 0)) || set -- go rust java python javascript
+(($# > 0)) || set -- go rust java python javascript c
 for language; do
   if ! declare -F "lint_$language" >/dev/null; then
-    echo "there is no language $language; name go, rust, java, python or javascript" >&2
+    echo "there is no language $language; name go, rust, java, python, javascript or c" >&2
     exit 2
   fi
   "lint_$language"

@@ -51,9 +51,15 @@ const THROWN: Readonly<Record<string, Thrown>> = {
     code: `(function take() { if (process.getBuiltinModule('fs').existsSync('${SWITCH}')) throw new Error(${MESSAGE}); })();`,
     site: 'take',
   },
+  c: {
+    file: 'src/raft.c',
+    before: 'append(server, command);',
+    code: `int access(const char *, int); assert(access("${SWITCH}", 0) != 0 && ${MESSAGE});`,
+    site: 'raft_propose',
+  },
 };
 
-/** Call it before a build. In Rust and Java, the error is an assertion, which the template must turn on. */
+/** Call it before a build. In Rust, Java and C, the error is an assertion, which the template must turn on. */
 export function plantThrow(project: Shell, language: string): void {
   const { file, before, code } = THROWN[language];
   const source = readFileSync(project.path(file), 'utf8');

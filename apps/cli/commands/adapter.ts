@@ -20,7 +20,7 @@ export function addInit({ program, host, onStatus }: Setting): void {
         'to Whitewater: the kit of that language, an adapter, a first test and CI workflows',
     )
     .summary('write a first test, or an adapter for your Raft implementation')
-    .argument('[language]', 'go, rust, java, python or typescript')
+    .argument('[language]', 'go, rust, java, python, typescript or c')
     .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
     .option('--config', 'also write whitewater.config.json, so that commands need no --adapter')
     .option('--json', 'print one JSON object')

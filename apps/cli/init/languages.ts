@@ -126,6 +126,23 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     ignored: ['node_modules/', 'dist/'],
   },
+  c: {
+    folder: 'c',
+    tools: [
+      { name: 'GCC', command: ['gcc', '-dumpversion'], needed: '10', from: 'the package gcc' },
+      { name: 'CMake', command: ['cmake', '--version'], needed: '3.16', from: 'https://cmake.org' },
+    ],
+    programs: [
+      {
+        for: 'a library in C or C++ that accepts your storage, transport and timers',
+        edit: 'src/main.c',
+        build: 'cmake -B build && cmake --build build',
+        adapter: 'build/adapter',
+      },
+    ],
+    ignored: ['build/'],
+    setUp: 'run: sudo apt-get update && sudo apt-get install libjansson-dev',
+  },
 };
 
 /** Windows starts only programs that end in `.exe`, and its Python has no `python3`. */
@@ -151,6 +168,8 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
 
 /** Other names that people will try. */
 export const ALIASES: Readonly<Record<string, string>> = {
+  'c++': 'c',
+  cpp: 'c',
   golang: 'go',
   javascript: 'typescript',
   js: 'typescript',

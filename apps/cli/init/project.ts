@@ -10,7 +10,7 @@ import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workf
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
 const LEFT_OUT =
-  /^(\.(?!cargo$).*|target|bin|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
+  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 export const FIRST_TEST = 'scenarios/first.raft';
 
