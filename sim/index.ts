@@ -234,6 +234,7 @@ export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
+export { functionOf, GOROUTINES, type Place } from './common/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';

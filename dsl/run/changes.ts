@@ -69,6 +69,13 @@ export function applyPause({ id, applier: { pausedSince } }: Server): Change {
   return { key: `pause apply ${id}`, undo };
 }
 
+/** Goroutines wait at a place. */
+export function goroutinePause({ id, goroutines }: Server, place: string): Change {
+  const before = goroutines.wanted.get(place) ?? 'none';
+  const undo = (world: World): void => faults.pauseGoroutines(world, id, place, before);
+  return { key: `pause goroutines ${id} ${place}`, undo };
+}
+
 /** The lag of a state machine. */
 export function applyLag({ id, applier: { lag } }: Server): Change {
   return { key: `lag ${id}`, undo: (world) => faults.lagApply(world, id, lag) };

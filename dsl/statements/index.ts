@@ -66,6 +66,7 @@ export { noConvergence } from './no-convergence.ts';
 export { noHostHelp } from './no-host-help.ts';
 export { partition } from './partition.ts';
 export { pause } from './pause.ts';
+export { pauseGoroutines } from './pause-goroutines.ts';
 export { plan } from './plan.ts';
 export { promote } from './promote.ts';
 export { reconfigure } from './reconfigure.ts';

@@ -8,7 +8,8 @@ export const WAIVERS = {
   'by-user': '`--waive` or a `waive` line names it',
   'during-write': 'a blocking write was in progress, which can hide what the library did',
   'storage-error': 'the test injected a storage error, which the library may hit at any time',
-  hurried: 'the test or a TimeoutNow told the node to campaign, or the test changed its timer',
+  hurried:
+    'the test or a TimeoutNow told the node to campaign, or the test changed its timer or paused a goroutine',
   removed: 'the node was removed, and a library may stop it then',
   'leader-hint':
     'the library does not claim `exact-leader`, so it may name an earlier leader or a candidate as a hint',

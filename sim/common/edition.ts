@@ -60,6 +60,10 @@ export interface Edition {
   readonly avoidsRefusedRequests?: boolean;
   /** An idle cluster that stays in a committed joint configuration fails. Otherwise it gets a warning. */
   readonly failsOnIdleJoint?: boolean;
+  /** Whether random runs pause goroutines, if an adapter declares places. */
+  readonly pausesGoroutines?: boolean;
+  /** A node that sends a leader's requests without leading is another bug than a second leader. */
+  readonly namesFalseLeaders?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -127,6 +131,8 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     groupsByRule: true,
     avoidsRefusedRequests: true,
     failsOnIdleJoint: true,
+    pausesGoroutines: true,
+    namesFalseLeaders: true,
   },
 };
 

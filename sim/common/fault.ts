@@ -12,6 +12,8 @@ export type Fault =
         /** A node is told that a peer is unreachable. */
         | 'unreachable'
         | 'pause'
+        /** A goroutine begins to wait, or goes on. */
+        | 'goroutine-pause'
         | 'clock-stop'
         | 'clock-rate'
         /** A wiped node comes back as a new member. */

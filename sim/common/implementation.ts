@@ -5,6 +5,7 @@ import type { Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
 import type { FaultModel, Report } from './model.ts';
 import type { OwnSetting } from './own-settings.ts';
+import type { Place } from './places.ts';
 import type { Panic } from './stack.ts';
 import type { EvidenceKind, RuleWaiver } from './strictness.ts';
 
@@ -97,6 +98,8 @@ export interface Implementation {
   readonly failOn?: EvidenceKind;
   readonly waivers?: readonly RuleWaiver[];
   readonly model?: FaultModel;
+  /** Where a test can pause its goroutines. */
+  readonly places?: readonly Place[];
 }
 
 /** The first of `needs` that an implementation cannot do. */

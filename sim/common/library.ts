@@ -10,6 +10,7 @@ import type {
   Snapshot,
   Term,
 } from '../../core/index.ts';
+import type { PausedGoroutine } from './places.ts';
 import type { Stack } from './stack.ts';
 import type { Violation } from './violation.ts';
 
@@ -25,6 +26,7 @@ export interface Stored {
 export type Notice =
   | { readonly kind: 'log' | 'view'; readonly text: string }
   | { readonly kind: 'stack'; readonly stack: Stack }
+  | { readonly kind: 'paused'; readonly goroutine: PausedGoroutine }
   /** A request that was accepted at first will not take effect. */
   | { readonly kind: 'failed'; readonly request: RequestId; readonly why: string }
   /** The host refuses a read that the library has begun under `name`, because the leader changed. */

@@ -6,6 +6,7 @@ import type { ClientRequest } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
 import type { Library } from './library.ts';
 import type { SettingValues } from './own-settings.ts';
+import type { Goroutines } from './places.ts';
 
 type Core = typeof core;
 
@@ -25,6 +26,8 @@ export interface Boot {
   readonly isVerbose?: boolean;
   /** What the test has chosen of the library's own settings. */
   readonly settings?: SettingValues;
+  /** By place: which of its goroutines wait there. */
+  readonly pauses?: ReadonlyMap<string, Goroutines>;
   /** The members as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
   readonly edition?: Edition;

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
+import { resumeGoroutines } from './goroutines.ts';
 import { resumeApply } from './hosts.ts';
 import { endLinkFaults } from './links.ts';
 import { restart, resume } from './nodes.ts';
@@ -32,6 +33,7 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     server.disk.failsNextRead = false;
     if (server.pausedSince >= 0) resume(world, server.id);
     resumeApply(world, server.id);
+    resumeGoroutines(world, server.id);
     // The operator has given up the nodes that a recovery left out.
     if (server.generation < world.generation) continue;
     if (server.core === null && (server.condition === 'down' || server.disk.wiped))

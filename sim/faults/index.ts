@@ -17,6 +17,7 @@ export {
   mendDisk,
   slowDisk,
 } from './disks.ts';
+export { pauseGoroutines } from './goroutines.ts';
 export {
   applyEntries,
   chooseSetting,

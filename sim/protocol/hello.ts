@@ -77,6 +77,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
       })),
     ],
     model: hello.model ?? {},
+    ...(hello.places && { places: hello.places }),
   };
 }
 
@@ -149,17 +150,20 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     return `says that \`contract.${field}\` is \`${value}\`, but \`can\` lacks \`${capability}\`: add it there, or leave out \`contract.${field}\``;
   }
   return (
-    contradictionInSettings(hello) ?? contradictionInVersion3(hello) ?? contradictionInBounds(hello)
+    contradictionInSettings(hello) ??
+    contradictionInVersion3(hello) ??
+    contradictionInVersion4(hello)
   );
 }
 
 /** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */
 const BOUNDS = new Map([['leads-without-quorum', 2]]);
 
-function contradictionInBounds(hello: HelloAnswer): string | undefined {
+function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   const { protocol, bounds = [], waivers = [] } = hello;
-  if (protocol < 4 && bounds.length > 0)
-    return `has \`bounds\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
+  const early = (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
+  if (protocol < 4 && early !== undefined)
+    return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
   for (const { rule, timeouts, reason } of bounds) {
     const usual = BOUNDS.get(rule);
     if (usual === undefined)

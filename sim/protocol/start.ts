@@ -36,6 +36,7 @@ export function startNode(
   const isFirstVersion = adapter.hello.protocol === 1;
   // A run whose answers are remembered is part of a search, even if it keeps a trace.
   const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
+  const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
   const covered = snapshot?.index ?? 0;
   const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
   extent.addNodes(members);
@@ -63,6 +64,7 @@ export function startNode(
     ...ownSettingsOf(adapter.hello, boot.settings),
     ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
     ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
+    ...(pauses.length > 0 ? { pauses } : {}),
     ...(wantsStacks ? { stacks: true } : {}),
   });
   if (refused !== undefined) throw new Unsupported(refused);

@@ -4,6 +4,7 @@ import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import type { Library } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { activeConfigurations, hasLeft } from './active-configurations.ts';
+import { notePaused } from './goroutine-pauses.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { refuseLate } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
@@ -18,6 +19,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'stack':
         world.trace?.stacks.add({ node: server.id, tick: world.now, ...notice.stack });
+        break;
+      case 'paused':
+        notePaused(world, server, notice.goroutine);
         break;
       case 'failed':
         refuseLate(world, server, core, notice);

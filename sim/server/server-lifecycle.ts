@@ -121,6 +121,7 @@ function bootOf(world: World, server: Server): Boot {
     incarnation: server.incarnation,
     state: server.disk.state,
     settings: server.ownSettings,
+    pauses: server.goroutines.wanted,
     edition: world.edition,
     isVerbose: world.on.said.length > 0,
     // The core draws nothing by itself, and a salt takes a while.
@@ -240,6 +241,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
+  server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
   server.applier.beginAt(0);
   server.disk.losePending(isTorn);
   forgetAskers(server);

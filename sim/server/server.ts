@@ -20,6 +20,7 @@ import type {
 import { completeOptions } from '../../core/index.ts';
 import { Applier } from './applier.ts';
 import { Disk } from './disk.ts';
+import { type GoroutinePauses, NO_PAUSES } from './goroutine-pauses.ts';
 import { endpointName } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
 import type { SettingValues } from '../common/own-settings.ts';
@@ -154,6 +155,8 @@ export class Server {
   hasStorageError = false;
   /** What it starts with of the library's own settings. */
   ownSettings: SettingValues = NO_SETTINGS;
+  /** @internal */
+  goroutines: GoroutinePauses = NO_PAUSES;
 
   /** Whether its disk holds only a library's opaque `state`, and neither a term nor a log. */
   hasOpaqueDisk = false;
@@ -238,6 +241,7 @@ export class Server {
       !disk.isSpoilt &&
       !this.hasStorageError &&
       !this.applier.isSlow &&
+      this.goroutines.waiting === 0 &&
       clock.ratePercent === 100 &&
       clock.stoppedUntil <= tick
     );

@@ -3,6 +3,7 @@
 
 import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
 import type { Report } from '../common/model.ts';
+import type { PausedGoroutine } from '../common/places.ts';
 
 /** A place in a log. Index 0 is the start of an empty log. */
 export interface LogEnd {
@@ -84,6 +85,8 @@ export type TraceChange =
       readonly code: string;
       readonly cuts?: readonly (readonly [from: NodeId, to: NodeId])[];
     }
+  /** A goroutine begins to wait at a place, or goes on. */
+  | ({ readonly kind: 'goroutine' } & PausedGoroutine)
   /** A client's request has its outcome. */
   | {
       readonly kind: 'ended';

@@ -60,6 +60,15 @@ static const ww_field setting_value_fields[] = {
 };
 WW_TYPE(setting_value);
 
+static const char *const pauses_goroutines_words[] = {
+  "next", "all", "none", NULL,
+};
+static const ww_field pauses_fields[] = {
+  {"place", true, WW_VALUE, WW_STRING, offsetof(ww_pauses, place), 0, NULL, NULL},
+  {"goroutines", true, WW_VALUE, WW_WORD, offsetof(ww_pauses, goroutines), 0, pauses_goroutines_words, NULL},
+};
+WW_TYPE(pauses);
+
 static const ww_field waiver_fields[] = {
   {"rule", true, WW_VALUE, WW_STRING, offsetof(ww_waiver, rule), 0, NULL, NULL},
   {"reason", true, WW_VALUE, WW_STRING, offsetof(ww_waiver, reason), 0, NULL, NULL},
@@ -72,6 +81,12 @@ static const ww_field bound_fields[] = {
   {"reason", true, WW_VALUE, WW_STRING, offsetof(ww_bound, reason), 0, NULL, NULL},
 };
 WW_TYPE(bound);
+
+static const ww_field places_fields[] = {
+  {"name", true, WW_VALUE, WW_STRING, offsetof(ww_places, name), 0, NULL, NULL},
+  {"where", true, WW_VALUE, WW_STRING, offsetof(ww_places, where), 0, NULL, NULL},
+};
+WW_TYPE(places);
 
 static const char *const faults_words[] = {
   "reordering", "duplication", "mixed-options", "disk-faults", "timing-faults", "crashes",
@@ -181,6 +196,7 @@ static const ww_field about_fields[] = {
   {"failOn", false, WW_VALUE, WW_WORD, offsetof(ww_about, fail_on), 0, evidence_words, NULL},
   {"waivers", false, WW_LIST, WW_STRUCT, offsetof(ww_about, waivers), offsetof(ww_about, waivers_count), NULL, &ww_waiver_type},
   {"bounds", false, WW_LIST, WW_STRUCT, offsetof(ww_about, bounds), offsetof(ww_about, bounds_count), NULL, &ww_bound_type},
+  {"places", false, WW_LIST, WW_STRUCT, offsetof(ww_about, places), offsetof(ww_about, places_count), NULL, &ww_places_type},
   {"model", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, model), 0, NULL, &ww_model_type},
   {"can", true, WW_VALUE, WW_WORDS, offsetof(ww_about, can), 0, capabilities_words, NULL},
   {"options", true, WW_VALUE, WW_WORDS, offsetof(ww_about, options), 0, supported_options_words, NULL},
@@ -276,6 +292,13 @@ static const ww_field stack_fields[] = {
 };
 WW_TYPE(stack);
 
+static const ww_field paused_fields[] = {
+  {"place", true, WW_VALUE, WW_STRING, offsetof(ww_paused, place), 0, NULL, NULL},
+  {"where", true, WW_VALUE, WW_STRING, offsetof(ww_paused, where), 0, NULL, NULL},
+  {"waits", true, WW_VALUE, WW_BOOLEAN, offsetof(ww_paused, waits), 0, NULL, NULL},
+};
+WW_TYPE(paused);
+
 static const ww_field diagnosis_fields[] = {
   {"kind", true, WW_VALUE, WW_STRING, offsetof(ww_diagnosis, kind), 0, NULL, NULL},
   {"message", true, WW_VALUE, WW_STRING, offsetof(ww_diagnosis, message), 0, NULL, NULL},
@@ -304,6 +327,7 @@ static const ww_field output_fields[] = {
   {"panic", false, WW_VALUE, WW_STRING, offsetof(ww_output, panic), 0, NULL, NULL},
   {"adapterError", false, WW_VALUE, WW_STRING, offsetof(ww_output, adapter_error), 0, NULL, NULL},
   {"stacks", false, WW_LIST, WW_STRUCT, offsetof(ww_output, stacks), offsetof(ww_output, stacks_count), NULL, &ww_stack_type},
+  {"paused", false, WW_LIST, WW_STRUCT, offsetof(ww_output, paused), offsetof(ww_output, paused_count), NULL, &ww_paused_type},
   {"diagnosis", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, diagnosis), 0, NULL, &ww_diagnosis_type},
 };
 WW_TYPE(output);
@@ -311,13 +335,16 @@ WW_TYPE(output);
 static const char *const call_name_words[] = {
   "hello", "start", "stop", "tick", "step", "written", "propose", "read", "change", "transfer",
   "campaign", "stepDown", "forgetLeader", "configure", "timeout", "snapshot", "compact",
-  "delivered", "lost", "unreachable", "apply", "failStorage", NULL,
+  "delivered", "lost", "unreachable", "apply", "failStorage", "pause", NULL,
 };
 static const char *const joint_words[] = {
   "stay", "leave", NULL,
 };
 static const char *const access_words[] = {
   "write", "read", NULL,
+};
+static const char *const call_goroutines_words[] = {
+  "next", "all", "none", NULL,
 };
 static const ww_field call_fields[] = {
   {"call", true, WW_VALUE, WW_WORD, offsetof(ww_call, call), 0, call_name_words, NULL},
@@ -335,6 +362,7 @@ static const ww_field call_fields[] = {
   {"state", false, WW_VALUE, WW_STRING, offsetof(ww_call, state), 0, NULL, NULL},
   {"applied", false, WW_POINTER, WW_STRUCT, offsetof(ww_call, applied), 0, NULL, &ww_applied_type},
   {"settings", false, WW_LIST, WW_STRUCT, offsetof(ww_call, settings), offsetof(ww_call, settings_count), NULL, &ww_setting_value_type},
+  {"pauses", false, WW_LIST, WW_STRUCT, offsetof(ww_call, pauses), offsetof(ww_call, pauses_count), NULL, &ww_pauses_type},
   {"joins", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, joins), 0, NULL, NULL},
   {"verbose", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, verbose), 0, NULL, NULL},
   {"stacks", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, stacks), 0, NULL, NULL},
@@ -352,5 +380,7 @@ static const ww_field call_fields[] = {
   {"arrived", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, arrived), 0, NULL, NULL},
   {"limit", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, limit), 0, NULL, NULL},
   {"access", false, WW_VALUE, WW_WORD, offsetof(ww_call, access), 0, access_words, NULL},
+  {"place", false, WW_VALUE, WW_STRING, offsetof(ww_call, place), 0, NULL, NULL},
+  {"goroutines", false, WW_VALUE, WW_WORD, offsetof(ww_call, goroutines), 0, call_goroutines_words, NULL},
 };
 WW_TYPE(call);

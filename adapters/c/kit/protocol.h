@@ -109,6 +109,19 @@ typedef struct ww_setting_value {
   int64_t value;
 } ww_setting_value;
 
+typedef enum ww_pauses_goroutines {
+  WW_PAUSES_GOROUTINES_NEXT = 1,
+  WW_PAUSES_GOROUTINES_ALL = 2,
+  WW_PAUSES_GOROUTINES_NONE = 3,
+} ww_pauses_goroutines;
+
+typedef struct ww_pauses {
+  // One of `places` in `hello`.
+  const char *place;
+  // Which of them wait there. With `none`, those that wait go on.
+  ww_pauses_goroutines goroutines;
+} ww_pauses;
+
 typedef struct ww_waiver {
   // The code of a rule whose evidence is not `outcome`.
   const char *rule;
@@ -124,6 +137,13 @@ typedef struct ww_bound {
   // Why it needs that time, and why that is safe.
   const char *reason;
 } ww_bound;
+
+typedef struct ww_places {
+  // Its function and its ordinal there, such as `Start/2`.
+  const char *name;
+  // Such as `raft.go:76`.
+  const char *where;
+} ww_places;
 
 typedef uint64_t ww_faults;
 #define WW_EXCLUDES_REORDERING (UINT64_C(1) << 0)
@@ -344,6 +364,9 @@ typedef struct ww_about {
   // Timing rules for which the library needs longer. They fail after that.
   const ww_bound *bounds;
   size_t bounds_count;
+  // Where `pause` can pause goroutines. Meant for a course's Raft.
+  const ww_places *places;
+  size_t places_count;
   // The library's fault model. It limits the faults of random runs, and never the rules.
   const ww_model *model;
   // Its capabilities. Tests that need others are skipped.
@@ -506,6 +529,15 @@ typedef struct ww_stack {
   size_t frames_count;
 } ww_stack;
 
+typedef struct ww_paused {
+  // As in `pause`.
+  const char *place;
+  // Its line and function, and their callers.
+  const char *where;
+  // False if it goes on.
+  bool waits;
+} ww_paused;
+
 // The parts of a `panic` that the adapter itself has detected.
 typedef struct ww_diagnosis {
   // Such as `deadlock`.
@@ -574,6 +606,9 @@ typedef struct ww_output {
   // The library's stack at a `panic`, and others if `start` had `stacks`.
   const ww_stack *stacks;
   size_t stacks_count;
+  // Goroutines that begin to wait at a place, or go on.
+  const ww_paused *paused;
+  size_t paused_count;
   // The parts of a `panic` that the adapter itself has detected.
   const ww_diagnosis *diagnosis;
 } ww_output;
@@ -601,6 +636,7 @@ typedef enum ww_call_name {
   WW_CALL_UNREACHABLE = 20,
   WW_CALL_APPLY = 21,
   WW_CALL_FAIL_STORAGE = 22,
+  WW_CALL_PAUSE = 23,
 } ww_call_name;
 
 typedef enum ww_joint {
@@ -612,6 +648,12 @@ typedef enum ww_access {
   WW_ACCESS_WRITE = 1,
   WW_ACCESS_READ = 2,
 } ww_access;
+
+typedef enum ww_call_goroutines {
+  WW_CALL_GOROUTINES_NEXT = 1,
+  WW_CALL_GOROUTINES_ALL = 2,
+  WW_CALL_GOROUTINES_NONE = 3,
+} ww_call_goroutines;
 
 // Any call. The fields of other calls are 0.
 typedef struct ww_call {
@@ -646,6 +688,9 @@ typedef struct ww_call {
   // A value for each setting in `hello`.
   const ww_setting_value *settings;
   size_t settings_count;
+  // The calls `pause` that are in effect.
+  const ww_pauses *pauses;
+  size_t pauses_count;
   // The node is not an initial member, so it must not bootstrap.
   bool joins;
   // `log` and `view` will be shown. It must change nothing else.
@@ -680,6 +725,10 @@ typedef struct ww_call {
   // The last index that may be applied, or -1 for no limit.
   int64_t limit;
   ww_access access;
+  // One of `places` in `hello`.
+  const char *place;
+  // Which of them wait there. With `none`, those that wait go on.
+  ww_call_goroutines goroutines;
 } ww_call;
 
 #endif

@@ -37,6 +37,7 @@ type About struct {
 	// The rest needs Protocol 4.
 
 	Bounds []Bound `json:"bounds,omitempty"`
+	Places []Place `json:"places,omitempty"`
 	// IsLibraryFile chooses the frames of stacks. If it is nil, they are all but those of Go, the kit
 	// and the adapter.
 	IsLibraryFile func(file string) bool `json:"-"`
@@ -72,6 +73,25 @@ type Bound struct {
 	Rule     string `json:"rule"`
 	Timeouts int    `json:"timeouts"`
 	Reason   string `json:"reason"`
+}
+
+// Place is where a test can pause goroutines.
+type Place struct {
+	Name  string `json:"name"`
+	Where string `json:"where"`
+}
+
+// Pause says which goroutines wait at a place: the "next" one, "all" or "none".
+type Pause struct {
+	Place      string `json:"place"`
+	Goroutines string `json:"goroutines"`
+}
+
+// Paused is a goroutine that begins to wait at a place, or goes on.
+type Paused struct {
+	Place string `json:"place"`
+	Where string `json:"where"`
+	Waits bool   `json:"waits"`
 }
 
 // Model limits the faults of random runs to those that the library must tolerate. Excludes can have
@@ -110,38 +130,41 @@ type Contract struct {
 
 // Call is one call from the simulator. Each has only some of these fields.
 type Call struct {
-	Call     string         `json:"call"`
-	Protocol int            `json:"protocol"`
-	Node     int            `json:"node"`
-	Nodes    []int          `json:"nodes"`
-	Count    int            `json:"count"`
-	ID       int            `json:"id"`
-	Seed     uint64         `json:"seed"`
-	Options  Options        `json:"options"`
-	Members  Members        `json:"members"`
-	Term     uint64         `json:"term"`
-	Vote     int            `json:"vote"`
-	Commit   uint64         `json:"commit"`
-	Snapshot *Snapshot      `json:"snapshot"`
-	Entries  []Entry        `json:"entries"`
-	Body     []byte         `json:"body"`
-	Data     string         `json:"data"`
-	Request  string         `json:"request"`
-	To       int            `json:"to"`
-	Ticks    int            `json:"ticks"`
-	Index    uint64         `json:"index"`
-	Arrived  bool           `json:"arrived"`
-	State    string         `json:"state"`
-	Joins    bool           `json:"joins"`
-	Verbose  bool           `json:"verbose"`
-	Stacks   bool           `json:"stacks"`
-	Force    bool           `json:"force"`
-	Lease    bool           `json:"lease"`
-	Applied  *Applied       `json:"applied"`
-	Settings []SettingValue `json:"settings"`
-	Joint    string         `json:"joint"`
-	Limit    int            `json:"limit"`
-	Access   string         `json:"access"`
+	Call       string         `json:"call"`
+	Protocol   int            `json:"protocol"`
+	Node       int            `json:"node"`
+	Nodes      []int          `json:"nodes"`
+	Count      int            `json:"count"`
+	ID         int            `json:"id"`
+	Seed       uint64         `json:"seed"`
+	Options    Options        `json:"options"`
+	Members    Members        `json:"members"`
+	Term       uint64         `json:"term"`
+	Vote       int            `json:"vote"`
+	Commit     uint64         `json:"commit"`
+	Snapshot   *Snapshot      `json:"snapshot"`
+	Entries    []Entry        `json:"entries"`
+	Body       []byte         `json:"body"`
+	Data       string         `json:"data"`
+	Request    string         `json:"request"`
+	To         int            `json:"to"`
+	Ticks      int            `json:"ticks"`
+	Index      uint64         `json:"index"`
+	Arrived    bool           `json:"arrived"`
+	State      string         `json:"state"`
+	Joins      bool           `json:"joins"`
+	Verbose    bool           `json:"verbose"`
+	Stacks     bool           `json:"stacks"`
+	Force      bool           `json:"force"`
+	Lease      bool           `json:"lease"`
+	Applied    *Applied       `json:"applied"`
+	Settings   []SettingValue `json:"settings"`
+	Joint      string         `json:"joint"`
+	Limit      int            `json:"limit"`
+	Access     string         `json:"access"`
+	Place      string         `json:"place"`
+	Goroutines string         `json:"goroutines"`
+	Pauses     []Pause        `json:"pauses"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.
@@ -316,6 +339,7 @@ type Output struct {
 	// These need Protocol 4.
 	Stacks    []Stack    `json:"stacks,omitempty"`
 	Diagnosis *Diagnosis `json:"diagnosis,omitempty"`
+	Paused    []Paused   `json:"paused,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -60,6 +60,7 @@ func (o *Output) add(later *Output) {
 	o.Failed = append(o.Failed, later.Failed...)
 	o.Log = append(o.Log, later.Log...)
 	o.Stacks = append(o.Stacks, later.Stacks...)
+	o.Paused = append(o.Paused, later.Paused...)
 	o.WantsSnapshot = o.WantsSnapshot || later.WantsSnapshot
 	o.TransferAborted = o.TransferAborted || later.TransferAborted
 }
@@ -99,7 +100,7 @@ func (o *Output) isEmpty() bool {
 	return o.Status == nil && o.StatusAfterWrite == nil && o.Write == nil && !o.WantsSnapshot &&
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
-		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks) == 0
+		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0
 }
 
 func clone[T any](pointer *T) *T {

@@ -17,7 +17,7 @@ func (l line) ticked(ticks int, outputs []*Output) line {
 
 func (l line) output(o *Output) line {
 	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 ||
-		o.Restored != nil || o.AdapterError != "" || len(o.Stacks) > 0 || o.Diagnosis != nil {
+		o.Restored != nil || o.AdapterError != "" || len(o.Stacks)+len(o.Paused) > 0 || o.Diagnosis != nil {
 		return l.value("", o)
 	}
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))

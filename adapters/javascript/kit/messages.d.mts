@@ -98,6 +98,13 @@ export interface SettingValue {
   value: number;
 }
 
+export interface Pauses {
+  /** One of `places` in `hello`. */
+  place: string;
+  /** Which of them wait there. With `none`, those that wait go on. */
+  goroutines: 'next' | 'all' | 'none';
+}
+
 /**
  * Starts a node from its disk. `members` is the configuration of the snapshot, or else the
  * initial configuration, which need not include this node.
@@ -132,6 +139,8 @@ export interface StartCall {
   applied?: Applied;
   /** A value for each setting in `hello`. */
   settings?: SettingValue[];
+  /** The calls `pause` that are in effect. */
+  pauses?: Pauses[];
   /** The node is not an initial member, so it must not bootstrap. */
   joins?: boolean;
   /** `log` and `view` will be shown. It must change nothing else. */
@@ -321,6 +330,17 @@ export interface FailStorageCall {
   access: 'write' | 'read';
 }
 
+/** Makes goroutines that hold no lock wait at a place. */
+export interface PauseCall {
+  call: 'pause';
+  /** The handle of the node, from `start`. */
+  node: number;
+  /** One of `places` in `hello`. */
+  place: string;
+  /** Which of them wait there. With `none`, those that wait go on. */
+  goroutines: 'next' | 'all' | 'none';
+}
+
 export type Report = 'status' | 'messages' | 'writes';
 
 export interface Waiver {
@@ -337,6 +357,13 @@ export interface Bound {
   timeouts: number;
   /** Why it needs that time, and why that is safe. */
   reason: string;
+}
+
+export interface Places {
+  /** Its function and its ordinal there, such as `Start/2`. */
+  name: string;
+  /** Such as `raft.go:76`. */
+  where: string;
 }
 
 export type ExcludableFault =
@@ -496,6 +523,8 @@ export interface About {
   waivers?: Waiver[];
   /** Timing rules for which the library needs longer. They fail after that. */
   bounds?: Bound[];
+  /** Where `pause` can pause goroutines. Meant for a course’s Raft. */
+  places?: Places[];
   /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
   /** Its capabilities. Tests that need others are skipped. */
@@ -640,6 +669,15 @@ export interface Stack {
   frames: Frame[];
 }
 
+export interface Paused {
+  /** As in `pause`. */
+  place: string;
+  /** Its line and function, and their callers. */
+  where: string;
+  /** False if it goes on. */
+  waits: boolean;
+}
+
 /** The parts of a `panic` that the adapter itself has detected. */
 export interface Diagnosis {
   /** Such as `deadlock`. */
@@ -710,6 +748,8 @@ export interface Output {
   adapterError?: string;
   /** The library’s stack at a `panic`, and others if `start` had `stacks`. */
   stacks?: Stack[];
+  /** Goroutines that begin to wait at a place, or go on. */
+  paused?: Paused[];
   /** The parts of a `panic` that the adapter itself has detected. */
   diagnosis?: Diagnosis;
 }
@@ -775,6 +815,8 @@ export interface NodeOutput {
   adapterError?: string;
   /** The library’s stack at a `panic`, and others if `start` had `stacks`. */
   stacks?: Stack[];
+  /** Goroutines that begin to wait at a place, or go on. */
+  paused?: Paused[];
   /** The parts of a `panic` that the adapter itself has detected. */
   diagnosis?: Diagnosis;
 }
@@ -809,4 +851,5 @@ export type Call =
   | LostCall
   | UnreachableCall
   | ApplyCall
-  | FailStorageCall;
+  | FailStorageCall
+  | PauseCall;

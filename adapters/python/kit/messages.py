@@ -101,6 +101,13 @@ class SettingValue(TypedDict):
     value: int
 
 
+class Pauses(TypedDict):
+    # One of `places` in `hello`.
+    place: str
+    # Which of them wait there. With `none`, those that wait go on.
+    goroutines: Literal["next", "all", "none"]
+
+
 class _StartCall(TypedDict):
     call: Literal["start"]
     # The handle by which later calls name this node. Always new.
@@ -132,6 +139,8 @@ class StartCall(_StartCall, total=False):
     applied: Applied
     # A value for each setting in `hello`.
     settings: list[SettingValue]
+    # The calls `pause` that are in effect.
+    pauses: list[Pauses]
     # The node is not an initial member, so it must not bootstrap.
     joins: bool
     # `log` and `view` will be shown. It must change nothing else.
@@ -308,6 +317,16 @@ class FailStorageCall(TypedDict):
     access: Literal["write", "read"]
 
 
+class PauseCall(TypedDict):
+    call: Literal["pause"]
+    # The handle of the node, from `start`.
+    node: int
+    # One of `places` in `hello`.
+    place: str
+    # Which of them wait there. With `none`, those that wait go on.
+    goroutines: Literal["next", "all", "none"]
+
+
 Report = Literal[
     "status",
     "messages",
@@ -329,6 +348,13 @@ class Bound(TypedDict):
     timeouts: int
     # Why it needs that time, and why that is safe.
     reason: str
+
+
+class Places(TypedDict):
+    # Its function and its ordinal there, such as `Start/2`.
+    name: str
+    # Such as `raft.go:76`.
+    where: str
 
 
 ExcludableFault = Literal[
@@ -484,6 +510,8 @@ class About(_About, total=False):
     waivers: list[Waiver]
     # Timing rules for which the library needs longer. They fail after that.
     bounds: list[Bound]
+    # Where `pause` can pause goroutines. Meant for a course’s Raft.
+    places: list[Places]
     # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.
@@ -624,6 +652,15 @@ class Stack(TypedDict):
     frames: list[Frame]
 
 
+class Paused(TypedDict):
+    # As in `pause`.
+    place: str
+    # Its line and function, and their callers.
+    where: str
+    # False if it goes on.
+    waits: bool
+
+
 class _Diagnosis(TypedDict):
     # Such as `deadlock`.
     kind: str
@@ -683,6 +720,8 @@ class Output(TypedDict, total=False):
     adapterError: str
     # The library’s stack at a `panic`, and others if `start` had `stacks`.
     stacks: list[Stack]
+    # Goroutines that begin to wait at a place, or go on.
+    paused: list[Paused]
     # The parts of a `panic` that the adapter itself has detected.
     diagnosis: Diagnosis
 
@@ -739,6 +778,8 @@ class NodeOutput(_NodeOutput, total=False):
     adapterError: str
     # The library’s stack at a `panic`, and others if `start` had `stacks`.
     stacks: list[Stack]
+    # Goroutines that begin to wait at a place, or go on.
+    paused: list[Paused]
     # The parts of a `panic` that the adapter itself has detected.
     diagnosis: Diagnosis
 

@@ -16,6 +16,7 @@ const ABSENT: NodeState = {
   state: 'absent',
   isPaused: false,
   isApplyPaused: false,
+  pausedGoroutines: 0,
   pending: 0,
   pendingFrom: Infinity,
   term: 0,
@@ -135,6 +136,8 @@ export class ClusterHistory {
         return { state: change.condition, isPaused: false, view: '' };
       case 'fault':
         return faulted(node, change.code);
+      case 'goroutine':
+        return { pausedGoroutines: node.pausedGoroutines + (change.waits ? 1 : -1) };
       case 'core':
         return reported(id, change.event);
       default:
@@ -238,7 +241,7 @@ function supersede<Item extends { readonly row: number }>(list: Item[], item: It
 }
 
 function faulted({ isApplyPaused }: NodeState, code: string): Update {
-  if (code === 'crash') return { state: 'down', isPaused: false, view: '' };
+  if (code === 'crash') return { state: 'down', isPaused: false, pausedGoroutines: 0, view: '' };
   if (code === 'wipe') return { ...ABSENT, state: 'wiped', isApplyPaused };
   if (code === 'start') return { state: 'follower' };
   if (code === 'pause') return { isPaused: true };

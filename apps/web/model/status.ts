@@ -25,12 +25,13 @@ export function canCampaign({ state }: NodeState): boolean {
 
 /** The role of a node, and what else matters about it now, the most important first: `candidate`, `needs 1 more vote`. */
 export function statusOf(node: NodeState, id: number): string[] {
-  const { state, isPaused, isApplyPaused, pending } = node;
+  const { state, isPaused, isApplyPaused, pausedGoroutines, pending } = node;
   if (state === 'absent') return ['not started'];
   if (!isRunning(node)) return [state];
   return [
     state,
     isPaused ? 'paused' : [],
+    pausedGoroutines > 0 ? `${counted(pausedGoroutines, 'goroutine')} paused` : [],
     pending > 0 ? `${counted(pending, 'write')} pending` : [],
     isApplyPaused ? 'applies nothing' : [],
     isPaused ? [] : (standingOf(node, id) ?? []),

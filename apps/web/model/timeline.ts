@@ -49,6 +49,8 @@ export interface NodeState {
   readonly unreported?: readonly string[] | undefined;
   readonly isPaused: boolean;
   readonly isApplyPaused: boolean;
+  /** How many of its goroutines wait at a place. */
+  readonly pausedGoroutines: number;
   /** The number of writes that its disk has not made durable, and the first index in them (Infinity for none). */
   readonly pending: number;
   readonly pendingFrom: number;

@@ -94,9 +94,16 @@ export class CommitStalls {
 
   tickEnded(): void {
     if (this.world.now % INTERVAL !== 0) return;
+    // A paused goroutine, on a leader or on its peer, may be the one that a commit waits for.
+    const isPaused = this.world.nodes.some(({ goroutines }) => goroutines.waiting > 0);
     for (const server of this.world.nodes) {
       const { core, id, generation } = server;
-      if (core === null || !hasUncommitted(core) || generation !== this.world.generation) {
+      if (
+        isPaused ||
+        core === null ||
+        !hasUncommitted(core) ||
+        generation !== this.world.generation
+      ) {
         this.stalls[id] = undefined;
         continue;
       }

@@ -49,6 +49,8 @@ const HURRIES: readonly Fault['kind'][] = [
   'forget-leader',
   'election-timeout',
   'unreachable',
+  // A timer that has run out may be acted on late, and one may be reset late.
+  'goroutine-pause',
 ];
 
 /** A voter answers at once, or after the writes that are under way. Until then, all are kept. */

@@ -184,7 +184,7 @@ export class Requests {
   private look(server: Server, core: NodeView, open: Open): void {
     if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
     const { wait } = open;
-    const { ownTicks, disk, applier } = server;
+    const { ownTicks, disk, applier, goroutines } = server;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
       if (because !== undefined)
@@ -194,7 +194,8 @@ export class Requests {
       return;
     }
     const isApplying = disk.pending.length > 0 && core.lastApplied < core.commitIndex;
-    if (isApplying || applier.isSlow) open.wait = { ...wait, since: ownTicks };
+    if (isApplying || applier.isSlow || goroutines.waiting > 0)
+      open.wait = { ...wait, since: ownTicks };
     else this.rules.requestOwed(server, core, open, wait);
     // A library that blocks gets its full time again.
     if (waitsForDisk(this.world, server)) open.wait = { ...wait, since: ownTicks };

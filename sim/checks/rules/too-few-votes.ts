@@ -2,6 +2,7 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { quorumFacts } from '../facts/commits.ts';
+import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const tooFewVotes = rule({
@@ -16,6 +17,8 @@ export const tooFewVotes = rule({
     votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
       if (hasQuorum) return;
       const { id, name } = server;
+      const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
+      if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);
       check.fail(id, {
         facts: quorumFacts(configuration, [...check.world.nodes.keys()].filter(voted)),

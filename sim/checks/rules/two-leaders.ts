@@ -1,5 +1,6 @@
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
+import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const twoLeaders = rule({
@@ -11,12 +12,21 @@ export const twoLeaders = rule({
   source: 'paper 5.2',
   reports: ['status'],
   on: {
-    elected(check, { id, name, core }, term, first) {
+    elected(check, server, term, first) {
+      const { id, name, core } = server;
       if (first === id) return;
+      const about = { nodes: [first], term };
+      const pretence = pretenceOf(
+        check.world,
+        server,
+        term,
+        `${endpointName(first)} leads that term`,
+      );
+      if (pretence !== undefined) return check.fail(id, { ...pretence, about });
       const isOutside = core !== null && !mayVote(core.configuration, id);
       check.fail(id, {
         facts: isOutside ? ['non-voter-leads'] : [],
-        about: { nodes: [first], term },
+        about,
         message: `${endpointName(first)} and ${name} both became leader of term ${term}`,
         expected: `one leader of term ${term}`,
         observed: `${endpointName(first)} first, then ${name}`,

@@ -82,7 +82,9 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   }
 }
 
-function takeWords({ mirror }: MirroredNode, { log, view, stacks }: AdapterOutput): void {
+function takeWords({ mirror }: MirroredNode, { log, view, stacks, paused }: AdapterOutput): void {
+  if (paused !== undefined)
+    for (const goroutine of paused) mirror.notify({ kind: 'paused', goroutine });
   if (log !== undefined) {
     for (const text of log.slice(0, LOG_LINES_MAX)) mirror.notify({ kind: 'log', text });
     const rest = log.length - LOG_LINES_MAX;

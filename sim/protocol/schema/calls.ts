@@ -1,6 +1,7 @@
 // What Whitewater asks of an adapter.
 
 import { type TProperties, Type } from '@sinclair/typebox';
+import { GOROUTINES } from '../../index.ts';
 import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { choice, flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
@@ -14,6 +15,14 @@ function call<N extends string, P extends TProperties>(
 }
 
 const node = natural('The handle of the node, from `start`.');
+
+const pause = {
+  place: text('One of `places` in `hello`.'),
+  goroutines: Type.Union(
+    GOROUTINES.map((which) => Type.Literal(which)),
+    { description: 'Which of them wait there. With `none`, those that wait go on.' },
+  ),
+};
 
 const OptionsSchema = object(
   {
@@ -71,6 +80,9 @@ export const CALLS = {
         Type.Array(object({ name: text('As in `hello`.'), value: natural('Within its range.') }), {
           description: 'A value for each setting in `hello`.',
         }),
+      ),
+      pauses: Type.Optional(
+        Type.Array(object(pause), { description: 'The calls `pause` that are in effect.' }),
       ),
       joins: flag('The node is not an initial member, so it must not bootstrap.'),
       verbose: flag('`log` and `view` will be shown. It must change nothing else.'),
@@ -184,4 +196,5 @@ export const CALLS = {
     { node, access: Type.Union([Type.Literal('write'), Type.Literal('read')]) },
     'Makes the library’s next `write` or `read` of its storage return an error.',
   ),
+  pause: call('pause', { node, ...pause }, 'Makes goroutines that hold no lock wait at a place.'),
 };

@@ -120,6 +120,15 @@ export const HelloAnswerSchema = object(
         { description: 'Timing rules for which the library needs longer. They fail after that.' },
       ),
     ),
+    places: Type.Optional(
+      Type.Array(
+        object({
+          name: text('Its function and its ordinal there, such as `Start/2`.'),
+          where: text('Such as `raft.go:76`.'),
+        }),
+        { description: 'Where `pause` can pause goroutines. Meant for a course’s Raft.' },
+      ),
+    ),
     model: Type.Optional(
       object(
         {

@@ -206,6 +206,16 @@ const output = {
       description: 'The library’s stack at a `panic`, and others if `start` had `stacks`.',
     }),
   ),
+  paused: Type.Optional(
+    Type.Array(
+      object({
+        place: text('As in `pause`.'),
+        where: text('Its line and function, and their callers.'),
+        waits: Type.Boolean({ description: 'False if it goes on.' }),
+      }),
+      { description: 'Goroutines that begin to wait at a place, or go on.' },
+    ),
+  ),
   diagnosis: Type.Optional(
     object(
       {

@@ -57,6 +57,7 @@ func (a *adapter) about() protocol.About {
 	about := protocol.About{
 		Protocol: 4, Name: "your Raft", Version: "part " + a.Part, Reports: a.Reports, FailOn: "act",
 		IsLibraryFile: hooks.IsStudents,
+		Places:        hooks.Places,
 		Can:           []string{"lost-messages"},
 		Fixed:         map[string]bool{"noOp": a.HasNoOp, "preVote": a.HasPreVote},
 		Model:         &protocol.Model{Excludes: []string{"duplication", "mixed-options", "disk-faults", "timing-faults"}, ClusterSizes: clusterSizes},

@@ -54,6 +54,7 @@ func (a *adapter) start(host *goroutines.Host, call *protocol.Call) (goroutines.
 	}
 	n.raft = a.code.New(student.Surroundings{Me: call.ID, Size: n.size, Saved: n.saved, Call: n.call, Save: n.save})
 	n.openService()
+	n.openPauses(call)
 	go n.watch("Make()", false, func() {
 		n.raft.Make()
 		n.checkRestart()
@@ -67,6 +68,9 @@ func (n *node) memory() model.Live { return model.Live{Value: n.raft.Value} }
 
 func (n *node) Do(call *protocol.Call) error {
 	switch {
+	case call.Call == "pause":
+		n.SetPause(protocol.Pause{Place: call.Place, Goroutines: call.Goroutines})
+		return nil
 	case !n.isMade():
 		return errors.New("Make() has not returned yet")
 	case call.Call == "propose" && n.Part == "A":
@@ -81,6 +85,7 @@ func (n *node) Do(call *protocol.Call) error {
 
 func (n *node) Report(out *protocol.Output) {
 	n.Calls++
+	n.allowForPauses()
 	if n.isMade() && !n.HasEnded() {
 		n.storeMemory()
 		n.checkGap()

@@ -72,7 +72,7 @@ outer:
 	}
 }
 `
-	edited := edit(source, allEdits, func(path string) string { return path })
+	edited := edit("raft.go", source, allEdits, newPlaceFinder(), func(path string) string { return path })
 	if _, err := parser.ParseFile(token.NewFileSet(), "", edited, 0); err != nil {
 		t.Fatal(err, edited)
 	}

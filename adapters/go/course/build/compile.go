@@ -37,7 +37,7 @@ func compile(c *course, adapter string) (notes []any, err error) {
 	}
 	// The message must be about the student's code, and not about an edit.
 	if message, err = compileWith(neededEdits, c, adapter); message == "" {
-		return []any{"Your code does not compile with Whitewater's checks of locks and loops, so a deadlock or an endless loop has no line, and DPrintf is as you set it."}, err
+		return []any{"Your code does not compile with Whitewater's checks of locks and loops, so a deadlock or an endless loop has no line, no goroutine is paused, and DPrintf is as you set it."}, err
 	}
 	if strings.HasPrefix(message, "simgo: this kit") || strings.Contains(message, "where go allows no overlay") {
 		first, _, _ := strings.Cut(strings.TrimPrefix(message, "simgo: "), "\n")
@@ -57,7 +57,7 @@ func compileWith(level editLevel, c *course, adapter string) (message string, er
 	if err != nil {
 		return "", err
 	}
-	copied := copier{course: c, level: level, paths: map[string]string{}, files: c.moduleFiles(kit)}
+	copied := copier{course: c, level: level, places: newPlaceFinder(), paths: map[string]string{}, files: c.moduleFiles(kit)}
 	copied.add(c.raft)
 	for name, text := range copied.files {
 		path := filepath.Join(folder, name)
@@ -99,9 +99,10 @@ func (c *course) moduleFiles(kit string) map[string]string {
 
 type copier struct {
 	*course
-	level editLevel
-	paths map[string]string // the new import path of each folder
-	files map[string]string
+	level  editLevel
+	places *placeFinder
+	paths  map[string]string // the new import path of each folder
+	files  map[string]string
 }
 
 // add copies a package with all that it imports, and returns its new import path.
@@ -113,9 +114,17 @@ func (c *copier) add(folder string) string {
 	if c.paths[folder] = path; strings.HasPrefix(path, "course/given/") {
 		level = neededEdits
 	}
-	for _, name := range sourcesIn(folder) {
+	names, texts := sourcesIn(folder), map[string]string{}
+	for _, name := range names {
 		text, _ := os.ReadFile(filepath.Join(folder, name))
-		c.files[path+"/"+name] = edit(string(text), level, func(imported string) string {
+		texts[name] = string(text)
+		if level == allEdits {
+			c.places.noteGoroutines(texts[name])
+		}
+	}
+	for _, name := range names {
+		file := path + "/" + name
+		c.files[file] = edit(strings.TrimPrefix(file, "course/"), texts[name], level, c.places, func(imported string) string {
 			if found := c.folderOf(imported, folder); found != "" {
 				return c.add(found)
 			}

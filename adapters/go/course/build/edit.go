@@ -20,7 +20,7 @@ type editLevel int
 
 const (
 	neededEdits editLevel = iota // imports, ClientEnd and Persister
-	allEdits                     // also locks, loops and printing
+	allEdits                     // also locks, loops, printing and places
 )
 
 // replaced are the names that the hooks have too, by package.
@@ -45,10 +45,11 @@ type change struct {
 }
 
 // edit returns a file with a syntax error as it is, for the compiler to explain.
-func edit(text string, level editLevel, newPath func(string) string) string {
-	file, err := parser.ParseFile(token.NewFileSet(), "", text, 0)
+func edit(name, text string, level editLevel, places *placeFinder, newPath func(string) string) string {
+	lines := token.NewFileSet()
+	file, err := parser.ParseFile(lines, name, text, 0)
 	if err != nil {
-		if file, err = parser.ParseFile(token.NewFileSet(), "", text, parser.ImportsOnly); err != nil {
+		if file, err = parser.ParseFile(lines, name, text, parser.ImportsOnly); err != nil {
 			return text
 		}
 	}
@@ -61,6 +62,9 @@ func edit(text string, level editLevel, newPath func(string) string) string {
 		}
 		e.imports[name] = imported
 		e.replace(spec.Path, strconv.Quote(newPath(imported)))
+	}
+	if level == allEdits {
+		e.mark(places.placesIn(file, lines))
 	}
 	ast.Inspect(file, func(node ast.Node) bool {
 		if e.connect(node); level == allEdits {
@@ -87,6 +91,13 @@ func (e *editor) insert(at token.Pos, text string) {
 	e.changes = append(e.changes, change{at, at, text})
 }
 
+func (e *editor) mark(places []place) {
+	for _, p := range places {
+		e.insert(p.at, fmt.Sprintf("whitewater.%s(%q);", p.hook, p.name))
+		e.ending += fmt.Sprintf("\nvar _ = whitewater.Declare(%q, %q)", p.name, p.where)
+	}
+}
+
 // connect puts Whitewater behind the course's network and persister.
 func (e *editor) connect(node ast.Node) {
 	switch node := node.(type) {
@@ -103,7 +114,7 @@ func (e *editor) connect(node ast.Node) {
 		names, kinds := parameters(node.Type)
 		switch receiver := types.ExprString(node.Recv.List[0].Type); {
 		case receiver == "*ClientEnd" && node.Name.Name == "Call" && len(names) >= 3:
-			e.insert(node.Body.Lbrace+1, fmt.Sprintf("if %s.Whitewater != nil { return %[1]s.Whitewater(%s) };", self, strings.Join(names[:3], ", ")))
+			e.insert(node.Body.Lbrace+1, fmt.Sprintf("if %s.Whitewater != nil { return %[1]s.Whitewater.Call(%s) };", self, strings.Join(names[:3], ", ")))
 		case receiver == "*Persister" && slices.Contains(kinds, "[]byte"):
 			e.insert(node.Body.Lbrace+1, "defer "+self+".Whitewater.Saved();")
 		}

@@ -15,7 +15,11 @@ type Mutex struct {
 	holds holds
 }
 
-func (m *Mutex) Lock()         { m.holds.take(m.inner.TryLock(), m.inner.Lock) }
+func (m *Mutex) Lock() {
+	pauseIfWoken()
+	m.holds.take(m.inner.TryLock(), m.inner.Lock)
+}
+
 func (m *Mutex) TryLock() bool { return m.inner.TryLock() && m.holds.take(true, nil) }
 
 func (m *Mutex) Unlock() {
@@ -30,8 +34,16 @@ type RWMutex struct {
 	isWriter bool
 }
 
-func (m *RWMutex) Lock()          { m.isWriter = m.holds.take(m.inner.TryLock(), m.inner.Lock) }
-func (m *RWMutex) RLock()         { m.holds.take(m.inner.TryRLock(), m.inner.RLock) }
+func (m *RWMutex) Lock() {
+	pauseIfWoken()
+	m.isWriter = m.holds.take(m.inner.TryLock(), m.inner.Lock)
+}
+
+func (m *RWMutex) RLock() {
+	pauseIfWoken()
+	m.holds.take(m.inner.TryRLock(), m.inner.RLock)
+}
+
 func (m *RWMutex) TryRLock() bool { return m.inner.TryRLock() && m.holds.take(true, nil) }
 
 func (m *RWMutex) TryLock() bool {
@@ -87,7 +99,7 @@ func (h *holds) take(isFree bool, wait func()) bool {
 		n.waiters = slices.DeleteFunc(n.waiters, func(other *waiter) bool { return other == w })
 	}
 	*h = append(*h, own)
-	n.held++
+	n.countHold(own.goroutine, 1)
 	return true
 }
 
@@ -97,8 +109,18 @@ func (h *holds) release(isLocked bool) {
 	}
 	own := runtime.SimGoroutine()
 	at := max(slices.IndexFunc(*h, func(other hold) bool { return other.goroutine == own }), 0)
+	current().countHold((*h)[at].goroutine, -1)
 	*h = slices.Delete(*h, at, at+1)
-	current().held--
+}
+
+func (n *Node) countHold(goroutine uint64, change int) {
+	if n.holders == nil {
+		n.holders = map[uint64]int{}
+	}
+	n.held += change
+	if n.holders[goroutine] += change; n.holders[goroutine] == 0 {
+		delete(n.holders, goroutine)
+	}
 }
 
 // HoldsLock reports whether any goroutine of the node holds a lock.

@@ -26,9 +26,12 @@ type Node struct {
 	Diagnosis protocol.Diagnosis
 	Stacks    []protocol.Stack
 
-	prints  int
-	held    int
-	waiters []*waiter
+	prints int
+	// How many locks are held: in all, by goroutines that are in an RPC, and by each goroutine.
+	held, heldInRPCs int
+	holders          map[uint64]int
+	waiters          []*waiter
+	pauses
 }
 
 // Enter makes this the node of the calling goroutine, and of all that it starts.
@@ -100,3 +103,13 @@ func (s Saver) Saved() {
 
 // Caller is a field of the course's ClientEnd, and takes the place of Call.
 type Caller func(method string, args, reply any) bool
+
+// Call makes the RPC.
+func (c Caller) Call(method string, args, reply any) bool {
+	n := current()
+	held := n.holders[runtime.SimGoroutine()]
+	n.heldInRPCs += held
+	hasReply := c(method, args, reply)
+	n.heldInRPCs -= held
+	return hasReply
+}

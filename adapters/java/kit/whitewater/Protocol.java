@@ -33,6 +33,7 @@ public final class Protocol {
       @SerializedName("unreachable") UNREACHABLE,
       @SerializedName("apply") APPLY,
       @SerializedName("failStorage") FAIL_STORAGE,
+      @SerializedName("pause") PAUSE,
     }
 
     public enum Joint {
@@ -43,6 +44,12 @@ public final class Protocol {
     public enum Access {
       @SerializedName("write") WRITE,
       @SerializedName("read") READ,
+    }
+
+    public enum Goroutines {
+      @SerializedName("next") NEXT,
+      @SerializedName("all") ALL,
+      @SerializedName("none") NONE,
     }
 
     public Name call;
@@ -92,6 +99,9 @@ public final class Protocol {
 
     /** A value for each setting in {@code hello}. */
     public List<SettingValue> settings;
+
+    /** The calls {@code pause} that are in effect. */
+    public List<Pauses> pauses;
 
     /** The node is not an initial member, so it must not bootstrap. */
     public Boolean joins;
@@ -144,6 +154,12 @@ public final class Protocol {
     public Long limit;
 
     public Access access;
+
+    /** One of {@code places} in {@code hello}. */
+    public String place;
+
+    /** Which of them wait there. With {@code none}, those that wait go on. */
+    public Goroutines goroutines;
 
     public Call(Name call) {
       this.call = call;
@@ -322,6 +338,14 @@ public final class Protocol {
 
   public record SettingValue(String name, int value) {}
 
+  public record Pauses(String place, Goroutines goroutines) {
+    public enum Goroutines {
+      @SerializedName("next") NEXT,
+      @SerializedName("all") ALL,
+      @SerializedName("none") NONE,
+    }
+  }
+
   public enum Report {
     @SerializedName("status") STATUS,
     @SerializedName("messages") MESSAGES,
@@ -331,6 +355,8 @@ public final class Protocol {
   public record Waiver(String rule, String reason) {}
 
   public record Bound(String rule, int timeouts, String reason) {}
+
+  public record Places(String name, String where) {}
 
   public enum ExcludableFault {
     @SerializedName("reordering") REORDERING,
@@ -716,6 +742,9 @@ public final class Protocol {
     /** Timing rules for which the library needs longer. They fail after that. */
     public List<Bound> bounds;
 
+    /** Where {@code pause} can pause goroutines. Meant for a course's Raft. */
+    public List<Places> places;
+
     /** The library's fault model. It limits the faults of random runs, and never the rules. */
     public Model model;
 
@@ -765,6 +794,11 @@ public final class Protocol {
 
     public About bounds(List<Bound> bounds) {
       this.bounds = bounds;
+      return this;
+    }
+
+    public About places(List<Places> places) {
+      this.places = places;
       return this;
     }
 
@@ -1020,6 +1054,8 @@ public final class Protocol {
     }
   }
 
+  public record Paused(String place, String where, boolean waits) {}
+
   /** The parts of a {@code panic} that the adapter itself has detected. */
   public static final class Diagnosis {
     /** Such as {@code deadlock}. */
@@ -1129,6 +1165,9 @@ public final class Protocol {
      * The library's stack at a {@code panic}, and others if {@code start} had {@code stacks}.
      */
     public List<Stack> stacks;
+
+    /** Goroutines that begin to wait at a place, or go on. */
+    public List<Paused> paused;
 
     /** The parts of a {@code panic} that the adapter itself has detected. */
     public Diagnosis diagnosis;

@@ -65,6 +65,7 @@ impl Output {
         self.failed.append(&mut later.failed);
         self.log.append(&mut later.log);
         self.stacks.append(&mut later.stacks);
+        self.paused.append(&mut later.paused);
         self.wants_snapshot |= later.wants_snapshot;
         self.transfer_aborted |= later.transfer_aborted;
     }

@@ -99,6 +99,7 @@ impl<'a, N: Node> Nodes<'a, N> {
             | Call::Unreachable { node, .. }
             | Call::Apply { node, .. }
             | Call::FailStorage { node, .. }
+            | Call::Pause { node, .. }
             | Call::Lost { node, .. } => self.ask(node, call),
         })
     }

@@ -45,6 +45,9 @@ pub struct Output {
     /// From protocol 4 on: the parts of a `panic` that the adapter itself has detected.
     #[serde(default, skip_serializing_if = "is_default")]
     pub diagnosis: Option<Diagnosis>,
+    /// Only after [`super::Call::Pause`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub paused: Vec<Paused>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -101,6 +104,14 @@ pub struct Diagnosis {
     pub message: String,
     #[serde(default, skip_serializing_if = "is_default")]
     pub place: Option<String>,
+}
+
+/// A goroutine that begins to wait at a place, or goes on.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Paused {
+    pub place: String,
+    pub r#where: String,
+    pub waits: bool,
 }
 
 /// The answer to [`super::Call::Tick`].

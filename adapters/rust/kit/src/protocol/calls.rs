@@ -114,6 +114,27 @@ pub enum Call {
         node: u64,
         access: Access,
     },
+    /// Only an adapter with [`super::Hello::places`] gets it.
+    Pause {
+        node: u64,
+        place: String,
+        goroutines: Goroutines,
+    },
+}
+
+/// Which goroutines wait at a place.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Goroutines {
+    Next,
+    All,
+    None,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Pause {
+    pub place: String,
+    pub goroutines: Goroutines,
 }
 
 /// Whether a change enters a joint configuration and stays in it, or ends one.
@@ -167,6 +188,9 @@ pub struct Start {
     /// A value for each of [`super::Hello::settings`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub settings: Vec<SettingValue>,
+    /// Each [`Call::Pause`] that is in effect.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub pauses: Vec<Pause>,
 }
 
 impl Start {

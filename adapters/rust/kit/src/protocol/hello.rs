@@ -37,6 +37,9 @@ pub struct Hello {
     /// It needs protocol 4.
     #[serde(default, skip_serializing_if = "is_default")]
     pub bounds: Vec<Bound>,
+    /// It needs protocol 4, and is meant for Go.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub places: Vec<Place>,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -62,6 +65,7 @@ impl Hello {
             waivers: vec![],
             model: Model::default(),
             bounds: vec![],
+            places: vec![],
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
@@ -101,6 +105,13 @@ pub struct Bound {
     pub rule: String,
     pub timeouts: u64,
     pub reason: String,
+}
+
+/// Where a test can pause goroutines.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Place {
+    pub name: String,
+    pub r#where: String,
 }
 
 /// The library's fault model. It limits the faults of random runs, and never the rules.

@@ -1,0 +1,69 @@
+import { faults, functionOf, type Place, Unsupported } from '../../sim/index.ts';
+import { goroutinePause, ofNodes } from '../run/changes.ts';
+import { always } from '../run/each-node.ts';
+import type { Problem } from '../run/result.ts';
+import type { Run } from '../run/run.ts';
+import { textOf } from '../run/scope.ts';
+import { nearest } from '../syntax/diagnostics.ts';
+import { duration, nodes, oneOf, statement, text } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+
+/** Whitewater puts it on the `edition` line of each file that it writes. */
+const SEAL = /^edition .*# saved by Whitewater /m;
+const SUGGESTIONS_MAX = 8;
+
+export const pauseGoroutines = statement({
+  family: 'nodes',
+  syntax: [
+    'pause',
+    { which: oneOf('goroutines', 'next goroutine') },
+    'at',
+    { place: text('"PLACE"') },
+    'on',
+    { nodes },
+    { duration },
+  ],
+  help: 'Makes goroutines wait at a place in the code until the fault ends, while their node goes on. Only the adapter of `lab` has places.',
+  options: { 'next goroutine': 'pauses only one, and again after each restart', ...FOR },
+  example: 'pause goroutines at "Start/1" on 0 for 5',
+  changes: ({ place, nodes }, run) =>
+    ofNodes(nodes, run, (server) => goroutinePause(server, textOf(place, run))),
+  act: ({ which, place, nodes }, run) => {
+    const { world } = run;
+    const { places = [] } = world.raft.about;
+    const name = textOf(place, run);
+    if (places.length === 0) throw new Unsupported('it has no places at which to pause goroutines');
+    if (places.every((known) => known.name !== name)) return rejectPlace(name, places, run);
+    const goroutines = which === 'goroutines' ? 'all' : 'next';
+    return always(nodes, run, (id) => faults.pauseGoroutines(world, id, name, goroutines));
+  },
+});
+
+/** A saved failure goes on without the pause, because a fix often removes its place. */
+function rejectPlace(name: string, places: readonly Place[], run: Run): Problem | undefined {
+  const message = `the code has no place "${name}"`;
+  const { test, isPlan } = run.state;
+  if (isPlan || SEAL.test(test.sources.get(test.file) ?? ''))
+    return void run.world.note(`"${name}" pauses nothing`, 'the code no longer has that place');
+  const near = nearestPlaces(name, places).map((one) => `"${one.name}" (${one.where})`);
+  const problem = {
+    headline: 'Unknown place',
+    message,
+    expected: `a function and the ordinal of a place in it; the nearest are ${near.join(', ')}`,
+    observed: `"${name}"`,
+  };
+  return void run.fail(problem, 'broken');
+}
+
+/** Those of the file, for a name such as `raft.go:76`, or else those of the functions with the most similar names. */
+function nearestPlaces(name: string, places: readonly Place[]): readonly Place[] {
+  const [file, line] = name.split(':');
+  const distance = ({ where }: Place): number =>
+    Math.abs(Number(where.split(':')[1]) - Number(line));
+  const inFile = places.filter(({ where }) => where.startsWith(`${file}:`));
+  if (inFile.length > 0)
+    return inFile.toSorted((one, other) => distance(one) - distance(other)).slice(0, 3);
+  const functions = places.map((place) => functionOf(place.name));
+  const meant = nearest(functionOf(name), functions, Infinity);
+  return places.filter((_, at) => functions[at] === meant).slice(0, SUGGESTIONS_MAX);
+}

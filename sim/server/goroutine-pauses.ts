@@ -1,0 +1,42 @@
+// The places at which a scenario pauses the goroutines of a node, and how many wait there.
+
+import type { Node } from '../../core/index.ts';
+import type { Goroutines, PausedGoroutine } from '../common/places.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/** Replaced, never changed. */
+export interface GoroutinePauses {
+  /** By place. They outlast a crash, so that they also catch the goroutines of a start. */
+  readonly wanted: ReadonlyMap<string, Exclude<Goroutines, 'none'>>;
+  /** Places whose change the node has yet to learn, because it is frozen. */
+  readonly untold: readonly string[];
+  /** How many goroutines wait now. */
+  readonly waiting: number;
+}
+
+export const NO_PAUSES: GoroutinePauses = { wanted: new Map(), untold: [], waiting: 0 };
+
+/** Tells a running node what has changed. */
+export function tellPauses(world: World, server: Server): void {
+  const { library } = world.raft;
+  const { untold, wanted } = server.goroutines;
+  server.goroutines = { ...server.goroutines, untold: [] };
+  for (const place of untold) {
+    const core: Node | null = server.core;
+    if (core === null || library === undefined || world.halted) return;
+    const order = { call: 'pause', place, goroutines: wanted.get(place) ?? 'none' };
+    world.call(server, core, (out) => library.order(core, order, out));
+  }
+}
+
+/** A goroutine begins to wait, or goes on. */
+export function notePaused(world: World, server: Server, goroutine: PausedGoroutine): void {
+  const { id, goroutines } = server;
+  const { place, where, waits } = goroutine;
+  server.goroutines = { ...goroutines, waiting: goroutines.waiting + (waits ? 1 : -1) };
+  world.lastFaultAt = world.now;
+  world.checks.faultNoted(id, { kind: 'goroutine-pause' });
+  const text = `${waits ? 'pauses' : 'resumes'} a goroutine at ${where}`;
+  world.trace?.note(id, 'fault', text, { kind: 'goroutine', place, where, waits });
+}
