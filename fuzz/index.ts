@@ -6,6 +6,7 @@ export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
 export { type Dice, streamsOf } from './generate/dice.ts';
 export { createRandomPort } from './generate/generator.ts';
 export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
+export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { RandomRun } from './run/random-run.ts';
 export { allotWork, CAUSE_WORK, LAB_WORK } from './shrink/budget.ts';

@@ -17,6 +17,7 @@ import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
+import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
@@ -141,7 +142,8 @@ export class Generator implements RandomStream {
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
       if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
-      this.queue.push(this.fault(world), this.wait(world, until));
+      const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
+      this.queue.push(pause, this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       this.queue.push(until);
     } else {

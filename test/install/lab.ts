@@ -6,6 +6,7 @@ import { dirname } from 'node:path';
 import type { FindingItem, Item, Summary } from '../../apps/cli/lab/report.ts';
 import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
+import { LOCKING_HABITS } from '../lab/locking-habits.ts';
 import type { Shell } from './shell.ts';
 
 /** Planted bugs, each with the topic under which it must be reported, and options. The kinds of real bugs get the default. */
@@ -34,6 +35,7 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
     [],
   );
   await checkFix(shell.in('my course'));
+  await checkLockingFix(shell.in('locking'));
   await checkCorrect(shell.in('correct'));
   await checkBugs(shell.in('bugs'));
   await checkBadInput(shell.in('bad'));
@@ -82,9 +84,31 @@ async function checkFix(shell: Shell): Promise<void> {
   );
 }
 
+/** The failure outlives an edit that gives its place another ordinal, and is fixed by one that removes the place. */
+async function checkLockingFix(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['start-checks-early']);
+  const options = '--part B --runs 40';
+  const [{ id, happened, scenario }] = (await itemsOf(shell, options, 1)).findings;
+  assert.match(
+    happened.join(' '),
+    /waited at raft\.go:\d+ in Start.*Meanwhile n\d became a .*Then .* appended entry.*whenever the lock is free/,
+  );
+  assert.ok(scenario.length <= 15, JSON.stringify(scenario));
+
+  layOut(shell.folder, '2025', ['start-checks-early', 'start-locks-first']);
+  const moved = (await itemsOf(shell, '--part B --runs 0', 1)).findings.find(
+    (one) => one.id === id,
+  );
+  assert.ok(moved?.wasSaved && moved.scenario.some(({ line }) => line.includes('"Start/2"')));
+
+  layOut(shell.folder, '2025');
+  const { items } = await itemsOf(shell, options, 0);
+  assert.ok(items.some((item) => item.type === 'fixed' && item.id === id));
+}
+
 async function checkCorrect(shell: Shell): Promise<void> {
   for (const [changes, options, part] of [
-    [[], '', 'D'],
+    [Object.keys(LOCKING_HABITS) as Change[], '', 'D'],
     [['only-a'], '', 'A'],
     [['only-a-b'], '', 'B'],
     [['snapshot-lost'], '--part C', 'C'],

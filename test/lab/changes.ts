@@ -1,5 +1,8 @@
 // What students get wrong or have not written yet, as edits of the Raft in fixtures/lab.
 
+import { LOCKING_HABITS } from './locking-habits.ts';
+import { LOCKING_BUGS } from './locking-bugs.ts';
+
 /** A file of the Raft, what to find in it, and what to put there. */
 export type Edit = readonly [file: string, from: string | RegExp, to: string];
 
@@ -38,6 +41,8 @@ export const CHANGES = {
   ],
   deadlock: [['replication.go', /(?=\t\treply.RetryFrom = rf.lastIndex)/, '\t\trf.GetState()\n']],
   'busy-loop': [['raft.go', 'rf.canApply.Wait()', 'rf.mu.Unlock()\n\t\t\trf.mu.Lock()']],
+  ...LOCKING_BUGS,
+  ...LOCKING_HABITS,
 
   'only-a': WITHOUT_B,
   'only-a-b': WITHOUT_C,

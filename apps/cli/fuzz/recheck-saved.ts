@@ -41,9 +41,10 @@ export function recheckSaved(
     scenarios: [file],
     recordedRun: !isRecordedRun(file) && folder.has(plan) ? folder.shownFile(plan) : undefined,
     needsSeed: () => needsSeed(text),
-    async run(scenario, seed): Promise<TestResult | string> {
-      if (scenario === file && seed === undefined) return outcome.result;
-      const ran = await examiner.run(scenario, { seed, skipsCause: true });
+    textOf: () => text,
+    async run(scenario, seed, move): Promise<TestResult | string> {
+      if (scenario === file && seed === undefined && move === undefined) return outcome.result;
+      const ran = await examiner.run(scenario, { seed, move, skipsCause: true });
       if (ran.kind === 'unreadable') return ran.problem;
       return ran.outcomes.at(0)?.result ?? 'the command was interrupted';
     },

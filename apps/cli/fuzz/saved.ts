@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { noTests } from '../../system/exit.ts';
+import { type Move, withMove } from '../../system/failures/places.ts';
 import type { Host } from '../../system/host.ts';
 import { replayOf, type Tested } from '../../../sim/view/index.ts';
 import { internalMistake, withoutAnswer } from '../mistakes.ts';
@@ -25,6 +26,7 @@ const SEED = '1';
 export interface SavedOptions {
   /** Takes the place of the file's own seed. */
   readonly seed?: string | undefined;
+  readonly move?: Move | undefined;
   readonly skipsCause?: boolean;
 }
 
@@ -82,10 +84,12 @@ function unreadable(
 async function resultOf(
   test: TestCase,
   index: number,
-  { workers, host, seed, skipsCause }: SavedTools,
+  { workers, host, seed, move, skipsCause }: SavedTools,
 ): Promise<TestResult | null> {
   if (host.interrupted.aborted) return null;
-  const { file: path, sources } = test;
+  const { file: path } = test;
+  const sources = new Map(test.sources);
+  if (move !== undefined) sources.set(path, withMove(sources.get(path) ?? '', move));
   const seeded = { seed: seed ?? SEED, replacesSeed: seed !== undefined };
   const order = { path, sources, index, ...seeded, trace: false, skipsCause };
   const answered = await workers.ask('test', order);

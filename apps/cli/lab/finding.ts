@@ -16,6 +16,8 @@ export interface Finding extends Sighting {
   readonly result: language.TestResult;
   /** A scenario that fails with it. */
   readonly scenario?: { readonly text: string; readonly test: language.TestCase };
+  /** Whether that scenario pauses goroutines, and passes if it does not. */
+  readonly needsPause?: boolean;
   readonly inSuite?: string | undefined;
 }
 
@@ -40,7 +42,7 @@ export async function findingOf({ runs, examples }: Found, tools: Tools): Promis
     const isShrunk = !example.isSmall && level !== 'error' && !isInterrupted();
     const small = isShrunk ? await shrunk(text, tools) : text;
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
-    if (finding !== undefined) return { ...finding, runs };
+    if (finding !== undefined) return { ...finding, runs, needsPause: needsPause(finding, tools) };
     if (!isInterrupted()) continue;
     // Ctrl-C has ended the adapter, so the scenario is kept without another run.
     const isWhole = small === text && !example.isSmall;
@@ -98,6 +100,16 @@ async function shrunk(text: string, { raft, host, progress }: Tools): Promise<st
     },
   );
   return small === undefined ? text : withRemarks(small.text, small);
+}
+
+function needsPause({ scenario }: Pick<Finding, 'scenario'>, { raft, host }: Tools): boolean {
+  if (scenario === undefined || host.interrupted.aborted) return false;
+  const { test } = scenario;
+  const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
+  if (statements.length === test.statements.length) return false;
+  const run = new language.TestRun({ ...test, statements }, { raft, plan: true });
+  while (!run.advance(Infinity)) continue;
+  return run.result().verdict === 'passed';
 }
 
 /** Undefined unless the scenario fails with the topic of the example. */

@@ -8,7 +8,7 @@ export const GO_VERSIONS = ['1.25', '1.26', '1.27'];
 export const GO_RANGE = `${GO_VERSIONS[0]} to ${GO_VERSIONS[GO_VERSIONS.length - 1]}`;
 
 /** Random runs by default. */
-export const RUNS = 200;
+export const RUNS = 400;
 
 export interface LabOptions {
   readonly part?: Part | undefined;

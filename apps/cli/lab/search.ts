@@ -11,7 +11,7 @@ import {
   type TestResult,
   TestRun,
 } from '../../../dsl/index.ts';
-import { createRandomPort, RandomRun } from '../../../fuzz/index.ts';
+import { createRandomPort, pauseScenario, RandomRun } from '../../../fuzz/index.ts';
 import {
   findRule,
   type Implementation,
@@ -23,6 +23,7 @@ import {
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
 import { type Group, joinedGroups } from '../../system/failures/grouping.ts';
+import { withMove } from '../../system/failures/places.ts';
 import { partitioned } from '../../system/failures/ranking.ts';
 import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../system/failures/recheck.ts';
@@ -63,6 +64,12 @@ export interface Found {
   readonly runs: number;
   /** The best first. */
   readonly examples: readonly Example[];
+}
+
+interface RecordedRun {
+  readonly run: RunningTest;
+  /** A scenario that does the same, once the run has ended. */
+  readonly text: () => string;
 }
 
 /** A test of the suite may not fail in the same way as a plain scenario, so there are spare examples. */
@@ -121,12 +128,14 @@ export class Search {
       checks: { implementation: raft.about, failOn: 'convention', waive: saved.waive },
       scenarios: [saved],
       needsSeed: () => needsSeed(text),
-      run: async (own, seed) => {
+      textOf: () => text,
+      run: async (_, seed, move) => {
+        const own = move ? parseFile(saved.file, withMove(text, move)).tests[0] : saved;
         if (!this.canRun({ ...own, plan: false })) return 'it needs a part that is not tested';
         const test = seed === undefined ? own : { ...own, seed: null };
         const run = this.start(test, seed ?? '1', true);
         const result = await this.finish(run);
-        if (seed !== undefined) scenario = { text: planOf(test, run), isSmall: false };
+        if (seed !== undefined || move) scenario = { text: planOf(test, run), isSmall: false };
         return result ?? 'the command was interrupted';
       },
       shows: (result) => sameIn(result) !== undefined,
@@ -197,18 +206,36 @@ export class Search {
     }
   }
 
-  /** The same runs as those of `whitewater fuzz`. */
+  /** Every second one is a short scenario with paused goroutines. The others are those of `whitewater fuzz`. */
   async runRandom(seed: string, runs: number): Promise<void> {
     const { raft, progress } = this.tools;
-    for (let index = 0; index < runs && !this.hasStopped; index += 1) {
-      progress.update(index / runs, () => `${index} of ${runs} random runs`);
-      const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
-      const run = new RandomRun({ ...spec, profile: 'everything' }, { raft, failOn: 'act' });
+    const kinds = (raft.about.places ?? []).length > 0 ? 2 : 1;
+    for (let done = 0; done < runs && !this.hasStopped; done += 1) {
+      progress.update(done / runs, () => `${done} of ${runs} random runs`);
+      const index = Math.floor(done / kinds);
+      const { run, text } =
+        done % kinds === 0 ? this.fuzzRun(seed, index) : this.pauseRun(seed, index);
       const result = await this.finish(run);
       if (result === undefined) return;
       if (result.verdict !== 'skipped') this.counts.runs += 1;
-      await this.count(result, () => run.planText());
+      await this.count(result, text);
     }
+  }
+
+  private fuzzRun(seed: string, index: number): RecordedRun {
+    const { raft } = this.tools;
+    const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
+    const run = new RandomRun({ ...spec, profile: 'everything' }, { raft, failOn: 'act' });
+    return { run, text: () => run.planText() };
+  }
+
+  private pauseRun(seed: string, index: number): RecordedRun {
+    const [test] = parseFile(
+      'pauses.raft',
+      pauseScenario(seed, index, this.tools.raft.about),
+    ).tests;
+    const run = this.start(test, seed);
+    return { run, text: () => planOf(test, run) };
   }
 
   /** Whether the text of a test stays within the course's world and the tested parts. */

@@ -44,6 +44,9 @@ export function failedClaim({ message }: Failure): Sighting {
 /** `settle` lets no time pass, so it never ends if a leader retries at once while its follower waits for a timer. */
 export const NEVER_SETTLES = 'endless-exchange';
 
+/** A fact of the rules about leaders: the server only sends what a leader does. */
+const NOT_LEADING = 'sender-does-not-lead';
+
 function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
   if (verdict === 'failed') return [];
@@ -56,7 +59,8 @@ function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   const { rule, facts } = finding;
   const { kind = rule, place } = panic ?? {};
   const said = panic?.kind === undefined ? message : panic.message;
-  const topic = topicOf([...(verdict === 'stalled' ? facts : []), kind]) ?? rule;
+  const topic =
+    topicOf([...(verdict === 'stalled' || facts.includes(NOT_LEADING) ? facts : []), kind]) ?? rule;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));

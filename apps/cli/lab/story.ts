@@ -5,6 +5,7 @@ import { findRule } from '../../../sim/index.ts';
 import { stacksOf } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
 import type { Finding } from './finding.ts';
+import { LOCKING_RULE, pauseStories } from './pauses.ts';
 import { CLAIM, SILENT, topicIn } from './sightings.ts';
 import { type Moment, timelineOf } from './timeline.ts';
 import { topicOf, TOPICS } from './topics.ts';
@@ -43,7 +44,11 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
   );
   return {
     title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
-    happened: whatHappened(finding, wording),
+    happened: [
+      ...whatHappened(finding, wording),
+      ...pauseStories(result.failure?.events ?? [], wording),
+      ...(finding.needsPause === true ? [LOCKING_RULE] : []),
+    ],
     rule:
       topic in TOPICS
         ? TOPICS[topic].rule

@@ -3,6 +3,7 @@
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
 import { endpointName, type Packet, type TraceEvent } from '../../../sim/index.ts';
+import { pauseEvents, pauseText } from './pauses.ts';
 import type { Wording } from './wording.ts';
 
 export interface Moment {
@@ -33,7 +34,12 @@ export function timelineOf(
     ({ said, node, text, i }) => said === 'log' && (isStall ? `${node} ${text}` : `${i}`),
   );
   const rpcs = isStall ? repeatedExchange(events) : lastExchange(events, end);
-  const shown = [...withoutRetries(milestones).slice(-most), ...printed.slice(-most), ...rpcs];
+  const shown = [
+    ...withoutRetries(milestones).slice(-most),
+    ...printed.slice(-most),
+    ...rpcs,
+    ...pauseEvents(events),
+  ];
   const moments = shown
     .sort((one, other) => one.i - other.i)
     .map((event) => {
@@ -42,7 +48,7 @@ export function timelineOf(
         ? `prints: ${event.text}`
         : isFrozen(event, events)
           ? 'is cut off for good'
-          : (milestoneText(event) ?? rpcText(event, wording));
+          : (pauseText(event) ?? milestoneText(event) ?? rpcText(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
       return {
         time: wording.ms(event.tick),

@@ -51,6 +51,11 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     rule: 'Figure 2, Candidates: a server leads only with the votes of a majority, all from its current term. Figure 3, Election Safety: a term has at most one leader.',
     shownBy: ['two-leaders'],
   },
+  'sends-as-leader': {
+    title: 'A server that is not the leader sends a leader’s RPCs',
+    rule: 'Figure 2, Leaders: only the leader of a term sends AppendEntries or InstallSnapshot with that term. Their receivers obey whoever does.',
+    shownBy: ['sender-does-not-lead'],
+  },
   panic: {
     title: 'Panic',
     rule: 'Figure 2 puts no limit on how late an RPC or its reply arrives, or on what has changed meanwhile. A server must survive each.',

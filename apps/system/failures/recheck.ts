@@ -3,6 +3,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/index.ts';
+import { type Move, movesIn, placesIn } from './places.ts';
 import { type Checks, type Obstacle, obstacleIn, type RuleId, whyOff } from './recheck-run.ts';
 
 export type Recheck<Scenario> =
@@ -37,9 +38,11 @@ export interface Suspect<Scenario> {
   needsSeed(scenario: Scenario): boolean;
   /**
    * Runs a scenario on its own seed, or on `seed`, which then also replaces its `seed` line. Returns a clause if the
-   * scenario cannot be run.
+   * scenario cannot be run. It gets a `move` only if there is `textOf`.
    */
-  run(scenario: Scenario, seed?: string): Promise<TestResult | string>;
+  run(scenario: Scenario, seed?: string, move?: Move): Promise<TestResult | string>;
+  /** With it, a pause of goroutines is also tried at the other places of its function. */
+  textOf?(scenario: Scenario): string;
   shows(result: TestResult): boolean;
   /** Whether any other run of the command has shown it. */
   readonly isMetElsewhere: boolean;
@@ -72,7 +75,7 @@ export async function recheck<Scenario>(bug: Suspect<Scenario>): Promise<Recheck
   }
   for (const scenario of scenarios) {
     const own = ownSeeds.get(scenario);
-    const outcome = own === undefined ? undefined : await onMoreSeeds(bug, scenario, own);
+    const outcome = own === undefined ? undefined : await inVariants(bug, scenario, own);
     if (typeof outcome === 'object')
       return { answer: 'still-fails', shown: { scenario, result: outcome } };
     doubts.push(outcome);
@@ -111,6 +114,28 @@ async function attempt<Scenario>(
     return { isShown: false, obstacle: { reason: result, kind: 'no-answer' } };
   if (bug.shows(result)) return { isShown: true, result };
   return { isShown: false, result, obstacle: obstacleIn(result, bug.rule) };
+}
+
+/** Like `onMoreSeeds`, and then with each pause at the other places of its function. */
+async function inVariants<Scenario>(
+  bug: Suspect<Scenario>,
+  scenario: Scenario,
+  own: string,
+): Promise<TestResult | string | undefined> {
+  const [text, places] = [bug.textOf?.(scenario) ?? '', bug.checks.implementation?.places ?? []];
+  if (places.length === 0 && placesIn(text).length > 0) return 'no goroutine can be paused now';
+  let outcome = await onMoreSeeds(bug, scenario, own);
+  for (const move of movesIn(text, places)) {
+    if (typeof outcome === 'object') break;
+    const moved = { ...bug, run: (one: Scenario, seed?: string) => bug.run(one, seed, move) };
+    const first = await attempt(moved, scenario);
+    const there = first.isShown
+      ? first.result
+      : ((await onMoreSeeds(moved, scenario, own)) ?? first.obstacle?.reason);
+    if (typeof there === 'object') outcome = there;
+    else outcome ??= there && `with the pause at "${move.to}", ${there}`;
+  }
+  return outcome;
 }
 
 /** Returns the run that shows the bug, or why the runs prove nothing; undefined if they passed. */

@@ -59,10 +59,18 @@ function plainerTexts(text: string): readonly string[] {
     const once = text.replace(/^whenever/, 'when').replace(/^every/, 'after');
     return once === text ? [tail] : [tail, once];
   }
+  if (/^pause (next )?goroutine/.test(text)) return narrowerPauses(text);
   if (text.startsWith('client ')) return ['client foo'];
   if (text.startsWith('wipe ')) return [text.replace('wipe', 'crash')];
   if (!text.startsWith('partition ')) return [];
   return text.split(' | ').map((group) => `isolate ${group.replace('partition ', '')}`);
+}
+
+/** With one goroutine of one node, it is clear which of them was late. */
+function narrowerPauses(text: string): readonly string[] {
+  const [group, inside] = /\{([\d ]+)\}/.exec(text) ?? [];
+  if (group !== undefined) return inside.split(' ').map((id) => text.replace(group, id));
+  return text.startsWith('pause next') ? [] : [text.replace('goroutines', 'next goroutine')];
 }
 
 /** Lets as few clients as possible send requests. */

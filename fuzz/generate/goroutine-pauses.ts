@@ -1,0 +1,33 @@
+// Pauses of goroutines between the other faults of a random run. They have streams of their own, so the runs of an
+// implementation without places are as if this did not exist.
+
+import { quoted } from '../../dsl/index.ts';
+import type { World } from '../../sim/index.ts';
+import { group, ids, type Step } from './context.ts';
+import { streamsOf } from './dice.ts';
+
+/** In the other runs, nothing keeps the timing rules from applying. */
+const RUNS_PERCENT = 50;
+const DECISIONS_PERCENT = 40;
+
+/** From less than a heartbeat interval to two elections. */
+export const PAUSE_TICKS = [2, 4, 8, 15, 30, 60];
+
+/** What comes before the fault of a decision. `words` are the faults that the test has asked for. */
+export function goroutinePause(
+  { edition, raft, nodes }: World,
+  seed: string,
+  words: readonly string[],
+  decision: number,
+): Step {
+  const { places = [] } = raft.about;
+  if (places.length === 0 || edition.pausesGoroutines !== true) return null;
+  if (words.length > 0 && !words.includes('everything')) return null;
+  const dice = streamsOf(seed, 'random run')('goroutine pauses');
+  if (!dice.chance(RUNS_PERCENT) || !dice.at(decision).chance(DECISIONS_PERCENT)) return null;
+  const place = quoted(dice.pick(places).name);
+  const ticks = dice.pick(PAUSE_TICKS);
+  return dice.chance(50)
+    ? `pause next goroutine at ${place} on ${group(ids(nodes))} for ${ticks}`
+    : `pause goroutines at ${place} on ${dice.pick(nodes).id} for ${ticks}`;
+}
