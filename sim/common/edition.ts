@@ -64,6 +64,8 @@ export interface Edition {
   readonly pausesGoroutines?: boolean;
   /** A node that sends a leader's requests without leading is another bug than a second leader. */
   readonly namesFalseLeaders?: boolean;
+  /** An adapter with `wantsClock` learns at each start what the node's clock shows. Otherwise a restart resets that clock. */
+  readonly keepsClocks?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -133,6 +135,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     failsOnIdleJoint: true,
     pausesGoroutines: true,
     namesFalseLeaders: true,
+    keepsClocks: true,
   },
 };
 

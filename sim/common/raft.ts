@@ -31,6 +31,8 @@ export interface Boot {
   /** The members as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
   readonly edition?: Edition;
+  /** What its clock shows, in ticks. That goes on while the node is down. */
+  readonly clock?: number;
 }
 
 /** What a node can get ahead of its turn. */

@@ -37,6 +37,7 @@ export function startNode(
   // A run whose answers are remembered is part of a search, even if it keeps a trace.
   const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
+  const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
   const covered = snapshot?.index ?? 0;
   const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
   extent.addNodes(members);
@@ -66,6 +67,7 @@ export function startNode(
     ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
     ...(pauses.length > 0 ? { pauses } : {}),
     ...(wantsStacks ? { stacks: true } : {}),
+    ...(hasClock ? { clock: boot.clock ?? 0 } : {}),
   });
   if (refused !== undefined) throw new Unsupported(refused);
   // Where the term is a write of its own, an entry may be durable before its term.

@@ -60,6 +60,8 @@ function run(world: World, server: Server, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
     ? appliedIn(server, durable)
     : undefined;
+  // Even a restart within one tick takes time, so the clock shows no moment twice.
+  server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
   const core = world.raft.restoreNode(
     server.id,
     completeOptions(server.options),
@@ -123,6 +125,7 @@ function bootOf(world: World, server: Server): Boot {
     settings: server.ownSettings,
     pauses: server.goroutines.wanted,
     edition: world.edition,
+    clock: server.ownTicks + server.downTicks,
     isVerbose: world.on.said.length > 0,
     // The core draws nothing by itself, and a salt takes a while.
     seed:

@@ -184,6 +184,8 @@ export class Server {
 
   /** Ticks of the node's own clock since the world began. */
   ownTicks = 0;
+  /** Ticks that have passed before its starts, which `ownTicks` leaves out. */
+  downTicks = 0;
   /** The last election timeout that the simulator drew for it or a scenario set, in ticks; -1 before the first. */
   timeoutGiven = -1;
   /** World tick in which its clock last had the chance to move. */

@@ -367,6 +367,8 @@ typedef struct ww_about {
   // Where `pause` can pause goroutines. Meant for a course's Raft.
   const ww_places *places;
   size_t places_count;
+  // The library reads the time of day, so `start` should have `clock`.
+  bool wants_clock;
   // The library's fault model. It limits the faults of random runs, and never the rules.
   const ww_model *model;
   // Its capabilities. Tests that need others are skipped.
@@ -691,6 +693,8 @@ typedef struct ww_call {
   // The calls `pause` that are in effect.
   const ww_pauses *pauses;
   size_t pauses_count;
+  // What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.
+  int64_t clock;
   // The node is not an initial member, so it must not bootstrap.
   bool joins;
   // `log` and `view` will be shown. It must change nothing else.

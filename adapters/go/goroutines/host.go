@@ -11,8 +11,8 @@ import (
 type Host struct {
 	// ID is the node's number in the cluster.
 	ID int
-	// Tick is how far a tick moves the clock. Unless Start changes it, the minimum election
-	// timeout of the test is one second.
+	// Tick is how far a tick moves the clock. Unless Start changes it, before it reads the time, the
+	// minimum election timeout of the test is one second.
 	Tick time.Duration
 	// Out is the next answer. Add committed entries and confirmed reads to it at any time.
 	Out protocol.Output
@@ -25,12 +25,22 @@ type Host struct {
 	network
 }
 
+// After Jitter, the clocks of nodes differ in every digit below skewMax.
+const (
+	skewStep = 13_717_421 * time.Nanosecond
+	skewMax  = 100 * time.Millisecond
+)
+
 func (h *Host) open(call *protocol.Call) {
 	ticks := time.Duration(max(call.Options.ElectionTimeoutTicksMin, 1))
 	h.ID, h.Tick, h.Log = call.ID, time.Second/ticks, io.Discard
 	h.disk, h.durable = make(chan struct{}, 1), make(chan struct{})
 	h.network = network{self: caller{uint64(call.ID), call.Seed}, stages: map[caller][]stage{}}
 	h.wantsStacks = call.Stacks
+	if call.Clock != nil {
+		// Start may change Tick, and then read the time. A node has the same skew after each restart.
+		sim.setClock(*call.Clock, &h.Tick, time.Duration(call.ID)*skewStep%skewMax)
+	}
 	if call.Verbose {
 		h.Log = &logWriter{out: &h.Out}
 	}

@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"runtime/debug"
+	"time"
 
 	"whitewater/protocol"
 )
@@ -43,6 +44,7 @@ var hasKinds = true
 
 func serve(input io.Reader, output io.Writer, about protocol.About, start Start) {
 	about.Protocol = max(about.Protocol, 2)
+	about.WantsClock = about.Protocol >= 4
 	hasKinds = about.Has("messages")
 	protocol.Serve(input, output, about, func(call *protocol.Call) (protocol.Node, error) {
 		return startNode(start, call), nil
@@ -56,6 +58,7 @@ var sim struct {
 	run        func(seed uint64, panicked func(any), f func())
 	begin, end func()
 	jitter     func()
+	setClock   func(ticks int64, tick *time.Duration, skew time.Duration)
 	wait       func() int
 	isStuck    func() bool
 	heap       func() uint64

@@ -2,7 +2,10 @@
 
 package goroutines
 
-import "runtime"
+import (
+	"runtime"
+	"time"
+)
 
 func init() {
 	sim.start = runtime.SimStart
@@ -12,6 +15,9 @@ func init() {
 			f()
 			runtime.SimCrash()
 		})
+	}
+	sim.setClock = func(ticks int64, tick *time.Duration, skew time.Duration) {
+		runtime.SimClock(ticks, (*int64)(tick), int64(skew))
 	}
 	sim.begin, sim.wait, sim.end = runtime.SimBegin, runtime.SimWait, runtime.SimEnd
 	sim.isStuck, sim.heap, sim.jitter = runtime.SimIsStuck, runtime.SimHeap, runtime.SimJitter

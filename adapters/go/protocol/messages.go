@@ -38,6 +38,8 @@ type About struct {
 
 	Bounds []Bound `json:"bounds,omitempty"`
 	Places []Place `json:"places,omitempty"`
+	// WantsClock asks for Call.Clock. The kit for goroutines sets it.
+	WantsClock bool `json:"wantsClock,omitempty"`
 	// IsLibraryFile chooses the frames of stacks. If it is nil, they are all but those of Go, the kit
 	// and the adapter.
 	IsLibraryFile func(file string) bool `json:"-"`
@@ -165,6 +167,7 @@ type Call struct {
 	Place      string         `json:"place"`
 	Goroutines string         `json:"goroutines"`
 	Pauses     []Pause        `json:"pauses"`
+	Clock      *int64         `json:"clock"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.

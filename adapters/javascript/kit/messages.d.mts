@@ -141,6 +141,8 @@ export interface StartCall {
   settings?: SettingValue[];
   /** The calls `pause` that are in effect. */
   pauses?: Pauses[];
+  /** What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8. */
+  clock?: number;
   /** The node is not an initial member, so it must not bootstrap. */
   joins?: boolean;
   /** `log` and `view` will be shown. It must change nothing else. */
@@ -525,6 +527,8 @@ export interface About {
   bounds?: Bound[];
   /** Where `pause` can pause goroutines. Meant for a course’s Raft. */
   places?: Places[];
+  /** The library reads the time of day, so `start` should have `clock`. */
+  wantsClock?: boolean;
   /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
   /** Its capabilities. Tests that need others are skipped. */

@@ -141,6 +141,8 @@ class StartCall(_StartCall, total=False):
     settings: list[SettingValue]
     # The calls `pause` that are in effect.
     pauses: list[Pauses]
+    # What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.
+    clock: int
     # The node is not an initial member, so it must not bootstrap.
     joins: bool
     # `log` and `view` will be shown. It must change nothing else.
@@ -512,6 +514,8 @@ class About(_About, total=False):
     bounds: list[Bound]
     # Where `pause` can pause goroutines. Meant for a course’s Raft.
     places: list[Places]
+    # The library reads the time of day, so `start` should have `clock`.
+    wantsClock: bool
     # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.

@@ -84,6 +84,11 @@ export const CALLS = {
       pauses: Type.Optional(
         Type.Array(object(pause), { description: 'The calls `pause` that are in effect.' }),
       ),
+      clock: Type.Optional(
+        natural(
+          'What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.',
+        ),
+      ),
       joins: flag('The node is not an initial member, so it must not bootstrap.'),
       verbose: flag('`log` and `view` will be shown. It must change nothing else.'),
       stacks: flag('`stacks` will be shown. It must change nothing else.'),

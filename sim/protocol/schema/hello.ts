@@ -129,6 +129,7 @@ export const HelloAnswerSchema = object(
         { description: 'Where `pause` can pause goroutines. Meant for a course’s Raft.' },
       ),
     ),
+    wantsClock: flag('The library reads the time of day, so `start` should have `clock`.'),
     model: Type.Optional(
       object(
         {

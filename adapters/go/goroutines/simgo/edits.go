@@ -36,9 +36,9 @@ var edits = []edit{
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "simChoice(getg().bubble) % uint32(norder+1)"},
 	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = simChoice(getg().bubble)"},
 
-	// After SimJitter, the clock runs ahead of the timers, and generators ignore their seeds.
+	// After SimClock or SimJitter, the clock is ahead of the timers. After SimJitter, generators ignore their seeds.
 	{"runtime/synctest.go", "bubble.now = next", "$; if bubble.sim.ahead > 0 { bubble.sim.ahead++ }"},
-	{"runtime/time.go", "sec = bubble.now / (1000 * 1000 * 1000)", "now := bubble.now + bubble.sim.ahead; sec = now / 1e9"},
+	{"runtime/time.go", "sec = bubble.now / (1000 * 1000 * 1000)", "now := simNow(bubble); sec = now / 1e9"},
 	{"runtime/time.go", "nsec = int32(bubble.now % (1000 * 1000 * 1000))", "nsec = int32(now % 1e9)"},
 	{"math/rand/rng.go", "\npackage rand", `$; import "runtime"`},
 	{"math/rand/rng.go", "func (rng *rngSource) Uint64() uint64 {", "$ if runtime.SimHasJitter() { return runtime_rand() }"},

@@ -103,6 +103,11 @@ public final class Protocol {
     /** The calls {@code pause} that are in effect. */
     public List<Pauses> pauses;
 
+    /**
+     * What its clock shows, in ticks, with downtime. Needs {@code wantsClock} and edition 0.8.
+     */
+    public Integer clock;
+
     /** The node is not an initial member, so it must not bootstrap. */
     public Boolean joins;
 
@@ -745,6 +750,9 @@ public final class Protocol {
     /** Where {@code pause} can pause goroutines. Meant for a course's Raft. */
     public List<Places> places;
 
+    /** The library reads the time of day, so {@code start} should have {@code clock}. */
+    public Boolean wantsClock;
+
     /** The library's fault model. It limits the faults of random runs, and never the rules. */
     public Model model;
 
@@ -799,6 +807,11 @@ public final class Protocol {
 
     public About places(List<Places> places) {
       this.places = places;
+      return this;
+    }
+
+    public About wantsClock(boolean wantsClock) {
+      this.wantsClock = wantsClock;
       return this;
     }
 

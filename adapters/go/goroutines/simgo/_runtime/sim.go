@@ -34,6 +34,9 @@ type simState struct {
 	hasCrashed bool
 	ahead      int64 // by how many nanoseconds time.Now is ahead of the timers
 	local      any
+	// See SimClock. Without that call, tick is nil.
+	ticksBefore, skew int64
+	tick              *int64
 }
 
 // SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
@@ -51,9 +54,28 @@ func SimSeed(seed uint64, panicked func(any)) {
 	getg().bubble.sim = simState{user: simNext(&seed), calls: simNext(&seed), panicked: panicked}
 }
 
-// SimJitter sets the node's clock ahead by up to a second, and by another nanosecond with each timer.
+// SimClock lets the node's clock begin after some ticks of *tick nanoseconds each. Timers do not notice.
+func SimClock(ticks int64, tick *int64, skew int64) {
+	s := &getg().bubble.sim
+	s.ticksBefore, s.tick, s.skew = ticks, tick, skew
+}
+
+// simNow is what time.Now shows.
+func simNow(b *synctestBubble) int64 {
+	if b.sim.tick == nil {
+		return b.now + b.sim.ahead
+	}
+	return b.now + b.sim.ahead + b.sim.ticksBefore**b.sim.tick
+}
+
+// SimJitter sets the node's clock ahead by its skew, and by another nanosecond with each timer.
+// Without SimClock, it draws a skew of up to a second.
 func SimJitter() {
 	s := &getg().bubble.sim
+	if s.tick != nil {
+		s.ahead = 1 + s.skew
+		return
+	}
 	seed := s.calls ^ s.user // a copy, so that the streams stay as they are
 	s.ahead = 1 + int64(simNext(&seed)%1e9)
 }

@@ -173,6 +173,9 @@ pub struct Start {
     /// The last [`super::Write::state`] that became durable.
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: Option<String>,
+    /// What its clock shows, in ticks. It needs [`super::Hello::wants_clock`] and edition 0.8.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub clock: Option<u64>,
     /// It is not one of the nodes that the cluster began with, so it must not bootstrap.
     #[serde(default, skip_serializing_if = "is_default")]
     pub joins: bool,

@@ -40,6 +40,9 @@ pub struct Hello {
     /// It needs protocol 4, and is meant for Go.
     #[serde(default, skip_serializing_if = "is_default")]
     pub places: Vec<Place>,
+    /// Asks for [`super::Start::clock`]. It needs protocol 4.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub wants_clock: bool,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -66,6 +69,7 @@ impl Hello {
             model: Model::default(),
             bounds: vec![],
             places: vec![],
+            wants_clock: false,
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
