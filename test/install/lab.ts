@@ -25,6 +25,7 @@ const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>, string]
     { 'snapshot-lost': 'snapshot-lost', panic: 'panic', 'candidate-stays': 'candidate-stays' },
     '--runs 0',
   ],
+  ['2025', { 'snapshot-panics': 'panic' }, '--runs 0'],
   ['2025', { deadlock: 'deadlock' }, '--runs 0'],
   ['2021', { 'busy-loop': 'endless-loop' }, ''],
 ];
@@ -38,6 +39,10 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
   await checkLockingFix(shell.in('locking'));
   await checkCorrect(shell.in('correct'));
   await checkBugs(shell.in('bugs'));
+  await checkLateMessages(shell.in('late'));
+  await checkTrialFailure(shell.in('trial'));
+  await checkUnread(shell.in('unread'));
+  await checkHabits(shell.in('habits'));
   await checkBadInput(shell.in('bad'));
 }
 
@@ -119,6 +124,15 @@ async function checkCorrect(shell: Shell): Promise<void> {
   }
 }
 
+/** Random runs seldom reach these bugs, so the suite has a test of each. */
+async function checkLateMessages(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies']);
+  const { findings } = await itemsOf(shell, '--runs 0 --part B', 1);
+  const ids = findings.map(({ id }) => id);
+  for (const id of ['committed-entry-lost', 'commit-without-majority'])
+    assert.ok(ids.includes(id), ids.join());
+}
+
 async function checkBugs(home: Shell): Promise<void> {
   for (const [at, [layout, bugs, options]] of BUGS.entries()) {
     const shell = home.in(`${at}`);
@@ -131,6 +145,53 @@ async function checkBugs(home: Shell): Promise<void> {
       assert.equal(file === undefined, level === 'warning', `the scenario of ${id}`);
       if (/panic|deadlock|loop/.test(id)) assert.match(place ?? '', /^\w+\.go:\d+$/);
     }
+  }
+}
+
+/** No scenario calls Kill. */
+async function checkTrialFailure(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['kill-hangs']);
+  const { findings } = await itemsOf(shell, '--runs 0 --part A', 1);
+  assert.deepEqual(
+    findings.map(({ id, place }) => [id, place?.split(':')[0]]),
+    [['deadlock', 'raft.go']],
+  );
+}
+
+/** A bug that `lab` cannot see must not get a plain "Passed", nor a hint that names another field. */
+async function checkUnread(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['vote-not-saved', 'votes-in-a-map']);
+  const said = await shell.run('whitewater lab --runs 0');
+  assert.match(said, /\nNot checked: votes, .*cannot read your votedFor\.\n*$/);
+  assert.doesNotMatch(said, /✓|--hint/);
+}
+
+/** n2 ignores n0 until n0's clock is past its last request, and n1 is gone. */
+const RESTART = `cluster of 3
+tick 600
+elect 1
+elect 0
+isolate 2
+client foo
+tick until 0 has committed foo
+crash 0 1
+restart 0
+heal
+eventually 0.state is leader within 20 timeouts
+`;
+
+/** A Raft may compare the times in its RPCs, and poll for committed entries. */
+async function checkHabits(shell: Shell): Promise<void> {
+  const adapter = '--no-cause --adapter whitewater-out/lab/adapter';
+  layOut(shell.folder, '2025', ['sends-the-time', 'applier-polls']);
+  await itemsOf(shell, '--runs 0 --seed 3', 0);
+  await shell.run(`whitewater suite sessions/retry-after-a-restart.raft --seeds 1..10 ${adapter}`);
+  for (const [edition, status] of [
+    ['0.7', 1],
+    ['0.8', 0],
+  ] as const) {
+    shell.write('restart.raft', `edition ${edition}\n${RESTART}`);
+    await shell.run(`whitewater run restart.raft ${adapter}`, status);
   }
 }
 

@@ -43,6 +43,65 @@ export const CHANGES = {
   'busy-loop': [['raft.go', 'rf.canApply.Wait()', 'rf.mu.Unlock()\n\t\t\trf.mu.Lock()']],
   ...LOCKING_BUGS,
   ...LOCKING_HABITS,
+  'truncates-always': [
+    [
+      'replication.go',
+      /(?=\tfor offset, entry)/,
+      '\trf.log = rf.log[:args.PrevLogIndex+1-rf.base]\n\trf.persist()\n',
+    ],
+  ],
+  'counts-stale-replies': [
+    ['replication.go', 'if rf.currentTerm != args.Term {', 'if rf.role != leader {'],
+  ],
+
+  'make-hangs': [['raft.go', /(?=\tgo rf.ticker)/, '\trf.applier()\n']],
+  'start-panics': [['raft.go', 'Entry{rf.currentTerm, command}', 'rf.log[len(rf.log)]']],
+  'snapshot-panics': [
+    ['snapshot.go', 'rf.termAt(index), snapshot', 'rf.log[len(rf.log)].Term, snapshot'],
+  ],
+  'snapshot-deadlocks': [['snapshot.go', /(?=\tif index > rf.base)/, '\trf.GetState()\n']],
+  'snapshot-spins': [['snapshot.go', /(?=\tif index > rf.base)/, '\tfor index > rf.base {\n\t}\n']],
+  'get-state-keeps-lock': [
+    ['raft.go', /\tdefer rf.mu.Unlock\(\)\n(?=\treturn rf.currentTerm)/, ''],
+  ],
+  'kill-hangs': [['raft.go', /(?=\tatomic.StoreInt32)/, '\tmake(chan bool) <- true\n']],
+  'persist-bytes-panics': [body('raft.go', 'PersistBytes', '\tpanic("to do")\n')],
+
+  // These are correct.
+  'votes-in-a-map': [
+    ['raft.go', 'votedFor    int', 'ballots map[bool]int'],
+    ['raft.go', 'applyCh: applyCh}', 'applyCh: applyCh, ballots: map[bool]int{}}'],
+    ['raft.go', '&rf.votedFor', '&rf.ballots'],
+    ['raft.go', '{rf.currentTerm, rf.votedFor', '{rf.currentTerm, rf.ballots'],
+    ['raft.go', /rf\.votedFor/g, 'rf.ballots[true]'],
+    ['election.go', /rf\.votedFor/g, 'rf.ballots[true]'],
+  ],
+  'sends-the-time': [
+    [
+      'raft.go',
+      /(?=\tdeadline )/,
+      '\tnewest map[int]int64 // when each candidate has sent its newest request\n',
+    ],
+    ['raft.go', /(?=\trf.canApply =)/, '\trf.newest = map[int]int64{}\n'],
+    ['election.go', /(?<=LastLogTerm {2}int\n)/, '\tSentAt int64\n'],
+    [
+      'election.go',
+      'rf.termAt(rf.lastIndex())}',
+      'rf.termAt(rf.lastIndex()), time.Now().UnixNano()}',
+    ],
+    [
+      'election.go',
+      /(?=\trf.see\(args.Term\))/,
+      '\tif args.SentAt < rf.newest[args.CandidateId] {\n\t\treturn\n\t}\n\trf.newest[args.CandidateId] = args.SentAt\n',
+    ],
+  ],
+  'applier-polls': [
+    [
+      'raft.go',
+      'rf.canApply.Wait()',
+      'rf.mu.Unlock()\n\t\t\ttime.Sleep(50 * time.Millisecond)\n\t\t\trf.mu.Lock()',
+    ],
+  ],
 
   'only-a': WITHOUT_B,
   'only-a-b': WITHOUT_C,

@@ -29,6 +29,16 @@ export interface Built {
   readonly inferred?: readonly { name: string; found: string; by: string }[] | null;
   readonly missing?: readonly { name: string; candidates?: string[] | null; hint: string }[] | null;
   readonly notes?: readonly string[] | null;
+  /** The variables of Figures 2 and 13 for which no field was found. */
+  readonly unread?: readonly string[];
+  readonly trialFailures?: readonly TrialFailure[];
+}
+
+/** A panic, a deadlock or an endless loop in one of the runs with which the fields are inferred. */
+export interface TrialFailure {
+  readonly kind: string;
+  readonly message: string;
+  readonly place?: string;
 }
 
 /** Go's own message about code that does not compile. */
@@ -47,14 +57,43 @@ export async function buildAdapter(
     ...hint.flatMap((one) => ['-hint', one]),
   ];
   const { stdout, problem } = await go(words, join(packageRoot(), 'adapters', 'go'), signal);
-  if (problem !== undefined) {
-    const [first, ...more] = problem.split('\n');
-    throw new UsageError(`cannot build the adapter: ${first}`, ...more.slice(0, 10));
+  if (problem !== undefined) throw errorOf({ kind: 'builder', message: problem });
+  const answer = JSON.parse(stdout) as Built | { refusal: Refusal };
+  if ('refusal' in answer) throw errorOf(answer.refusal);
+  return answer;
+}
+
+interface Refusal {
+  readonly kind: string;
+  readonly message: string;
+}
+
+const SPACE =
+  "free some space for the results, the temporary folder and Go's cache (go env GOCACHE)";
+const ACCESS = 'let Go write there, or name another folder with --out, TMPDIR or GOCACHE';
+const MEMORY = 'close other programs, and type the command again';
+
+/** How Go's tools end a line about a fault of the machine, and what helps. */
+const MACHINE_FAULTS: readonly (readonly [RegExp, string])[] = [
+  [/(no space left on device|dis[ck] quota exceeded|not enough space on the disk\.?)$/i, SPACE],
+  [/(read-only file system|permission denied|access is denied\.?)$/i, ACCESS],
+  [/(cannot allocate memory|signal: killed|too many open files|temporarily unavailable)$/, MEMORY],
+];
+
+/** Blames the student's code only if the compiler names a line of it. */
+export function errorOf({ kind, message }: Refusal): UsageError | CompileError {
+  const lines = message.split('\n').map((line) => line.trimEnd());
+  for (const [ending, hint] of MACHINE_FAULTS) {
+    const line = lines.find((one) => ending.test(one));
+    if (line === undefined) continue;
+    return new UsageError(
+      `cannot build the adapter: ${line.replace(/^Your Raft .*?: /, '')}`,
+      hint,
+    );
   }
-  const answer = JSON.parse(stdout) as Built | { refusal: { kind: string; message: string } };
-  if (!('refusal' in answer)) return answer;
-  const { kind, message } = answer.refusal;
-  throw kind === 'compile' ? new CompileError(message) : new UsageError(message);
+  if (kind === 'compile' && /(\.go|go\.mod):\d+/.test(message)) return new CompileError(message);
+  if (kind !== 'compile' && kind !== 'builder') return new UsageError(message);
+  return new UsageError(`cannot build the adapter: ${lines[0]}`, ...lines.slice(1, 11));
 }
 
 /** Errors: a `UsageError` unless a supported Go is on the PATH. An old one cannot even compile the builder. */

@@ -13,12 +13,14 @@ import { typedLine } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
 import { buildAdapter, type Built, checkGo, CompileError } from './build.ts';
 import { bySeverity, type Finding, findingOf } from './finding.ts';
+import { notCheckedIn } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
 import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
 import { Results } from './results.ts';
 import { Search, searchText, type Tools } from './search.ts';
 import { topicIn } from './sightings.ts';
 import { storyOf, titleOf } from './story.ts';
+import { trialFindings } from './trials.ts';
 
 /** How many milestones a timeline has, and how many of the student's own log lines. */
 const MOMENTS = { usual: 5, verbose: 60 };
@@ -52,7 +54,9 @@ export async function labCommand(
   try {
     const totals = await test({ engine, raft, host, progress, options, built, results, report });
     const milliseconds = Math.round(host.now() - started);
-    report.add({ type: 'summary', part: built.part, ...totals, milliseconds, results: shown });
+    const { part, unread = [] } = built;
+    const coverage = { part, notChecked: notCheckedIn(built), unread };
+    report.add({ type: 'summary', ...coverage, ...totals, milliseconds, results: shown });
     return totals.status;
   } finally {
     progress.hide();
@@ -95,7 +99,13 @@ async function test(lab: Lab) {
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
   const met = search.found;
-  const gone = [...saved].filter(([key]) => !met.has(key) && !isInterrupted());
+  const found = [...met.values()].sort((one, other) =>
+    bySeverity(one.examples[0].sighting, other.examples[0].sighting),
+  );
+  const inTrials = trialFindings(lab.built, [...met.keys()].map(topicIn));
+  const isBack = (key: string): boolean =>
+    met.has(key) || inTrials.some(({ id }) => id === topicIn(key));
+  const gone = [...saved].filter(([key]) => !isBack(key) && !isInterrupted());
   // A search that stopped early may have missed the bug elsewhere.
   const fixed = gone.flatMap(([key, answer]) => (answer === 'fixed' && !search.isStuck ? key : []));
   for (const key of fixed) {
@@ -104,10 +114,10 @@ async function test(lab: Lab) {
   }
   // An edit has moved its place in the code, so it is saved under another key.
   for (const [key, answer] of gone) if (answer === 'still-fails') results.remove(key);
-  const found = [...met.values()].sort((one, other) =>
-    bySeverity(one.examples[0].sighting, other.examples[0].sighting),
+  const levels = [...inTrials, ...found.map(({ examples }) => examples[0].sighting)].map(
+    ({ level }) => level,
   );
-  const levels = found.map(({ examples }) => examples[0].sighting.level);
+  for (const item of inTrials) report.add(item);
   for (const one of found) {
     const finding = await findingOf(one, lab);
     progress.hide();

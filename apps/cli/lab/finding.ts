@@ -5,6 +5,7 @@ import { createRandomPort, LAB_WORK, Shrinker } from '../../../fuzz/index.ts';
 import type { Implementation } from '../../../sim/index.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
+import { isForeign } from './course-lines.ts';
 import type { Example, Found, Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
 import { TOPICS } from './topics.ts';
@@ -79,13 +80,18 @@ function simplerTexts(text: string, about: Implementation): string[] {
   const options = cluster.options.filter(
     (one) => one.kind !== 'setting' || /timeout/i.test(one.name.text),
   );
-  const lines = language.printStatements([
-    { action: { ...cluster, options }, span: test.clusterSpan },
-    ...statements,
-  ]);
   const header = text.slice(0, text.search(/^cluster of/m));
-  const plain = `${header}${lines.join('\n')}\n${test.convergence ? '' : 'no convergence\n'}`;
-  return [...new Set([plain.replace(/^check .* recover alone\n/m, ''), plain])];
+  const texts = [statements.filter(({ action }) => !isForeign(action)), statements].flatMap(
+    (kept) => {
+      const lines = language.printStatements([
+        { action: { ...cluster, options }, span: test.clusterSpan },
+        ...kept,
+      ]);
+      const plain = `${header}${lines.join('\n')}\n${test.convergence ? '' : 'no convergence\n'}`;
+      return [plain.replace(/^check .* recover alone\n/m, ''), plain];
+    },
+  );
+  return [...new Set(texts)];
 }
 
 /** After an interruption, the smallest so far. */

@@ -12,6 +12,7 @@ import {
 } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import type { Built } from './build.ts';
+import { type NotChecked, notCheckedLine } from './not-checked.ts';
 import { type LabOptions, type Part, PARTS } from './options.ts';
 import type { Sighting } from './sightings.ts';
 import type { Story } from './story.ts';
@@ -45,6 +46,10 @@ export interface FindingItem extends Story, Pick<Sighting, 'level' | 'place'> {
 export interface Summary {
   readonly type: 'summary';
   readonly part: Part;
+  /** Empty if all rules of those parts were checked. */
+  readonly notChecked: readonly NotChecked[];
+  /** The variables of Figures 2 and 13 for which no field was found. */
+  readonly unread: readonly string[];
   readonly tests: number;
   readonly runs: number;
   readonly failed: number;
@@ -182,9 +187,16 @@ export class LabReport {
     const all = `${counted(tests, 'test')} and ${counted(runs, 'random run')}`;
     const mild = warnings === 0 ? '' : `, with ${counted(warnings, 'warning')}`;
     const time = `(${Math.round(milliseconds / 1000)} s)`;
+    const limits = notCheckedLine(summary.notChecked, summary.unread);
+    const passed =
+      limits === undefined
+        ? this.style.good(`✓ Passed ${partsText(part)}: ${all}${mild} ${time}.`)
+        : this.style.remark(
+            `Passed what could be checked of ${partsText(part)}: ${all}${mild} ${time}.`,
+          );
     const verdict =
       status === 0
-        ? this.style.good(`✓ Passed ${partsText(part)}: ${all}${mild} ${time}.`)
+        ? passed
         : this.style.bad(
             `${counted(bugs, 'finding')}${mild}. Of ${all}, ${failed} failed ${time}.`,
           );
@@ -196,6 +208,7 @@ export class LabReport {
       ...(stopped === 'stuck' ? ['Stopped early, because each further run could hang too.'] : []),
       verdict,
       `Results are in ${printable(results)}.${next}`,
+      ...(limits === undefined ? [] : [this.style.remark(printable(limits))]),
     ];
   }
 

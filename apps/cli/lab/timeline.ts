@@ -2,7 +2,7 @@
 // and what their own code has printed.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { endpointName, type Packet, type TraceEvent } from '../../../sim/index.ts';
+import { endpointName, isClient, type Packet, type TraceEvent, WORLD } from '../../../sim/index.ts';
 import { pauseEvents, pauseText } from './pauses.ts';
 import type { Wording } from './wording.ts';
 
@@ -12,6 +12,8 @@ export interface Moment {
   /** Whether the student's code has printed it. */
   readonly isPrinted: boolean;
 }
+
+const RECOVERY = '— faults end, and the final recovery begins —';
 
 /** `most`: how many milestones to show, and how many printed lines. */
 export function timelineOf(
@@ -36,13 +38,16 @@ export function timelineOf(
   const rpcs = isStall ? repeatedExchange(events) : lastExchange(events, end);
   const shown = [
     ...withoutRetries(milestones).slice(-most),
-    ...printed.slice(-most),
+    ...lastOfEach(printed, serversOf(failure, rpcs), most),
     ...rpcs,
+    ...events.filter(({ kind }) => kind === 'phase').slice(-1),
     ...pauseEvents(events),
   ];
   const moments = shown
     .sort((one, other) => one.i - other.i)
     .map((event) => {
+      const time = wording.ms(event.tick);
+      if (event.kind === 'phase') return { time, text: RECOVERY, isPrinted: false };
       const isPrinted = event.said === 'log';
       const deed = isPrinted
         ? `prints: ${event.text}`
@@ -51,12 +56,34 @@ export function timelineOf(
           : (pauseText(event) ?? milestoneText(event) ?? rpcText(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
       return {
-        time: wording.ms(event.tick),
+        time,
         text: `${endpointName(event.node)} ${deed}${again}`,
         isPrinted,
       };
     });
   return [...moments, ...lastWords(failure, wording.ms(end), most)];
+}
+
+/** The servers that a failure is about. Empty if it is about the whole cluster. */
+function serversOf({ panic, about, events }: Failure, rpcs: readonly TraceEvent[]): number[] {
+  if (panic !== undefined) return [panic.node];
+  const violations = events.filter(({ kind }) => kind === 'violation');
+  const named = [...violations.map(({ node }) => node), ...(about?.nodes ?? [])].filter(
+    (node) => node !== WORLD && !isClient(node),
+  );
+  const exchanging = rpcs.flatMap(({ message }) => (message ? [message.from, message.to] : []));
+  return [...new Set(named.length > 0 ? named : exchanging)];
+}
+
+/** About `most` lines in all, of which each of these servers gets its share. */
+function lastOfEach(
+  printed: readonly TraceEvent[],
+  servers: readonly number[],
+  most: number,
+): TraceEvent[] {
+  if (servers.length === 0) return printed.slice(-most);
+  const share = Math.ceil(most / servers.length);
+  return servers.flatMap((server) => printed.filter(({ node }) => node === server).slice(-share));
 }
 
 /** A call that panics leaves no events, so the failure has what it has printed. */

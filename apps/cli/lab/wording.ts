@@ -4,6 +4,7 @@ import { type Action, clusterSetup, type TestCase } from '../../../dsl/index.ts'
 import { DEFAULT_OPTIONS } from '../../../core/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
+import { isForeign, settingOf } from './course-lines.ts';
 
 const RPCS = { vote: 'RequestVote', append: 'AppendEntries', snapshot: 'InstallSnapshot' };
 
@@ -58,9 +59,15 @@ export class Wording {
   /** What a line of a scenario means for the student's code. Empty if the line says it. */
   remarkOn(action: Action, line: string): string {
     if ('statement' in action) return this.remarkOn(action.statement.action, line);
+    // A block has several lines, which no one remark explains.
+    if (line.endsWith('; end')) return '';
+    if (isForeign(action)) return 'does nothing in the course, but shifts random choices';
+    if (action.kind === 'set') return this.remarkOnSetting(settingOf(action), line);
     const times =
-      /\b(?:tick(?: to)?|for|after|delay|every|within) (\d+)(?:\.\.(\d+))?(?! time)\b/.exec(line);
-    const range = action.kind === 'set' ? [] : (times?.slice(1).filter(Boolean) ?? []);
+      /\b(?:tick(?: to)?|(?<!aim |entries )for|after|delay|every|within) (\d+)(?:\.\.(\d+))?(?! time)\b/.exec(
+        line,
+      );
+    const range = times?.slice(1).filter(Boolean) ?? [];
     const kind = /\b\w+-(request|response)\b/.exec(line)?.[0];
     return [
       REMARKS[action.kind],
@@ -69,6 +76,28 @@ export class Wording {
     ]
       .filter(Boolean)
       .join('; ');
+  }
+
+  private remarkOnSetting(setting: string, line: string): string {
+    const numbers = / to (\d+)(?:\.\.(\d+))?$/.exec(line)?.slice(1).filter(Boolean) ?? [];
+    const time = numbers.map((ticks) => this.ms(Number(ticks))).join(' to ') || 'so many ticks';
+    const isOff = numbers[0] === '0';
+    switch (setting) {
+      case 'snapshot.every':
+        return isOff
+          ? 'the service calls Snapshot() only where a line says so'
+          : 'the service calls Snapshot() after this many entries';
+      case 'network.latency':
+        return `an RPC or a reply takes ${time}`;
+      case 'network.queue':
+        return isOff ? '' : 'a link carries at most this many RPCs and replies at once';
+      case 'client.timeout':
+        return `a client gives up after ${time}`;
+      case 'client.retry':
+        return `a client tries another server after ${time}`;
+      default:
+        return '';
+    }
   }
 
   private withRpcs(text: string): string {
@@ -91,7 +120,6 @@ const REMARKS: Partial<Record<Action['kind'], string>> = {
   clientCas: START,
   compact: 'Snapshot() with all that it has applied',
   snapshot: 'Snapshot() with all that it has applied',
-  set: 'the service calls Snapshot() after this many entries',
   restart: 'Make() with the saved state',
   elect: 'time passes until it is leader',
   timeOut: 'its election timeout passes',

@@ -27,7 +27,12 @@ type cluster struct {
 	// watch sees each request as it is sent, and each that arrives. Without it, all is recorded.
 	watch    func(from, to int, args reflect.Value, hasArrived bool)
 	lossTime time.Duration
+	// part is the last part of the lab that this trial has used.
+	part      string
+	openCalls []*openCall
 }
+
+func ignoreRequests(int, int, reflect.Value, bool) {}
 
 type server struct {
 	*student.Raft
@@ -47,7 +52,10 @@ type evidence struct {
 	commands  map[string]*command
 	trials    int
 
-	failure                           string
+	failures []failure
+	// trouble is the first failure as text, or a mistake of the adapter.
+	trouble string
+
 	refusal                           error
 	hasSent, hasLed, hasSaved         bool
 	hasAsked, hasStarted              bool // a leader was given a command, and took it
@@ -91,7 +99,7 @@ type command struct {
 func (e *evidence) trial(code student.Code, size int, script func(*cluster)) {
 	e.trials++
 	student.Alone(uint64(e.trials), func(node *hooks.Node) {
-		c := &cluster{evidence: e, hooks: node, lossTime: lossTime}
+		c := &cluster{evidence: e, hooks: node, lossTime: lossTime, part: "A"}
 		for id := range size {
 			s := &server{id: id, jobs: make(chan func(), 1)}
 			s.Raft = code.New(student.Surroundings{
@@ -109,7 +117,7 @@ func (e *evidence) trial(code student.Code, size int, script func(*cluster)) {
 		for _, s := range c.servers {
 			go c.serve(s)
 			go func() {
-				s.Make()
+				c.track("Make", s.Make)
 				e.fresh, e.refusal = c.stateOf(s), s.CheckSignatures()
 				e.hasSnapshotMethod, e.takesSnapshots = s.Has("Snapshot"), s.TakesBytes()
 			}()
@@ -119,16 +127,15 @@ func (e *evidence) trial(code student.Code, size int, script func(*cluster)) {
 		}) && e.refusal == nil {
 			script(c)
 		}
-		if e.failure == "" {
-			e.failure = node.Failure + node.Mistake
-		}
+		c.findHang()
+		c.keepFailure()
 	})
 }
 
 // serve is the service above one Raft.
 func (c *cluster) serve(s *server) {
 	for m, isOpen := s.Receive(s.jobs); isOpen; m, isOpen = s.Receive(s.jobs) {
-		if m.IsCommand || m.IsSnapshot && s.Installs(m) {
+		if m.IsCommand || m.IsSnapshot && c.installs(s, m) {
 			s.applied = max(s.applied, m.Index)
 		}
 		if known := c.commands[m.Command]; known != nil && m.IsCommand && !known.isApplied {
@@ -191,8 +198,13 @@ func (c *cluster) ask(work func()) bool {
 	if student.AtOnce(func() { work(); hasEnded = true }) {
 		return true
 	}
-	c.hasBlocked = c.hasBlocked || !slices.ContainsFunc(c.servers, func(s *server) bool { return s.isStalling })
+	c.hasBlocked = c.hasBlocked || !c.isStalling()
 	return c.until(10*pollTime, func() bool { return hasEnded })
+}
+
+// isStalling reports whether a service has stopped reading applyCh.
+func (c *cluster) isStalling() bool {
+	return slices.ContainsFunc(c.servers, func(s *server) bool { return s.isStalling })
 }
 
 // leader waits for the only leader among the servers that are not cut off.
@@ -201,7 +213,7 @@ func (c *cluster) leader() (found *server) {
 		var leaders []*server
 		for _, s := range c.servers {
 			isLeader := false
-			if !s.isCut && c.ask(func() { _, isLeader = s.GetState() }) && isLeader {
+			if !s.isCut && c.ask(func() { _, isLeader = c.getState(s) }) && isLeader {
 				leaders, found = append(leaders, s), s
 			}
 		}
@@ -218,8 +230,11 @@ func (c *cluster) start(leader *server) (index int) {
 	text, known := fmt.Sprint("command ", len(c.commands)), &command{trial: c.trials}
 	c.commands[text] = known
 	c.ask(func() {
-		term, wasLeader := leader.GetState()
-		given, _, isLeader := leader.Start(text)
+		term, wasLeader := c.getState(leader)
+		var given int
+		var isLeader bool
+		c.use("B")
+		c.track("Start", func() { given, _, isLeader = leader.Start(text) })
 		if c.hasAsked = c.hasAsked || wasLeader; isLeader && given >= 0 {
 			c.hasStarted, index, known.term = true, given, int64(term)
 		}
@@ -250,7 +265,7 @@ func (c *cluster) agree(count int) (leader *server) {
 func (c *cluster) sample(last int64) {
 	for _, s := range c.servers {
 		c.ask(func() {
-			term, isLeader := s.GetState()
+			term, isLeader := c.getState(s)
 			seen := sample{state: c.stateOf(s), term: int64(term), isLeader: isLeader, commit: int64(s.applied)}
 			if !s.isCut {
 				seen.last = last

@@ -18,6 +18,8 @@ import (
 const (
 	scoreMin   = 0.85
 	nameWeight = 0.08
+	// By this much, a field must beat chance to be suggested for a hint.
+	chanceMargin = 0.15
 )
 
 // A wanted is one variable to look for.
@@ -34,6 +36,8 @@ type candidate struct {
 	path   string
 	number int64
 	score  float64
+	// It explains no more than a field would that has nothing to do with the variable.
+	isChance bool
 }
 
 type example struct {
@@ -55,6 +59,7 @@ func (in *inference) number(w wanted, examples []example, offsets []int64, taken
 
 func rankNumbers(examples []example, offsets []int64, taken []string) (candidates []candidate) {
 	examples = distinct(examples)
+	chance := chanceOf(examples)
 	for _, path := range pathsIn(examples, func(leaf model.Leaf) bool { return leaf.Kind == 0 && !slices.Contains(taken, leaf.Path) }) {
 		best := candidate{path: path}
 		for _, offset := range offsets {
@@ -66,9 +71,20 @@ func rankNumbers(examples []example, offsets []int64, taken []string) (candidate
 		if best.score < scoreMin/2 {
 			best.number = 0
 		}
+		best.isChance = best.score < 1 && best.score <= max(chance+chanceMargin, 0.5)
 		candidates = append(candidates, best)
 	}
 	return candidates
+}
+
+// chanceOf is the share of examples that the best constant explains.
+func chanceOf(examples []example) float64 {
+	var wants []int64
+	for _, e := range examples {
+		wants = append(wants, e.want)
+	}
+	usual := commonest(wants)
+	return share(wants, func(want int64) bool { return want == usual })
 }
 
 // flag looks for a field that has one value if an example wants 1, and other values if it wants 0.
@@ -91,7 +107,7 @@ func rankFlags(examples []example, taken []string) (candidates []candidate) {
 		if len(values) > 0 {
 			is := model.Is{Path: path, Value: commonest(values)}
 			score := (share(yes, func(e example) bool { return is.In(e.values) }) + share(no, func(e example) bool { return !is.In(e.values) })) / 2
-			candidates = append(candidates, candidate{path: path, number: is.Value, score: score})
+			candidates = append(candidates, candidate{path: path, number: is.Value, score: score, isChance: score <= 0.5+chanceMargin})
 		}
 	}
 	return candidates
@@ -122,12 +138,7 @@ func (in *inference) choose(w wanted, candidates []candidate) candidate {
 		}
 	}
 	if at < 0 {
-		paths = slices.DeleteFunc(paths, func(path string) bool { return w.owner == "rf." && in.isConstant(path) })
-		if len(paths) == 0 && !w.isOptional {
-			in.note("No field can be %s, so Whitewater runs without the checks that need it.", w.name)
-		} else if !w.isOptional {
-			in.Missing = append(in.Missing, missing{w.name, paths[:min(len(paths), 6)], w.name + "=" + paths[0]})
-		}
+		in.noteMissing(w, candidates)
 		return candidate{}
 	}
 	if by == "hint" && candidates[at].score < scoreMin/2 {
@@ -135,6 +146,28 @@ func (in *inference) choose(w wanted, candidates []candidate) candidate {
 	}
 	in.found(w.name, w.owner+paths[at], by)
 	return candidates[at]
+}
+
+// noteMissing suggests only fields that behave somewhat like the variable, because a wrong hint causes false findings.
+func (in *inference) noteMissing(w wanted, candidates []candidate) {
+	isOfRaft := w.owner == "rf."
+	if isOfRaft || !w.isOptional {
+		in.Unread = append(in.Unread, w.name)
+	}
+	if w.isOptional {
+		return
+	}
+	var paths []string
+	for _, c := range candidates {
+		if !c.isChance && !(isOfRaft && in.isConstant(c.path)) {
+			paths = append(paths, c.path)
+		}
+	}
+	if len(paths) == 0 {
+		in.note("No field behaves like %s, so Whitewater runs without the checks that need it. It reads numbers, bools and strings in your structs, but none in a map or a slice.", w.name)
+		return
+	}
+	in.Missing = append(in.Missing, missing{w.name, paths[:min(len(paths), 6)], w.name + "=" + paths[0]})
 }
 
 // isConstant is for a field of Raft that never changes on any server, such as `me`.

@@ -25,6 +25,10 @@ type Answer struct {
 	Inferred []finding         `json:"inferred"`
 	Missing  []missing         `json:"missing"`
 	Notes    []string          `json:"notes"`
+	// Unread are the variables of Figures 2 and 13 for which no field was found.
+	Unread []string `json:"unread"`
+	// TrialFailures are bugs, whether or not a scenario shows them too.
+	TrialFailures []failure `json:"trialFailures"`
 }
 
 type refusal struct {
@@ -56,7 +60,7 @@ type inference struct {
 // Run takes a student's func Make, the part that was asked for or "", and hints as NAME=FIELD.
 func Run(makeRaft any, asked string, hints []string) (Answer, *model.Model) {
 	in := &inference{model: &model.Model{RPCs: map[string]*model.RPC{}}, hints: map[string]string{}, kinds: map[string]string{}}
-	in.Answer = Answer{Reports: []string{}, RPCs: map[string]string{}, Inferred: []finding{}, Missing: []missing{}}
+	in.Answer = Answer{Reports: []string{}, RPCs: map[string]string{}, Inferred: []finding{}, Missing: []missing{}, Unread: []string{}}
 	in.commands = map[string]*command{}
 	for _, hint := range hints {
 		name, field, _ := strings.Cut(hint, "=")
@@ -81,7 +85,7 @@ func (in *inference) runTrials(code student.Code, asked string) {
 		in.refuse("signature", "%s", in.evidence.refusal)
 		return
 	}
-	if !in.hasSent && in.failure == "" {
+	if !in.hasSent && in.trouble == "" {
 		in.refuse("skeleton", "No server sends an RPC within 12 seconds, as in the course's skeleton, so there is nothing to test yet: begin with the elections of part A.")
 		return
 	}
@@ -95,8 +99,12 @@ func (in *inference) runTrials(code student.Code, asked string) {
 	before := in.evidence
 	in.trial(code, 3, func(c *cluster) { c.takeSnapshots(longest) })
 	if in.findParts(asked); in.Part != "D" {
-		in.samples, in.exchanges, in.failure = before.samples, before.exchanges, before.failure
+		in.samples, in.exchanges, in.trouble = before.samples, before.exchanges, before.trouble
 	}
+	// What this trial sees says nothing about fields.
+	last := evidence{commands: map[string]*command{}, trials: in.trials}
+	last.trial(code, 3, func(c *cluster) { c.shutDown(in.Part, longest) })
+	in.TrialFailures = append(in.failuresUpTo(asked), last.failures...)
 	m := in.model
 	// Whitewater needs two heartbeats in a timeout. A node may campaign sooner than it expects.
 	m.Timeout, m.Longest, m.Heartbeat = max(shortest, 2*heartbeat), longest, heartbeat
@@ -123,9 +131,9 @@ func (in *inference) findAll() {
 		in.Reports = append(in.Reports, "writes")
 	}
 	m.Reports = in.Reports
-	if len(in.Reports) < 3 && (in.failure != "" || !in.hasLed) { // no hint would help
-		in.Missing, in.Notes = []missing{}, nil
-		in.note("Whitewater checks less until this is fixed, because it learns your fields from trial runs: %s.", cmp.Or(in.failure, "no leader was elected"))
+	if len(in.Reports) < 3 && (in.trouble != "" || !in.hasLed) { // no hint would help
+		in.Missing, in.Notes, in.Unread = []missing{}, nil, []string{}
+		in.note("Whitewater checks less until this is fixed, because it learns your fields from trial runs: %s.", cmp.Or(in.trouble, "no leader was elected"))
 		return
 	}
 	if len(in.Reports) < 3 && len(in.Missing)+len(in.Notes) == 0 {

@@ -122,7 +122,7 @@ func (in *inference) findStart(all []placed) bool {
 			score = min(score, share(later, fits))
 		}
 		way.HasPlaceholder = share(later, func(p placed) bool { return slices.Contains(in.snapshotIndexes, p.first) }) > 0.5
-		ways[label], candidates = way, append(candidates, candidate{path: label, score: score})
+		ways[label], candidates = way, append(candidates, candidate{path: label, score: score, isChance: score <= 0.5})
 	}
 	if try("fixed", model.Fixed, ""); candidates[0].score == 1 {
 		*log = ways["fixed"]

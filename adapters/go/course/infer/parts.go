@@ -14,17 +14,20 @@ type part struct {
 	isKnown bool
 }
 
-// findParts takes a part for written once it does anything. Whether it does so correctly is for the tests to say.
+// findParts takes a part for written once it does anything, even if that is to panic or to hang.
+// Whether it does so correctly is for the tests to say.
 func (in *inference) findParts(asked string) {
 	d := part{"D", in.hasSnapshot || in.hasTrimmed(), "Snapshot() neither trims the log nor saves a snapshot", in.hasOffered}
-	if !in.hasSnapshotMethod {
+	if len(in.failures) > 0 && in.failures[0].part == "D" || in.hasFailedIn("Snapshot") {
+		d.Written = true
+	} else if !in.hasSnapshotMethod {
 		d.Why, d.isKnown = "there is no Snapshot(), which the course has asked for since 2021", true
 	} else if d.Written && !in.takesSnapshots {
 		d.Written, d.Why = false, "no RPC handler takes a snapshot, as InstallSnapshot does"
 	}
 	in.Parts = []part{
 		{Part: "A", Written: true},
-		{"B", in.hasStarted, "Start() on a leader takes no command", in.hasAsked},
+		{"B", in.hasStarted || in.hasFailedIn("Start"), "Start() on a leader takes no command", in.hasAsked},
 		{"C", in.hasSaved, "nothing is saved in the persister", in.hasLed},
 		d,
 	}

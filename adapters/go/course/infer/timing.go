@@ -61,7 +61,7 @@ func (t *timing) measure(c *cluster) {
 
 // watchCandidates sees how often the terms of servers rise that reach nobody.
 func (t *timing) watchCandidates(c *cluster) {
-	c.watch = func(int, int, reflect.Value, bool) {}
+	c.watch = ignoreRequests
 	c.cutOnly(c.servers...)
 	t.retries = c.retries(12 * time.Second)
 	t.hasPreVote = c.hasSent && len(t.retries) == 0 && !slices.ContainsFunc(c.servers, func(s *server) bool { return c.termOf(s) > 0 })
@@ -70,7 +70,7 @@ func (t *timing) watchCandidates(c *cluster) {
 // watchWaiting lets no call return, and sees whether a leader goes on sending, and a candidate campaigning.
 func (t *timing) watchWaiting(c *cluster, longest time.Duration) {
 	requests := 0
-	c.watch = func(int, int, reflect.Value, bool) {}
+	c.watch = ignoreRequests
 	leader := c.leader()
 	if leader == nil {
 		return
@@ -107,7 +107,7 @@ func (c *cluster) retries(limit time.Duration) (gaps []time.Duration) {
 }
 
 func (c *cluster) termOf(s *server) (term int) {
-	c.ask(func() { term, _ = s.GetState() })
+	c.ask(func() { term, _ = c.getState(s) })
 	return term
 }
 

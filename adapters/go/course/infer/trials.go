@@ -94,6 +94,7 @@ func (c *cluster) takeSnapshots(pause time.Duration) {
 		if c.hasOffered = true; !leader.Has("Snapshot") {
 			return
 		}
+		c.use("D")
 		snapshot := protocol.Snapshot{Index: uint64(leader.applied - 1)}
 		for _, known := range c.commands {
 			if known.isApplied && known.index == int64(snapshot.Index) && known.trial == c.trials {
@@ -103,7 +104,9 @@ func (c *cluster) takeSnapshots(pause time.Duration) {
 		c.snapshotIndexes = append(c.snapshotIndexes, int64(snapshot.Index))
 		for _, s := range c.servers {
 			if !s.isCut && len(s.jobs) == 0 {
-				s.jobs <- func() { s.Snapshot(int(snapshot.Index), student.WriteSnapshot(snapshot)) }
+				s.jobs <- func() {
+					c.track("Snapshot", func() { s.Snapshot(int(snapshot.Index), student.WriteSnapshot(snapshot)) })
+				}
 			}
 		}
 		c.wait(5 * pollTime)
@@ -114,5 +117,34 @@ func (c *cluster) takeSnapshots(pause time.Duration) {
 		c.cutOnly()
 		c.wait(pause)
 		c.agree(1)
+	}
+}
+
+// shutDown calls the methods that no scenario does, as the course's tester would at the end of a test.
+func (c *cluster) shutDown(part string, pause time.Duration) {
+	c.watch = ignoreRequests
+	if part == "A" {
+		c.leader()
+	} else {
+		c.agree(1)
+	}
+	c.callEverywhere("PersistBytes")
+	c.wait(pause)
+	if c.hooks.HasEnded() || len(c.openCalls) > 0 {
+		return
+	}
+	c.cutOnly(c.servers...)
+	c.callEverywhere("Kill")
+	c.until(returnTimeMax, func() bool { return len(c.openCalls) == 0 })
+	c.wait(pause)
+	// A goroutine that spins after Kill() has returned only wastes time, but a panic ends the course's tests.
+	if c.hooks.Diagnosis.Kind == "endless loop" && len(c.openCalls) == 0 {
+		c.hooks.Failure = ""
+	}
+}
+
+func (c *cluster) callEverywhere(method string) {
+	for _, s := range c.servers {
+		student.AtOnce(func() { c.track(method, func() { s.CallIfAny(method) }) })
 	}
 }

@@ -163,6 +163,13 @@ func (r *Raft) Snapshot(index int, snapshot []byte) {
 	call(r.Value.MethodByName("Snapshot"), index, snapshot)
 }
 
+// CallIfAny calls a method without parameters that only some years of the course have, such as Kill.
+func (r *Raft) CallIfAny(name string) {
+	if method := r.Value.MethodByName(name); method.IsValid() && method.Type().NumIn() == 0 {
+		call(method)
+	}
+}
+
 // Installs asks CondInstallSnapshot, in the years that have it.
 func (r *Raft) Installs(m Applied) bool {
 	return !r.Has("CondInstallSnapshot") || call(r.Value.MethodByName("CondInstallSnapshot"), m.Term, m.Index, m.Snapshot)[0].Bool()

@@ -1,0 +1,40 @@
+// What a result of `lab` says nothing about, because the student's fields or RPCs could not be read.
+
+import type { Built } from './build.ts';
+
+export interface NotChecked {
+  /** A report that the adapter lacks, or the one variable that it can do without. */
+  readonly code: 'status' | 'writes' | 'messages' | 'commitIndex';
+  readonly what: string;
+}
+
+export function notCheckedIn({ part, reports, unread = [] }: Built): NotChecked[] {
+  const stored = {
+    A: 'votes',
+    B: 'votes and the log',
+    C: 'votes, the log and what persist() saves',
+    D: 'votes, the log, what persist() saves and how snapshots trim the log',
+  }[part];
+  const all: readonly NotChecked[] = [
+    { code: 'status', what: 'terms and roles' },
+    { code: 'writes', what: stored },
+    { code: 'messages', what: 'what RPCs and replies say' },
+    { code: 'commitIndex', what: 'commitIndex, beyond what is applied or sent' },
+  ];
+  return all.filter(({ code }) =>
+    code === 'commitIndex' ? unread.includes(code) : !reports.includes(code),
+  );
+}
+
+/** Undefined if everything was checked. */
+export function notCheckedLine(
+  notChecked: readonly NotChecked[],
+  unread: readonly string[],
+): string | undefined {
+  if (notChecked.length === 0) return undefined;
+  const why =
+    unread.length === 0
+      ? 'The lines at the top say why'
+      : `Whitewater cannot read your ${unread.join(', ')}`;
+  return `Not checked: ${notChecked.map(({ what }) => what).join('; ')}. ${why}.`;
+}
