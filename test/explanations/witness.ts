@@ -117,6 +117,7 @@ export class Witness {
         if (change.code === 'wipe') set(blank());
         if (/^(pause|resume)/.test(change.code)) set({ isPaused: change.code === 'pause' });
         return;
+      case 'goroutine':
       case 'ended':
     }
   }
