@@ -50,12 +50,17 @@ export function cFiles(): { header: string; tables: string } {
 #include <stddef.h>
 #include <stdint.h>
 
+// Fields keep the order of the protocol's reference, which initializers in C++ must follow.
+// The structs live for one call, so their padding costs nothing.
+// NOLINTBEGIN(clang-analyzer-optin.performance.Padding)
+
 typedef struct ww_bytes {
   const void *data;
   size_t size;
 } ww_bytes;
 
 ${parts.map(({ types }) => types).join('\n')}
+// NOLINTEND(clang-analyzer-optin.performance.Padding)
 #endif
 `;
   const tables = `// ${HEADER}

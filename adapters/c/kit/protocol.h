@@ -8,6 +8,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+// Fields keep the order of the protocol's reference, which initializers in C++ must follow.
+// The structs live for one call, so their padding costs nothing.
+// NOLINTBEGIN(clang-analyzer-optin.performance.Padding)
+
 typedef struct ww_bytes {
   const void *data;
   size_t size;
@@ -735,4 +739,5 @@ typedef struct ww_call {
   ww_call_goroutines goroutines;
 } ww_call;
 
+// NOLINTEND(clang-analyzer-optin.performance.Padding)
 #endif
