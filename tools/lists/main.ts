@@ -57,6 +57,9 @@ try {
   if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
   const adapter = switches.commandFor(copy.buildAdapter('planted'));
   if (!existsSync(list)) prepareList(adapter);
+  // If the job is red anyway, a red look-alike proves nothing.
+  const unchanged = pushJob('harmless', adapter);
+  if (unchanged !== 'green') throw new Error(`without a change, the job is ${unchanged}`);
   const chosen = ids.length === 0 ? all : ids.flatMap((id) => all.filter((one) => one.id === id));
   const hashes = chosen.some(({ kind }) => kind === 'harmless') ? await hashesOf(adapter) : [];
   for (const change of chosen) {
@@ -64,7 +67,9 @@ try {
     const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
     const differing = changed?.filter((hash, at) => hash !== hashes[at]).length ?? 0;
     const hashed = changed ? `, ${differing} of ${HASHED_RUNS} hashes differ` : '';
-    console.log(`${change.kind} ${change.id}: ${pushJob(change, adapter)}${hashed}`);
+    const outcome = pushJob(change.kind, adapter);
+    const idle = switches.struck().includes(change.id) ? '' : ', it changed no run';
+    console.log(`${change.kind} ${change.id}: ${outcome}${idle}${hashed}`);
   }
 } finally {
   copy.remove();
@@ -83,7 +88,7 @@ function prepareList(adapter: string): void {
 }
 
 /** A look-alike stops at its first failure. The suite reruns all scenarios of the list, so it says what is fixed. */
-function pushJob({ id, kind }: Change, adapter: string): string {
+function pushJob(kind: Change['kind'], adapter: string): string {
   const parts = new Map<string, Summary>();
   const bail = kind === 'look-alike' ? ['--bail'] : [];
   const suite = whitewater(adapter, 'suite', ...(values.topic ? [values.topic] : []), ...bail);
@@ -91,9 +96,10 @@ function pushJob({ id, kind }: Change, adapter: string): string {
   const isDecided = kind === 'fix' || (kind === 'look-alike' && suite.status !== 0);
   if (!isDecided && values.runs !== '0') parts.set('fuzz', fuzz(adapter, PUSH_RUNS, ...bail));
   const red = [...parts].filter(([, { status }]) => status !== 0);
-  const reasons = red.map(([part, { status, knownFindings }]) => {
+  const reasons = red.map(([part, { status, knownFindings, suite: score }]) => {
+    const tests = score?.failures.map(({ scenario }) => scenario) ?? [];
     const risen = knownFindings?.risen?.map((one) => `${one.signature} in ${one.count} runs`) ?? [];
-    return `${part}: ${[`status ${status}`, ...risen].join(', ')}`;
+    return `${part}: ${[`status ${status}`, ...tests, ...risen].join(', ')}`;
   });
   const lists = [...parts.values()].flatMap(({ knownFindings }) => knownFindings ?? []);
   const fixed = lists.flatMap((one) => one.fixed ?? []).map(({ reason }) => `fixed: ${reason}`);
@@ -102,7 +108,6 @@ function pushJob({ id, kind }: Change, adapter: string): string {
     .map(({ reason, why }) => `cannot tell: ${reason} (${why})`);
   return [
     red.length === 0 ? 'green' : `red (${reasons.join('; ')})`,
-    ...(switches.struck().includes(id) ? [] : ['it changed no run']),
     ...new Set([...fixed, ...undecided]),
   ].join(', ');
 }
