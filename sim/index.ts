@@ -239,6 +239,7 @@ export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
+export { withWrittenMembers } from './common/written-members.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';

@@ -43,7 +43,7 @@ import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
 import type { Evidence } from './checks/facts/evidence.ts';
 import { noteSetting } from './faults/hosts.ts';
-import { noteDeparture } from './faults/outside-model.ts';
+import { noteDeparture, noteShortTimeouts } from './faults/outside-model.ts';
 import { guarded } from './guard.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
 import { LinkOrder } from './network/link-order.ts';
@@ -217,6 +217,7 @@ export class World implements WorldView {
     if (isOutside(this.raft.about, 'reordering')) this.network.order = new LinkOrder();
     try {
       noteDeparture(this, 'cluster-size');
+      noteShortTimeouts(this);
       this.guarded(() => {
         for (const server of this.nodes) startNode(this, server);
       });

@@ -30,7 +30,8 @@ class Node:
         self.host = host
         self.seconds = {
             "heartbeat": options["heartbeatTicks"] * tick,
-            "shortest": options["electionTimeoutTicksMin"] * tick,
+            # A timer shows at the end of its tick, so this needs the tick before the minimum.
+            "shortest": (options["electionTimeoutTicksMin"] - 0.99) * tick,
             "longest": options["electionTimeoutTicksMax"] * tick,
         }
         self.raft = Raft(call["id"], call["members"]["voters"], dict(call), self.seconds, self)

@@ -84,7 +84,7 @@ export async function checkAdapterCommand(
 function* allResults(open: () => Connection, grep: string): Generator<ConformanceResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
-  for (const result of checkConformance(connection, grep, pause)) {
+  for (const result of checkConformance(connection, grep, pause, open)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
     if (failure !== undefined) failure.lastOutput = connection.end();
@@ -111,7 +111,7 @@ function objectOf(result: ConformanceResult): object {
 }
 
 function linesOf(result: ConformanceResult, style: Style, width: number): string[] {
-  const { name, outcome, required, answered = '', advice = '', failure } = result;
+  const { name, outcome, required, answered = '', advice = '', noteReason = '', failure } = result;
   if (outcome === 'passed' && answered === '') return [`${style.good('✓')} ${name}`];
   const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
   if (failure !== undefined) {
@@ -122,7 +122,7 @@ function linesOf(result: ConformanceResult, style: Style, width: number): string
     text.split('\n').flatMap((line, at) => fieldOf(at === 0 ? title : '', line, style, width)),
   );
   if (outcome === 'passed')
-    return [style.remark(`! ${name} (only a note before protocol 3)`), ...lines];
+    return [style.remark(`! ${name} (only a note ${noteReason})`), ...lines];
   return [`${style.bad('✗')} ${style.bad(name)}`, ...lines];
 }
 

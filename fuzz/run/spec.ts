@@ -105,9 +105,10 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const { fitsClusters, variesHosts } = EDITIONS[edition ?? DEFAULT_EDITION];
   const excludes = (fault: ExcludableFault): boolean => !!about && isOutside(about, fault);
+  const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
-    ? USUAL_TIMING
-    : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'));
+    ? { ...USUAL_TIMING, shortest: delays }
+    : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'), delays);
   const options = [
     ...learnersOption(dice, overrides.learners),
     ...paperOptions(dice),
@@ -122,7 +123,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,
-    ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing.heartbeat)),
+    ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing)),
     ...settings(dice),
     ...randomLines(
       profile,
@@ -212,15 +213,24 @@ interface Timing {
   readonly options: readonly string[];
   readonly lines: readonly string[];
   readonly heartbeat: number;
+  /** The shortest election timeout that the library's model allows with this latency. */
+  readonly shortest: number;
 }
 
-const USUAL_TIMING: Timing = { options: [], lines: [], heartbeat: 2 };
+const USUAL_TIMING = { options: [], lines: [], heartbeat: 2 };
+const USUAL_TIMEOUT = 10;
 
 /**
  * Latencies and timeouts that still let elections succeed: a round trip and its disk writes fit
  * well into the shortest election timeout (5.6). With `doubles`, the longest is twice as long.
+ * A timeout is at least `delays` times the longest latency.
  */
-function drawTiming(dice: Streams, doubles: boolean, hasInstantDisks: boolean): Timing {
+function drawTiming(
+  dice: Streams,
+  doubles: boolean,
+  hasInstantDisks: boolean,
+  delays: number,
+): Timing {
   const latency = drawLatency(dice, 'latency', 20, [0, 1, 2, 4]);
   const diskLatency = drawLatency(dice, 'disk', hasInstantDisks ? 0 : 30, [0, 1, 3, 6]);
   const lines: string[] = [];
@@ -229,8 +239,10 @@ function drawTiming(dice: Streams, doubles: boolean, hasInstantDisks: boolean): 
     lines.push(`set disk.latency to ${diskLatency.least}..${diskLatency.most}`);
   const roundTrip = 2 * Math.max(1, latency.most) + 2 * diskLatency.most;
   const isAlike = dice('equal timeouts').chance(7);
-  if (roundTrip <= 8 && !isAlike && !dice('timing').chance(25)) return { ...USUAL_TIMING, lines };
-  const least = roundTrip + dice('shortest timeout').pick([2, 4, 8, 15, 30]);
+  const shortest = delays * Math.max(1, latency.most);
+  if (roundTrip <= 8 && shortest <= USUAL_TIMEOUT && !isAlike && !dice('timing').chance(25))
+    return { ...USUAL_TIMING, lines, shortest };
+  const least = Math.max(shortest, roundTrip + dice('shortest timeout').pick([2, 4, 8, 15, 30]));
   // Candidates with almost equal timeouts tie again and again, unless logs or leaders decide.
   const spread = isAlike
     ? dice('timeout difference').pick([0, 0, 1])
@@ -240,7 +252,7 @@ function drawTiming(dice: Streams, doubles: boolean, hasInstantDisks: boolean): 
     `electionTimeout ${least}..${least + (doubles ? least : spread)}`,
     `heartbeat ${heartbeat}`,
   ];
-  return { options, lines, heartbeat };
+  return { options, lines, heartbeat, shortest };
 }
 
 function drawLatency(
@@ -254,7 +266,7 @@ function drawLatency(
   return { least, most: least + dice(`${name} spread`).pick(spreads) };
 }
 
-function oddOptions(dice: Streams, size: number, heartbeat: number): string[] {
+function oddOptions(dice: Streams, size: number, { heartbeat, shortest }: Timing): string[] {
   const lines: string[] = [];
   // One node has another option than the rest, as during an upgrade.
   if (dice('mixed options').chance(16)) {
@@ -265,7 +277,7 @@ function oddOptions(dice: Streams, size: number, heartbeat: number): string[] {
   // One node campaigns earlier than the rest.
   if (dice('impatient').chance(8)) {
     const node = dice('impatient node').between(0, size - 1);
-    const least = heartbeat + dice('impatient least').between(2, 8);
+    const least = Math.max(shortest, heartbeat + dice('impatient least').between(2, 8));
     const most = least + dice('impatient spread').pick([0, 3, 9]);
     lines.push(`set ${node}.electionTimeout to ${least}..${most}`);
   }

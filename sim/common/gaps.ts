@@ -174,9 +174,10 @@ export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack):
 
 /** What random runs leave out because of a library's model; undefined if nothing. */
 export function modelGap({ model = {} }: Implementation): Gap | undefined {
-  const { excludes = [], clusterSizes } = model;
+  const { excludes = [], clusterSizes, electionTimeoutTicksMin: least } = model;
   const sizes = clusterSizes ? [`cluster sizes other than ${clusterSizes.join(' or ')}`] : [];
-  const left = [...new Set(excludes), ...sizes];
+  const timeouts = least === undefined ? [] : [`election timeouts below ${least} message delays`];
+  const left = [...new Set(excludes), ...sizes, ...timeouts];
   if (left.length === 0) return undefined;
   const text = `faults outside the library’s model: ${left.join(', ')}`;
   return { kind: 'skipped', code: 'faults/outside-model', text };

@@ -1,7 +1,9 @@
 // What a host and a library exchange besides the calls of `Raft` and their `Output`.
 
 import type {
+  ConfigurationAt,
   Entry,
+  Log,
   LogIndex,
   NodeId,
   Node,
@@ -9,6 +11,7 @@ import type {
   RequestId,
   Snapshot,
   Term,
+  Write,
 } from '../../core/index.ts';
 import type { PausedGoroutine } from './places.ts';
 import type { Stack } from './stack.ts';
@@ -20,6 +23,8 @@ export interface Stored {
   readonly votedFor: NodeId;
   /** Opaque to the host. */
   readonly state?: string | undefined;
+  /** Only if the log in memory differs: the log that the write leaves, and what it changes. */
+  readonly written?: { readonly log: Log; readonly commitIndex: LogIndex; readonly write: Write };
 }
 
 /** Something that a library's answer tells its host. */
@@ -58,6 +63,8 @@ export type LogWrite =
   | { readonly kind: 'covered'; readonly entry: Position; readonly coveredTerm: Term }
   /** It appends an entry of another term than its `last`. */
   | { readonly kind: 'other-term'; readonly entry: Position; readonly last: Position }
+  /** It has stored a configuration apart from its log, and uses it. */
+  | { readonly kind: 'stored-members'; readonly members: ConfigurationAt }
   /** It removes the entries up to `upTo` of a log that ends at `lastIndex`. Its snapshot ends at `covered`. */
   | {
       readonly kind: 'compaction';
@@ -79,7 +86,7 @@ export interface Library {
   readonly afterStart: ((node: Node, out: Output) => void) | null;
   /** Makes a call that needs no translation. Returns why it was refused. */
   order(node: Node, order: Order, out: Output): string | undefined;
-  /** What the node's last write stores. */
+  /** What the node's last write stores. Ask once for each write. */
   stored(node: Node): Stored;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */
   unheardTicks(node: Node): number;

@@ -102,19 +102,24 @@ export interface FaultModel {
   readonly excludes?: readonly ExcludableFault[];
   /** The numbers of voters with which a cluster may start. Default: all. */
   readonly clusterSizes?: readonly number[];
+  /** The shortest election timeout with which the library works if a message takes one tick. */
+  readonly electionTimeoutTicksMin?: number;
 }
 
 /** A way in which a test can leave a model. */
-export type Departure = ExcludableFault | 'cluster-size';
+export type Departure = ExcludableFault | 'cluster-size' | 'short-timeout';
 
 /** Whether a library's model rules something out. `voters`: how many the cluster starts with. */
 export function isOutside({ model }: Implementation, departure: Departure, voters = 0): boolean {
   if (departure === 'cluster-size') return model?.clusterSizes?.includes(voters) === false;
+  if (departure === 'short-timeout') return model?.electionTimeoutTicksMin !== undefined;
   return model?.excludes?.includes(departure) === true;
 }
 
 /** `a link delivers a message twice`. */
 export function departureText({ model }: Implementation, departure: Departure): string {
+  if (departure === 'short-timeout')
+    return `an election timeout is shorter than ${model?.electionTimeoutTicksMin ?? 0} ticks`;
   if (departure !== 'cluster-size') return EXCLUDABLE_FAULTS[departure];
   return `the number of voters at the start is not ${(model?.clusterSizes ?? []).join(' or ')}`;
 }

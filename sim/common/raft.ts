@@ -33,6 +33,8 @@ export interface Boot {
   readonly edition?: Edition;
   /** What its clock shows, in ticks. That goes on while the node is down. */
   readonly clock?: number;
+  /** See `Disk.isWrittenApart`. */
+  readonly isWrittenApart?: boolean;
 }
 
 /** What a node can get ahead of its turn. */

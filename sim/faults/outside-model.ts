@@ -13,8 +13,15 @@ export function noteDeparture(world: World, departure: Departure): void {
   world.note('outside the library’s model', departureText(raft.about, departure));
 }
 
+export function noteShortTimeouts(world: World): void {
+  const least = world.raft.about.model?.electionTimeoutTicksMin ?? 0;
+  if (world.nodes.some(({ options }) => options.electionTimeoutTicksMin < least))
+    noteDeparture(world, 'short-timeout');
+}
+
 /** After a line that has changed options or settings. */
 export function noteMixedOptions(world: World): void {
+  noteShortTimeouts(world);
   if (!isOutside(world.raft.about, 'mixed-options')) return;
   const [first, ...others] = world.nodes.filter(({ condition }) => condition !== 'absent');
   if (others.some((other) => optionsText(other) !== optionsText(first)))

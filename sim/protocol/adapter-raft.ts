@@ -127,8 +127,9 @@ export class AdapterRaft implements Raft {
 
   acknowledgeWrite(node: Node, { term, lastIndex, lastTerm }: WritePosition, out: Output): void {
     node.stableTerm = Math.max(node.stableTerm, term);
-    if (node.log.holds(lastIndex, lastTerm)) node.stableIndex = lastIndex;
     const { remote, mirror } = mirrored(node);
+    if (node.log.holds(lastIndex, lastTerm))
+      node.stableIndex = mirror.written?.agreedIndex(node.log, lastIndex) ?? lastIndex;
     const count = mirror.writes.at(0) ?? 0;
     mirror.writes = mirror.writes.slice(1);
     mirror.writesDurable += count;
@@ -230,6 +231,7 @@ export class AdapterRaft implements Raft {
       : takeSnapshot(node, data, out);
     if (snapshot !== null) {
       mirror.offeredSnapshot = snapshot.index;
+      if (!this.onlyOffers) mirror.written?.keep(snapshot);
       act(node, { call: 'snapshot', snapshot: snapshotTo(snapshot) }, out);
     }
     mirror.wantsSnapshot = false;
@@ -241,7 +243,10 @@ export class AdapterRaft implements Raft {
     const index = Math.min(upTo, snapshot?.index ?? 0);
     if (index <= Math.max(log.baseIndex, mirror.offeredCompaction)) return;
     if (this.onlyOffers) mirror.offeredCompaction = index;
-    else compactTo(mirrored(node), index, out);
+    else {
+      compactTo(mirrored(node), index, out);
+      mirror.written?.compactTo(mirrored(node), index);
+    }
     act(node, { call: 'compact', index }, out);
   }
 
@@ -304,7 +309,10 @@ function libraryOf({ hello, about }: Adapter): Library {
         mirrored(node).mirror.unheardTicks = 0;
       return act(node, order as NodeCall, out);
     },
-    stored: (node) => mirrored(node).mirror.stored,
+    stored(node) {
+      const { stored, written } = mirrored(node).mirror;
+      return written ? { ...stored, written: written.takeChanges(mirrored(node)) } : stored;
+    },
     unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
     takeNotices(node) {
       finishCall(mirrored(node));

@@ -163,7 +163,9 @@ function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   const { protocol, bounds = [], waivers = [] } = hello;
   const early = hello.wantsClock
     ? 'wantsClock'
-    : (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
+    : hello.model?.electionTimeoutTicksMin !== undefined
+      ? 'model.electionTimeoutTicksMin'
+      : (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
   if (protocol < 4 && early !== undefined)
     return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
   for (const { rule, timeouts, reason } of bounds) {

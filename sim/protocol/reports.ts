@@ -5,7 +5,7 @@ import { type Implementation, isReported, type Report, reportFor, REPORTS } from
 import type { AdapterOutput, HelloAnswer } from './messages.ts';
 
 const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
-const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot'] as const;
+const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedMembers'] as const;
 
 /** How `reports` contradicts the rest of the answer to `hello`, as the end of a sentence about that. */
 export function contradictionInReports({
@@ -31,9 +31,10 @@ export function undeclaredIn(
   { protocol }: HelloAnswer,
   about: Pick<Implementation, 'reports'>,
 ): string | undefined {
-  const { applied, restored, adapterError, stacks, diagnosis } = output;
-  if (protocol < 4 && (has(stacks) || diagnosis !== undefined))
-    return `has a field \`${has(stacks) ? 'stacks' : 'diagnosis'}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
+  const { applied, restored, adapterError } = output;
+  const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
+  if (newer !== undefined)
+    return `has a field \`${newer}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
     const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
     if (protocol < 3 && field !== undefined)
@@ -54,6 +55,14 @@ export function undeclaredIn(
       );
   }
   return isReported(about, 'writes') ? undefined : undeclaredLogIn(output);
+}
+
+function fieldOfVersion4(output: AdapterOutput): string | undefined {
+  if (has(output.stacks)) return 'stacks';
+  if (output.diagnosis !== undefined) return 'diagnosis';
+  if (has(output.memory)) return 'memory';
+  if (output.storedMembers !== undefined) return 'storedMembers';
+  return output.write?.diskOnly === true ? 'write.diskOnly' : undefined;
 }
 
 function undeclaredLogIn(output: AdapterOutput): string | undefined {

@@ -13,6 +13,7 @@ import { type Call, type HelloAnswer, SENT_IF_LISTED } from './messages.ts';
 import type { Extent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
+import { WrittenLog } from './mirror/written-log.ts';
 import { type Past, UNBORN } from './past.ts';
 import { RemoteNode } from './remote-node.ts';
 import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
@@ -39,7 +40,9 @@ export function startNode(
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
   const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
   const covered = snapshot?.index ?? 0;
-  const kept = snapshots === 'library' ? entries : entries.filter(({ index }) => index > covered);
+  const written = boot.isWrittenApart === true ? WrittenLog.apartFromSnapshot(durable) : undefined;
+  const isWhole = snapshots === 'library' || written !== undefined;
+  const kept = isWhole ? entries : entries.filter(({ index }) => index > covered);
   extent.addNodes(members);
   extent.addNodes({ voters: [id] });
   extent.addIndex(Math.max(covered, (entries.at(-1) ?? base).index));
@@ -70,8 +73,10 @@ export function startNode(
     ...(hasClock ? { clock: boot.clock ?? 0 } : {}),
   });
   if (refused !== undefined) throw new Unsupported(refused);
+  // A log that does not lead to the snapshot is of no use, although the library has yet to remove it.
+  const usable = written && snapshot ? { ...durable, base: snapshot, entries: [] } : durable;
   // Where the term is a write of its own, an entry may be durable before its term.
-  const enough = { ...durable, term: Math.max(term, (entries.at(-1) ?? base).term) };
+  const enough = { ...usable, term: Math.max(term, (usable.entries.at(-1) ?? usable.base).term) };
   const node = Object.assign(
     restoreNode(id, options, joiners === 'empty' ? initial : members, enough),
     {
@@ -90,6 +95,7 @@ export function startNode(
   // Only the library can read its term from an opaque disk.
   if (!node.mirror.hasLog) node.currentTerm = status?.term ?? 0;
   node.mirror.appliedAtStart = applied;
+  node.mirror.written = written;
   node.mirror.guessesRejections = isFirstVersion && boot.edition?.guessesRejections === true;
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration);

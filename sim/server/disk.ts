@@ -62,6 +62,8 @@ export class Disk {
   commitIndex: LogIndex = 0;
   /** How far a durable state machine had come when its node last crashed. */
   applied: AppliedEnd | null = null;
+  /** Whether a library writes it apart from its memory, so that a snapshot may be ahead of the log. */
+  isWrittenApart = false;
   /** In the order in which they were started. */
   pending: PendingWrite[] = [];
 
@@ -94,6 +96,11 @@ export class Disk {
   /** Index of the last entry that became durable, lost since or not. */
   get lastIndex(): LogIndex {
     return this.base.index + this.entries.length;
+  }
+
+  /** The same, or the end of a snapshot that a library has stored ahead of its log. */
+  get coveredIndex(): LogIndex {
+    return Math.max(this.lastIndex, this.snapshot?.index ?? 0);
   }
 
   /** Index of the last entry that can be read: the one before what was lost. */
@@ -201,19 +208,22 @@ export class Disk {
   }
 
   /** Makes the node's present state durable at once: the path of a disk that takes no time. */
-  syncNow(node: Node, write: Write, stored: Stored = node): void {
+  syncNow(node: Node, asked: Write, stored: Stored = node): void {
+    const { log, commitIndex } = stored.written ?? node;
+    const write = stored.written?.write ?? asked;
+    if (stored.written !== undefined) this.isWrittenApart = true;
     this.damage.overwriteTermAndVote(this, stored.currentTerm, stored.votedFor);
     this.term = stored.currentTerm;
     this.votedFor = stored.votedFor;
     this.state = stored.state;
-    this.commitIndex = node.commitIndex;
-    if (write.movesBase) this.moveBase(node.log.base);
+    this.commitIndex = commitIndex;
+    if (write.movesBase) this.moveBase(log.base);
     if (write.snapshot !== null) this.replaceSnapshot(write.snapshot);
     const { fromIndex } = write;
     if (fromIndex > 0) {
       this.cutFrom(fromIndex);
-      for (let index = fromIndex; index <= node.log.lastIndex; index++) {
-        const entry = node.log.entryAt(index);
+      for (let index = fromIndex; index <= log.lastIndex; index++) {
+        const entry = log.entryAt(index);
         if (entry !== undefined) this.entries.push(entry);
       }
     }
@@ -221,24 +231,22 @@ export class Disk {
   }
 
   /** Notes a write of the node's present state, durable in tick `due` at the earliest. */
-  startWrite(
-    node: Node,
-    { fromIndex, snapshot, movesBase }: Write,
-    due: number,
-    stored: Stored = node,
-  ): PendingWrite {
+  startWrite(node: Node, asked: Write, due: number, stored: Stored = node): PendingWrite {
+    const { log, commitIndex } = stored.written ?? node;
+    const { fromIndex, snapshot, movesBase } = stored.written?.write ?? asked;
+    if (stored.written !== undefined) this.isWrittenApart = true;
     const last = this.pending.length === 0 ? undefined : this.pending.at(-1);
     const write: PendingWrite = {
       term: stored.currentTerm,
       votedFor: stored.votedFor,
       state: stored.state,
       snapshot,
-      base: movesBase ? node.log.base : null,
+      base: movesBase ? log.base : null,
       fromIndex,
-      entries: fromIndex === 0 ? [] : node.log.entriesFrom(fromIndex),
-      lastIndex: node.log.lastIndex,
-      lastTerm: node.log.lastTerm,
-      commitIndex: node.commitIndex,
+      entries: fromIndex === 0 ? [] : log.entriesFrom(fromIndex),
+      lastIndex: log.lastIndex,
+      lastTerm: log.lastTerm,
+      commitIndex,
       due: last === undefined ? due : Math.max(due, last.due),
       waiting: [],
       cause: -1,

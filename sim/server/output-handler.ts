@@ -79,8 +79,10 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
       on.changed[offset].changed(server, core, before, changedFrom, peer);
     }
   }
-  if (!out.isEmpty) carryOut(world, server, core);
-  else if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
+  if (!out.isEmpty) return carryOut(world, server, core);
+  // A library may have changed its log only in memory.
+  if (library !== undefined) out.clear();
+  if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
 }
 
 /** Whether a call may have changed something that a rule depends on, such as ballots or a leader's progress. */
@@ -210,8 +212,9 @@ function drawWriteTicks({ settings, now }: World, { disk, diskSalt }: Server): n
 }
 
 function syncNow(world: World, server: Server, core: Node): void {
-  const { write } = world.out;
-  server.disk.syncNow(core, write, world.raft.library?.stored(core));
+  const stored = world.raft.library?.stored(core);
+  const { write } = stored?.written ?? world.out;
+  server.disk.syncNow(core, write, stored);
   for (const listener of world.on.synced) listener.synced(server, core, write.fromIndex);
 }
 

@@ -116,8 +116,10 @@ function serveChange(
     return;
   }
   // A leader that tells nodes of their removal may still be talking to an old identity.
-  if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed'))
+  const introduceAll = (): void => {
     for (const id of [...members.voters, ...(members.learners ?? [])]) introduce(world, id, server);
+  };
+  if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed')) introduceAll();
   // An operator that asks again for the joint configuration in force has nothing to tell the node.
   const isThere =
     members.joint === 'stay' &&
@@ -132,6 +134,8 @@ function serveChange(
   let { configurationIndex: index } = core;
   if (outcome.ok) {
     ({ index } = outcome);
+    // One that accepts a change and appends nothing may first invite the new nodes.
+    if (index === UNPLACED && core.role.kind === 'leader') introduceAll();
     expectEntry(server, index, { packet, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
       world.checks.rules.leaveAppended(server, core, index);

@@ -122,6 +122,7 @@ function bootOf(world: World, server: Server): Boot {
     commitIndex: server.disk.commitIndex,
     incarnation: server.incarnation,
     state: server.disk.state,
+    isWrittenApart: server.disk.isWrittenApart,
     settings: server.ownSettings,
     pauses: server.goroutines.wanted,
     edition: world.edition,

@@ -29,7 +29,7 @@ test('a failed conversation says what was required and answered, and what to typ
   expect(out.slice(0, out.indexOf('→ {"call":'))).toMatchSnapshot();
   expect(out).toContain(`whitewater check-adapter "${command}" --grep "a vote" --trace\n`);
   // The last conversation, with a planted fault, is left out.
-  expect(linesWith(out, /^[✓✗]/).split('\n').at(-1)).toMatchInlineSnapshot(`"✓ contract.applies"`);
+  expect(linesWith(out, /^[✓✗]/).split('\n').at(-1)).toMatchInlineSnapshot(`"✓ a new process"`);
 });
 
 test('in JSON, a failed conversation has all its calls', async () => {

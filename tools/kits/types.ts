@@ -32,6 +32,7 @@ const NAMES: Readonly<Record<string, string>> = {
   bounds: 'Bound',
   stacks: 'Stack',
   frames: 'Frame',
+  memory: 'MemoryChange',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {
   'About.can': 'Capability',

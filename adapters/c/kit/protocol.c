@@ -95,6 +95,7 @@ static const char *const faults_words[] = {
 static const ww_field model_fields[] = {
   {"excludes", false, WW_VALUE, WW_WORDS, offsetof(ww_model, excludes), 0, faults_words, NULL},
   {"clusterSizes", false, WW_LIST, WW_INTEGER, offsetof(ww_model, cluster_sizes), offsetof(ww_model, cluster_sizes_count), NULL, NULL},
+  {"electionTimeoutTicksMin", false, WW_VALUE, WW_INTEGER, offsetof(ww_model, election_timeout_ticks_min), 0, NULL, NULL},
 };
 WW_TYPE(model);
 
@@ -230,6 +231,7 @@ static const ww_field write_fields[] = {
   {"term", false, WW_FLAGGED, WW_INTEGER, offsetof(ww_write, term), offsetof(ww_write, has_term), NULL, NULL},
   {"vote", false, WW_FLAGGED, WW_INTEGER, offsetof(ww_write, vote), offsetof(ww_write, has_vote), NULL, NULL},
   {"state", false, WW_VALUE, WW_STRING, offsetof(ww_write, state), 0, NULL, NULL},
+  {"diskOnly", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_write, disk_only), 0, NULL, NULL},
 };
 WW_TYPE(write);
 
@@ -307,6 +309,21 @@ static const ww_field diagnosis_fields[] = {
 };
 WW_TYPE(diagnosis);
 
+static const ww_field memory_change_fields[] = {
+  {"entries", false, WW_LIST, WW_STRUCT, offsetof(ww_memory_change, entries), offsetof(ww_memory_change, entries_count), NULL, &ww_entry_type},
+  {"snapshot", false, WW_POINTER, WW_STRUCT, offsetof(ww_memory_change, snapshot), 0, NULL, &ww_snapshot_type},
+  {"keepsLog", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_memory_change, keeps_log), 0, NULL, NULL},
+  {"truncate", false, WW_VALUE, WW_INTEGER, offsetof(ww_memory_change, truncate), 0, NULL, NULL},
+  {"compact", false, WW_VALUE, WW_INTEGER, offsetof(ww_memory_change, compact), 0, NULL, NULL},
+};
+WW_TYPE(memory_change);
+
+static const ww_field stored_members_fields[] = {
+  {"index", true, WW_VALUE, WW_INTEGER, offsetof(ww_stored_members, index), 0, NULL, NULL},
+  {"members", true, WW_VALUE, WW_STRUCT, offsetof(ww_stored_members, members), 0, NULL, &ww_members_type},
+};
+WW_TYPE(stored_members);
+
 static const ww_field output_fields[] = {
   {"status", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status), 0, NULL, &ww_status_type},
   {"statusAfterWrite", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status_after_write), 0, NULL, &ww_status_type},
@@ -330,6 +347,8 @@ static const ww_field output_fields[] = {
   {"stacks", false, WW_LIST, WW_STRUCT, offsetof(ww_output, stacks), offsetof(ww_output, stacks_count), NULL, &ww_stack_type},
   {"paused", false, WW_LIST, WW_STRUCT, offsetof(ww_output, paused), offsetof(ww_output, paused_count), NULL, &ww_paused_type},
   {"diagnosis", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, diagnosis), 0, NULL, &ww_diagnosis_type},
+  {"memory", false, WW_LIST, WW_STRUCT, offsetof(ww_output, memory), offsetof(ww_output, memory_count), NULL, &ww_memory_change_type},
+  {"storedMembers", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, stored_members), 0, NULL, &ww_stored_members_type},
 };
 WW_TYPE(output);
 

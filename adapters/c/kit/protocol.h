@@ -165,6 +165,8 @@ typedef struct ww_model {
   // The allowed numbers of initial voters. Default: all.
   const int64_t *cluster_sizes;
   size_t cluster_sizes_count;
+  // The shortest election timeout with which it works if a message takes one tick.
+  int64_t election_timeout_ticks_min;
 } ww_model;
 
 typedef struct ww_setting_range {
@@ -434,6 +436,8 @@ typedef struct ww_write {
   int64_t vote;
   // Anything else to store. It replaces the previous `state`.
   const char *state;
+  // It leaves the log and the state machine in memory as they are.
+  bool disk_only;
 } ww_write;
 
 typedef enum ww_message_kind {
@@ -554,6 +558,29 @@ typedef struct ww_diagnosis {
   const char *place;
 } ww_diagnosis;
 
+// Like a write, but only in memory.
+typedef struct ww_memory_change {
+  // They replace the log from their first index on.
+  const ww_entry *entries;
+  size_t entries_count;
+  // A snapshot, which replaces the start of the log.
+  const ww_snapshot *snapshot;
+  // The received `snapshot` does not replace the log.
+  bool keeps_log;
+  // Removes the entries from this index on.
+  int64_t truncate;
+  // Removes the entries up to this index. A snapshot must cover them.
+  int64_t compact;
+} ww_memory_change;
+
+// A committed configuration that the node uses before it applies its entry again.
+typedef struct ww_stored_members {
+  // The index of its entry.
+  int64_t index;
+  // A configuration.
+  ww_members members;
+} ww_stored_members;
+
 // The library's output. Omit empty fields.
 typedef struct ww_output {
   // A node's Raft state. Report it in the answer to `start`, and after each change.
@@ -617,6 +644,11 @@ typedef struct ww_output {
   size_t paused_count;
   // The parts of a `panic` that the adapter itself has detected.
   const ww_diagnosis *diagnosis;
+  // Changes that leave the disk as it is, in order, and before `write`.
+  const ww_memory_change *memory;
+  size_t memory_count;
+  // A committed configuration that the node uses before it applies its entry again.
+  const ww_stored_members *stored_members;
 } ww_output;
 
 typedef enum ww_call_name {

@@ -101,6 +101,8 @@ type Paused struct {
 type Model struct {
 	Excludes     []string `json:"excludes,omitempty"`
 	ClusterSizes []int    `json:"clusterSizes,omitempty"`
+	// It needs Protocol 4.
+	ElectionTimeoutTicksMin int `json:"electionTimeoutTicksMin,omitempty"`
 }
 
 // SettingRange has the values of a setting that tests may choose. A switch goes from 0 to 1.
@@ -258,6 +260,22 @@ type Write struct {
 	Term     *uint64   `json:"term,omitempty"`
 	Vote     *int      `json:"vote,omitempty"`
 	State    string    `json:"state,omitempty"`
+	DiskOnly bool      `json:"diskOnly,omitempty"`
+}
+
+// MemoryChange is like a Write, but leaves the disk as it is.
+type MemoryChange struct {
+	Entries  []Entry   `json:"entries,omitempty"`
+	Snapshot *Snapshot `json:"snapshot,omitempty"`
+	KeepsLog bool      `json:"keepsLog,omitempty"`
+	Truncate uint64    `json:"truncate,omitempty"`
+	Compact  uint64    `json:"compact,omitempty"`
+}
+
+// StoredMembers is a committed configuration that a node uses before it applies its entry again.
+type StoredMembers struct {
+	Index   uint64  `json:"index"`
+	Members Members `json:"members"`
 }
 
 // Message goes to another node, which gets Body. The other fields are for checks and diagrams.
@@ -340,9 +358,11 @@ type Output struct {
 	Restored     *[]string `json:"restored,omitempty"`
 	AdapterError string    `json:"adapterError,omitempty"`
 	// These need Protocol 4.
-	Stacks    []Stack    `json:"stacks,omitempty"`
-	Diagnosis *Diagnosis `json:"diagnosis,omitempty"`
-	Paused    []Paused   `json:"paused,omitempty"`
+	Stacks        []Stack        `json:"stacks,omitempty"`
+	Diagnosis     *Diagnosis     `json:"diagnosis,omitempty"`
+	Paused        []Paused       `json:"paused,omitempty"`
+	Memory        []MemoryChange `json:"memory,omitempty"`
+	StoredMembers *StoredMembers `json:"storedMembers,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -61,6 +61,8 @@ func (o *Output) add(later *Output) {
 	o.Log = append(o.Log, later.Log...)
 	o.Stacks = append(o.Stacks, later.Stacks...)
 	o.Paused = append(o.Paused, later.Paused...)
+	o.Memory = append(o.Memory, later.Memory...)
+	o.StoredMembers = cmp.Or(later.StoredMembers, o.StoredMembers)
 	o.WantsSnapshot = o.WantsSnapshot || later.WantsSnapshot
 	o.TransferAborted = o.TransferAborted || later.TransferAborted
 }
@@ -100,7 +102,8 @@ func (o *Output) isEmpty() bool {
 	return o.Status == nil && o.StatusAfterWrite == nil && o.Write == nil && !o.WantsSnapshot &&
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
-		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0
+		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
+		len(o.Memory) == 0 && o.StoredMembers == nil
 }
 
 func clone[T any](pointer *T) *T {

@@ -17,7 +17,8 @@ func (l line) ticked(ticks int, outputs []*Output) line {
 
 func (l line) output(o *Output) line {
 	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 ||
-		o.Restored != nil || o.AdapterError != "" || len(o.Stacks)+len(o.Paused) > 0 || o.Diagnosis != nil {
+		o.Restored != nil || o.AdapterError != "" || len(o.Stacks)+len(o.Paused)+len(o.Memory) > 0 || o.Diagnosis != nil ||
+		o.StoredMembers != nil {
 		return l.value("", o)
 	}
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))
@@ -38,7 +39,7 @@ func (l line) output(o *Output) line {
 }
 
 func (l line) write(w *Write) line {
-	if w.Snapshot != nil || w.Taken != nil || w.KeepsLog {
+	if w.Snapshot != nil || w.Taken != nil || w.KeepsLog || w.DiskOnly {
 		return l.value(`"write":`, w)
 	}
 	l = list(append(l, `"write":{`...), `"entries":[`, w.Entries, line.entry)

@@ -383,6 +383,8 @@ export interface Model {
   excludes?: ExcludableFault[];
   /** The allowed numbers of initial voters. Default: all. */
   clusterSizes?: number[];
+  /** The shortest election timeout with which it works if a message takes one tick. */
+  electionTimeoutTicksMin?: number;
 }
 
 export type Capability =
@@ -583,6 +585,8 @@ export interface Write {
   vote?: number;
   /** Anything else to store. It replaces the previous `state`. */
   state?: string;
+  /** It leaves the log and the state machine in memory as they are. */
+  diskOnly?: boolean;
 }
 
 export type MessageKind =
@@ -692,6 +696,28 @@ export interface Diagnosis {
   place?: string;
 }
 
+/** Like a write, but only in memory. */
+export interface MemoryChange {
+  /** They replace the log from their first index on. */
+  entries?: Entry[];
+  /** A snapshot, which replaces the start of the log. */
+  snapshot?: Snapshot;
+  /** The received `snapshot` does not replace the log. */
+  keepsLog?: boolean;
+  /** Removes the entries from this index on. */
+  truncate?: number;
+  /** Removes the entries up to this index. A snapshot must cover them. */
+  compact?: number;
+}
+
+/** A committed configuration that the node uses before it applies its entry again. */
+export interface StoredMembers {
+  /** The index of its entry. */
+  index: number;
+  /** A configuration. */
+  members: Members;
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -756,6 +782,10 @@ export interface Output {
   paused?: Paused[];
   /** The parts of a `panic` that the adapter itself has detected. */
   diagnosis?: Diagnosis;
+  /** Changes that leave the disk as it is, in order, and before `write`. */
+  memory?: MemoryChange[];
+  /** A committed configuration that the node uses before it applies its entry again. */
+  storedMembers?: StoredMembers;
 }
 
 export interface NodeOutput {
@@ -823,6 +853,10 @@ export interface NodeOutput {
   paused?: Paused[];
   /** The parts of a `panic` that the adapter itself has detected. */
   diagnosis?: Diagnosis;
+  /** Changes that leave the disk as it is, in order, and before `write`. */
+  memory?: MemoryChange[];
+  /** A committed configuration that the node uses before it applies its entry again. */
+  storedMembers?: StoredMembers;
 }
 
 /** The answer to `tick`. */

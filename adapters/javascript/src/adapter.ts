@@ -25,7 +25,8 @@ function start(host: Host, call: StartCall): Library {
     id,
     peers: members.voters.filter((voter) => voter !== id),
     heartbeatMilliseconds: options.heartbeatTicks * tick,
-    electionMilliseconds: [shortest, options.electionTimeoutTicksMax * tick],
+    // A timer shows at the end of its tick, so the shortest timeout needs the tick before it.
+    electionMilliseconds: [shortest - tick + 1, options.electionTimeoutTicksMax * tick],
     stored,
     save(term, vote, entries) {
       if (entries.length > 0) stored.log.splice(entries[0].index - 1, Infinity, ...entries);

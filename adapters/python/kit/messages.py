@@ -375,6 +375,8 @@ class Model(TypedDict, total=False):
     excludes: list[ExcludableFault]
     # The allowed numbers of initial voters. Default: all.
     clusterSizes: list[int]
+    # The shortest election timeout with which it works if a message takes one tick.
+    electionTimeoutTicksMin: int
 
 
 Capability = Literal[
@@ -567,6 +569,8 @@ class Write(TypedDict, total=False):
     vote: int
     # Anything else to store. It replaces the previous `state`.
     state: str
+    # It leaves the log and the state machine in memory as they are.
+    diskOnly: bool
 
 
 MessageKind = Literal[
@@ -677,6 +681,26 @@ class Diagnosis(_Diagnosis, total=False):
     place: str
 
 
+class MemoryChange(TypedDict, total=False):
+    # They replace the log from their first index on.
+    entries: list[Entry]
+    # A snapshot, which replaces the start of the log.
+    snapshot: Snapshot
+    # The received `snapshot` does not replace the log.
+    keepsLog: bool
+    # Removes the entries from this index on.
+    truncate: int
+    # Removes the entries up to this index. A snapshot must cover them.
+    compact: int
+
+
+class StoredMembers(TypedDict):
+    # The index of its entry.
+    index: int
+    # A configuration.
+    members: Members
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -728,6 +752,10 @@ class Output(TypedDict, total=False):
     paused: list[Paused]
     # The parts of a `panic` that the adapter itself has detected.
     diagnosis: Diagnosis
+    # Changes that leave the disk as it is, in order, and before `write`.
+    memory: list[MemoryChange]
+    # A committed configuration that the node uses before it applies its entry again.
+    storedMembers: StoredMembers
 
 
 class _NodeOutput(TypedDict):
@@ -786,6 +814,10 @@ class NodeOutput(_NodeOutput, total=False):
     paused: list[Paused]
     # The parts of a `panic` that the adapter itself has detected.
     diagnosis: Diagnosis
+    # Changes that leave the disk as it is, in order, and before `write`.
+    memory: list[MemoryChange]
+    # A committed configuration that the node uses before it applies its entry again.
+    storedMembers: StoredMembers
 
 
 class _TickAnswer(TypedDict):

@@ -1,10 +1,17 @@
 // Keeps the simulator's own list of the configurations in each log.
 
 import { type MemberChange, membersAfter } from '../../../core/client/index.ts';
-import type { ConfigurationAt, Entry, LogIndex, NodeId } from '../../../core/index.ts';
+import type {
+  Configuration,
+  ConfigurationAt,
+  Entry,
+  LogIndex,
+  NodeId,
+} from '../../../core/index.ts';
 import { designOf } from '../../common/design.ts';
 import { haveSameMembers, isJoint } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
 import { blockedCommit } from '../design.ts';
 import type { SafetyChecker } from './checker.ts';
@@ -14,7 +21,7 @@ export interface AppendedChange {
   /** Where configurations take effect when they are applied, it does not name the members. */
   readonly entry: Entry;
   readonly before: ConfigurationAt;
-  /** The index of the change before this one; 0 if that is known to be committed. */
+  /** The index of the change before this one; 0 if that is applied. */
   readonly earlierIndex: LogIndex;
   /** How much the leader may know to be committed. */
   readonly commitIndex: LogIndex;
@@ -61,7 +68,7 @@ export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeV
     server.configurations.push(known);
     // A node that joined without members knows only a part of them until it has caught up.
     const previous = checker.configurationAt(known.index - 1)?.configuration;
-    if (before === undefined || previous === undefined) continue;
+    if (before === undefined || previous === undefined || repeats(before, known)) continue;
     if (haveSameMembers(before.configuration, previous))
       checker.rules.configurationFollows(server, node, before, known);
   }
@@ -76,10 +83,18 @@ export function noteConfiguration(
   isNew: boolean,
 ): void {
   const { index, configuration } = entry;
-  const before = server.configurations.at(-1);
-  if (before === undefined || index <= before.index) return;
-  if (configuration !== null) server.configurations.push({ index, configuration });
+  const { configurations } = server;
+  if (index <= (configurations.at(-1)?.index ?? Infinity)) return;
+  const before =
+    configurations.findLast((one, at) => at > 0 && !repeats(configurations[at - 1], one)) ??
+    configurations[0];
+  if (configuration !== null) configurations.push({ index, configuration });
   if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
+  const unapplied = configuration === null ? changesUpTo(node, before, index) : undefined;
+  const isChange = configuration
+    ? !haveSameMembers(before.configuration, configuration)
+    : unapplied?.pop() === index;
+  if (!isChange) return;
   // The call that appended the entry may also have committed others, which is checked later.
   const commitIndex = Math.max(
     checker.committedIndex,
@@ -88,19 +103,29 @@ export function noteConfiguration(
     node.waitingCommit ?? 0,
     isJoint(before.configuration) ? blockedCommit(checker.world, node, before, index - 1) : 0,
   );
-  const earlierIndex =
-    configuration === null ? changeBetween(node, commitIndex, index) : before.index;
+  const earlierIndex = unapplied ? (unapplied.at(-1) ?? 0) : before.index;
   if (earlierIndex <= commitIndex && configuration !== null)
     checker.rules.configurationFollows(server, node, before, { index, configuration });
   checker.rules.changeAppended(server, node, { entry, before, earlierIndex, commitIndex });
 }
 
-/** The last configuration entry in (after, before); 0 if there is none. */
-function changeBetween({ log }: NodeView, after: LogIndex, before: LogIndex): LogIndex {
-  for (let index = before - 1; index > after; index--) {
-    if (log.entryAt(index)?.kind === 'configuration') return index;
+/** Some new leaders append the configuration again, in place of a no-op. That changes no quorum. */
+function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
+  return haveSameMembers(before.configuration, next.configuration);
+}
+
+/** The entries after an applied configuration that change it, or may, because they do not name their members. */
+function changesUpTo({ log }: NodeView, applied: ConfigurationAt, last: LogIndex): LogIndex[] {
+  const changes: LogIndex[] = [];
+  let members: Configuration | undefined = applied.configuration;
+  for (let index = Math.max(applied.index, log.baseIndex) + 1; index <= last; index++) {
+    const entry = log.entryAt(index);
+    if (entry?.kind !== 'configuration') continue;
+    const next = writtenMembersOf(entry);
+    if (!members || !next || !haveSameMembers(members, next)) changes.push(index);
+    members = next;
   }
-  return 0;
+  return changes;
 }
 
 /** How many nodes are in only one of two lists. */

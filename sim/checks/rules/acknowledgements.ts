@@ -13,7 +13,7 @@ export const entriesNotDurable = rule({
   on: {
     acknowledgementInDoubt(check, server, response) {
       const { disk } = server;
-      if (response.matchIndex > disk.lastIndex) checkBeyondDisk(check, server, response);
+      if (response.matchIndex > disk.coveredIndex) checkBeyondDisk(check, server, response);
       if (disk.pending.length > 0) checkReplacing(check, server, response);
     },
   },
@@ -40,7 +40,7 @@ type Response = AppendResponse | SnapshotResponse;
 
 function checkBeyondDisk(check: Check, server: Server, response: Response): void {
   if (!isLate(check.ledger, server, response))
-    reportNotDurable(check, server, response.matchIndex, `at most ${server.disk.lastIndex}`);
+    reportNotDurable(check, server, response.matchIndex, `at most ${server.disk.coveredIndex}`);
 }
 
 /**
@@ -60,6 +60,7 @@ function checkReplacing(check: Check, server: Server, response: Response): void 
   const { to, matchIndex: index } = response;
   const leader = check.world.nodes[to];
   if (server.chain[index] !== leader.chain[index] || !isCurrent(server, leader, response)) return;
+  if (index <= (server.disk.snapshot?.index ?? 0)) return;
   const stored = server.disk.writtenAt(index)?.term;
   if (stored === undefined || stored === (server.core?.log.termAt(index) ?? stored)) return;
   reportNotDurable(

@@ -1,6 +1,8 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import { entryText } from '../../common/describe-entry.ts';
+import { configurationText } from '../../common/describe-requests.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
+import { haveSameMembers } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
@@ -32,6 +34,18 @@ export const otherEntryApplied = rule({
   source: 'paper 5.4.3',
   reports: ['status', 'writes'],
   on: {
+    libraryWrote(check, { id, name }, write) {
+      if (write.kind !== 'stored-members') return;
+      const { index, configuration } = write.members;
+      const known = check.ledger.configurations.find((one) => one.index === index)?.configuration;
+      if (known !== undefined && haveSameMembers(known, configuration)) return;
+      check.fail(id, {
+        about: { index },
+        message: `${name} uses the stored configuration ${configurationText(configuration)} of entry ${index}, which no node has applied there`,
+        expected: known === undefined ? 'a committed configuration' : configurationText(known),
+        observed: configurationText(configuration),
+      });
+    },
     applyInDoubt(check, server, node, entry) {
       const { claim, committed, seen } = check.ledger;
       const { index } = entry;

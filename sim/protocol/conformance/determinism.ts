@@ -1,7 +1,15 @@
 // Conformance checks that run twice: answers may depend on nothing but a node's own calls.
 
-import { type ConformanceCheck, nextLeader, propose, ticksToCampaign } from './check.ts';
+import {
+  askForChange,
+  type ConformanceCheck,
+  nextLeader,
+  propose,
+  ticksToCampaign,
+  without,
+} from './check.ts';
 import type { ConformanceHost } from './host.ts';
+import { Mismatch } from './mismatch.ts';
 import { repeat, type Variation } from './repetition.ts';
 
 const AGAIN: Variation = {
@@ -25,6 +33,12 @@ const SLOWLY: Variation = {
   pauses: true,
 };
 
+const FRESH: Variation = {
+  when: 'in a new process',
+  suspects:
+    'state that outlives its node, such as a static counter, pool or cache, or for the id of the process',
+};
+
 export const SAME_CALLS: ConformanceCheck = {
   name: 'the same calls twice',
   required: 'the same `start` and the same calls give the same answers, whatever other nodes do',
@@ -43,20 +57,66 @@ export const SAME_HISTORY: ConformanceCheck = {
   section: 'nodes',
   voters: 'any',
   run(cluster, _, stage) {
-    const { can } = cluster.hello;
-    for (const id of cluster.members.voters) cluster.start(id);
-    const first = nextLeader(cluster);
-    propose(cluster, first, '1.1 a');
-    if (can.includes('reads')) cluster.call(first.id, { call: 'read', request: '2.1' });
-    cluster.run(2 * cluster.options.electionTimeoutTicksMin);
-    if (can.includes('snapshots') && cluster.reports('writes')) cluster.offerSnapshot(first);
-    const disk = cluster.stop(first.id);
-    propose(cluster, nextLeader(cluster), '1.2 b');
-    cluster.start(first.id, disk, { seed: 99 });
-    cluster.run(3 * cluster.options.electionTimeoutTicksMin);
+    replaceLeader(cluster);
     repeat(stage, [AGAIN, SLOWLY, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
   },
 };
+
+/** It comes last, when the process has had many nodes, as it has after some runs. */
+export const NEW_PROCESS: ConformanceCheck = {
+  name: 'a new process',
+  required: 'no answer depends on the nodes that the process has had before',
+  section: 'nodes',
+  voters: 'any',
+  isNoteBefore: 4,
+  run(cluster, newCluster, stage) {
+    // The second history has a past even if no other check has run.
+    useAllFeatures(cluster);
+    for (const id of [...cluster.nodes.keys()]) cluster.stop(id);
+    const { length: from } = stage.exchanges;
+    useAllFeatures(newCluster());
+    const exchanges = stage.exchanges.slice(from);
+    stage.inNewProcess((other) => repeat({ ...other, exchanges }, [FRESH]));
+  },
+};
+
+function replaceLeader(cluster: ConformanceHost): void {
+  const { can } = cluster.hello;
+  for (const id of cluster.members.voters) cluster.start(id);
+  const first = nextLeader(cluster);
+  propose(cluster, first, '1.1 a');
+  if (can.includes('reads')) cluster.call(first.id, { call: 'read', request: '2.1' });
+  cluster.run(2 * cluster.options.electionTimeoutTicksMin);
+  if (can.includes('snapshots') && cluster.reports('writes')) cluster.offerSnapshot(first);
+  const disk = cluster.stop(first.id);
+  propose(cluster, nextLeader(cluster), '1.2 b');
+  cluster.start(first.id, disk, { seed: 99 });
+  cluster.run(3 * cluster.options.electionTimeoutTicksMin);
+}
+
+/** Goes as far as the library does. Other checks say whether that is right. */
+function useAllFeatures(cluster: ConformanceHost): void {
+  const { can } = cluster.hello;
+  replaceLeader(cluster);
+  try {
+    const { leader } = cluster;
+    const late = cluster.members.voters.find((id) => id !== leader?.id);
+    if (leader === undefined || late === undefined) return;
+    if (can.includes('snapshots')) {
+      const disk = cluster.stop(late);
+      for (const data of ['1.3 c', '1.4 d', '1.5 e']) {
+        propose(cluster, leader, data);
+        cluster.offerSnapshot(leader);
+        cluster.offerCompaction(leader);
+      }
+      cluster.start(late, disk, { seed: 98 });
+      propose(cluster, leader, '1.6 f');
+    }
+    if (can.includes('changes')) askForChange(cluster, leader, without(cluster, late));
+  } catch (error) {
+    if (!(error instanceof Mismatch)) throw error;
+  }
+}
 
 function verboseIfKnown({ hello }: ConformanceHost): readonly Variation[] {
   if (hello.protocol >= 4)

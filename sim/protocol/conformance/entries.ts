@@ -12,7 +12,7 @@ import {
   withLeader,
 } from './check.ts';
 import type { ConformanceHost } from './host.ts';
-import { ensure, Mismatch, shown } from './mismatch.ts';
+import { ensure, ensureRule, Mismatch, shown } from './mismatch.ts';
 import type { ConformanceNode, StoredState } from './node.ts';
 
 export const ENTRIES: readonly ConformanceCheck[] = [
@@ -56,7 +56,12 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       cluster.run(1);
       const isEarly = leader.commands.includes('1.2 b');
       const advice = cluster.reports('writes') ? undefined : STORE_FIRST;
-      ensure(!isEarly, 'the leader applied an entry that was durable only on its own disk', advice);
+      ensureRule(
+        'entries-not-durable',
+        !isEarly,
+        'the leader applied an entry that was durable only on its own disk',
+        advice,
+      );
       cluster.slowDisks.clear();
       for (const id of slowOnes) cluster.finishWrites(id);
       // Its followers may have deposed a leader that passes commands on.

@@ -1,21 +1,24 @@
 // The conformance checks of an adapter, from the simplest to the hardest. Each is about one duty of an
 // adapter, because that is where most of them go wrong.
 
+import { fails, findRule } from '../../index.ts';
 import { AdapterFailure, type Connection } from '../connection.ts';
-import { type AnswerTo, type Call, PROTOCOL } from '../messages.ts';
+import { implementationOf } from '../hello.ts';
+import { type AnswerTo, type Call, type HelloAnswer, PROTOCOL } from '../messages.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
 import { DECLARED_MEMBERS } from './declared/members.ts';
 import { DECLARED_TIMES } from './declared/times.ts';
-import { SAME_HISTORY } from './determinism.ts';
+import { NEW_PROCESS, SAME_HISTORY } from './determinism.ts';
 import { ENTRIES } from './entries.ts';
 import { HARSH_HOST } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
 import { MEMBERS } from './members.ts';
-import { type Correction, Mismatch, StepNotReached } from './mismatch.ts';
+import { type Correction, Mismatch, RuleBroken, StepNotReached } from './mismatch.ts';
 import { NODE_STARTS, NODES } from './nodes.ts';
 import { followersPull } from './pulling.ts';
+import type { Stage } from './repetition.ts';
 import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
 import { type Skip, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOTS } from './snapshots.ts';
@@ -31,6 +34,8 @@ export interface ConformanceResult
   readonly outcome: 'passed' | 'skipped' | 'failed';
   /** What the adapter did instead of what is required. If it has passed all the same, this is a note. */
   readonly answered?: string;
+  /** Why it is only a note. */
+  readonly noteReason?: string;
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
   readonly correction?: Correction;
@@ -55,16 +60,18 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
   ...MEMBERS,
   ...DECLARED_MEMBERS,
   ...HARSH_HOST,
+  NEW_PROCESS,
 ];
 
 /**
  * Runs all conformance checks, or those whose name contains a text, one after the other. `pause` lets real
- * time pass, which must not change any answer.
+ * time pass, which must not change any answer. `open` starts the adapter once more.
  */
 export function* checkConformance(
   connection: Connection,
   text = '',
   pause: (milliseconds: number) => void = () => undefined,
+  open?: () => Connection,
 ): Generator<ConformanceResult> {
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // The last digit of a node's number is its id, so that people can read the calls.
@@ -83,6 +90,7 @@ export function* checkConformance(
   for (const check of CONFORMANCE_CHECKS) {
     const { name, required, section } = check;
     if (!name.includes(text) || check.concerns?.(hello) === false) continue;
+    if (check === NEW_PROCESS && open === undefined) continue;
     const exchanges: Exchange[] = [];
     const about = { name, required, section, exchanges };
     const skip = skipOf(check, hello);
@@ -98,8 +106,24 @@ export function* checkConformance(
       return host;
     };
     try {
-      const stage = { exchanges, recorded, unrecorded: connection, takeNumber, pause };
-      check.run(newCluster(), newCluster, stage);
+      const stageOn = (one: Connection): Stage => ({
+        exchanges,
+        recorded: recording(one, exchanges),
+        unrecorded: one,
+        takeNumber,
+        pause,
+        inNewProcess(run) {
+          const other = open?.();
+          if (other === undefined) return;
+          try {
+            other.call({ call: 'hello', protocol: PROTOCOL });
+            run(stageOn(other));
+          } finally {
+            other.end();
+          }
+        },
+      });
+      check.run(newCluster(), newCluster, stageOn(connection));
       yield { ...about, outcome: 'passed' };
     } catch (error) {
       if (error instanceof AdapterFailure) {
@@ -108,7 +132,8 @@ export function* checkConformance(
       }
       if (!(error instanceof Mismatch)) throw error;
       const { message: answered, advice, correction } = error;
-      const outcome = hello.protocol < (check.isNoteBefore ?? 0) ? 'passed' : 'failed';
+      const noteReason = noteReasonOf(check, error, hello);
+      const outcome = noteReason === undefined ? 'failed' : 'passed';
       const step = error instanceof StepNotReached && outcome === 'failed' ? error.step : undefined;
       if (step !== undefined && failedSteps.has(step))
         yield { ...about, outcome: 'skipped', waitsFor: step };
@@ -118,6 +143,7 @@ export function* checkConformance(
           ...(step !== undefined && { required: `this check needs ${step}` }),
           outcome,
           answered,
+          ...(noteReason !== undefined && { noteReason }),
           ...(advice !== undefined && { advice }),
           ...(correction && { correction }),
         };
@@ -128,6 +154,20 @@ export function* checkConformance(
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
     }
   }
+}
+
+function noteReasonOf(
+  { isNoteBefore = 0 }: ConformanceCheck,
+  mismatch: Mismatch,
+  hello: HelloAnswer,
+): string | undefined {
+  if (hello.protocol < isNoteBefore) return `before protocol ${isNoteBefore}`;
+  const rule = mismatch instanceof RuleBroken ? findRule(mismatch.rule) : undefined;
+  if (rule === undefined) return undefined;
+  const { failOn = 'act', waivers = [] } = implementationOf(hello);
+  if (waivers.some((waiver) => waiver.rule === rule.code))
+    return `because the adapter waives \`${rule.code}\``;
+  return fails(rule.evidence, failOn) ? undefined : `because runs only warn of \`${rule.code}\``;
 }
 
 function recording(connection: Connection, exchanges: Exchange[]): Pick<Connection, 'call'> {

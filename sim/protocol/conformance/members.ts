@@ -9,7 +9,7 @@ import {
   propose,
   withCommit,
 } from './check.ts';
-import { ensure, shown } from './mismatch.ts';
+import { ensure, ensureRule, shown } from './mismatch.ts';
 
 export const MEMBERS: readonly ConformanceCheck[] = [
   {
@@ -98,7 +98,37 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       cluster.loses = () => true;
       cluster.call(leader.id, { call: 'read', request: '2.2' });
       cluster.run(5);
-      ensure(leader.reads.length === 1, 'it confirmed a read that no other node had answered');
+      ensureRule(
+        'read-without-quorum',
+        leader.reads.length === 1,
+        'it confirmed a read that no other node had answered',
+      );
+    }),
+  },
+  {
+    name: 'a read at a follower',
+    required: 'a follower rejects a read, or confirms it after a `read-response`',
+    section: 'reads',
+    reports: ['messages'],
+    rules: ['read-without-quorum'],
+    needs: ['reads'],
+    isNoteBefore: 4,
+    run: withCommit((cluster, _, [id]) => {
+      const follower = cluster.node(id);
+      const before = cluster.sent.length;
+      if (cluster.call(id, { call: 'read', request: '2.1' }).refused !== undefined) return;
+      cluster.runUntil(
+        () => follower.reads.length > 0 || follower.lateRefusalOf('2.1') !== undefined,
+      );
+      const isAnswered = cluster.sent
+        .slice(before)
+        .some(({ kind, to, refused = false }) => kind === 'read-response' && to === id && !refused);
+      ensureRule(
+        'read-without-quorum',
+        follower.reads.length === 0 || isAnswered,
+        `n${id} confirmed a read, but no \`read-response\` had granted it`,
+        'if the library forwards reads, give those messages the kinds `read-request` and `read-response`, with term 0 if they have none',
+      );
     }),
   },
   {
@@ -111,7 +141,10 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       insist(cluster, () => cluster.call(leader.id, { call: 'transfer', to }).refused);
       const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
       const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
-      ensure(hasMoved, `${next} leads instead of n${to}`);
+      const answered = `${next} leads instead of n${to}`;
+      // The library has got the call if it has sent a TimeoutNow.
+      ensure(hasMoved || cluster.sent.some(({ kind }) => kind === 'timeout-now'), answered);
+      ensureRule('transfer-fails', hasMoved, answered);
     }),
   },
 ];

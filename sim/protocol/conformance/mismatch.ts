@@ -33,6 +33,20 @@ export class StepNotReached extends Mismatch {
   }
 }
 
+/** The library has broken a rule. That fails a check only if it would fail a run. */
+export class RuleBroken extends Mismatch {
+  readonly rule: string;
+
+  constructor(rule: string, answered: string, advice?: string) {
+    super(answered, advice);
+    this.rule = rule;
+  }
+}
+
+export function ensureRule(rule: string, isKept: boolean, answered: string, advice?: string): void {
+  if (!isKept) throw new RuleBroken(rule, answered, advice);
+}
+
 export function ensure(isSo: boolean, answered: string, advice?: string): asserts isSo {
   if (!isSo) throw new Mismatch(answered, advice);
 }

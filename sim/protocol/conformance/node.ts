@@ -100,8 +100,10 @@ export class ConformanceNode {
       const stored = { ...this.status, term, vote };
       this.writes.push({ write, stored, messages: [], outputs: [] });
     }
-    if (write?.snapshot !== undefined) this.restore(write.snapshot);
-    const covered = write?.snapshot?.index ?? 0;
+    const changes = [...(output.memory ?? []), ...(write && !write.diskOnly ? [write] : [])];
+    const loaded = changes.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot;
+    if (loaded !== undefined) this.restore(loaded);
+    const covered = loaded?.index ?? 0;
     const committed = (output.committed ?? []).filter(({ index }) => index > covered);
     const applies = { ...output, committed };
     const pending = this.writes.at(-1);

@@ -3,7 +3,7 @@
 import { type ConformanceCheck, mayAskForVote, takesGivenLogs, ticksToCampaign } from './check.ts';
 import { SAME_CALLS } from './determinism.ts';
 import { type ConformanceHost, OPTIONS } from './host.ts';
-import { ensure, shown } from './mismatch.ts';
+import { ensure, ensureRule, shown } from './mismatch.ts';
 import { orTakeOut } from './reports.ts';
 
 export const NODE_STARTS: ConformanceCheck = {
@@ -44,7 +44,8 @@ export const NODES: readonly ConformanceCheck[] = [
       const ticks = ticksToCampaign(cluster, 0);
       // A library may campaign early once, as it starts. A clock that is too fast also shows later.
       const later = (): number[] => Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
-      ensure(
+      ensureRule(
+        'times-out-early',
         ticks >= least || Math.min(...later()) >= least,
         `it campaigned after ${ticks} of ${least} ticks`,
       );
@@ -104,10 +105,7 @@ export const NODES: readonly ConformanceCheck[] = [
       if (!first.reports('messages')) return ensureDifferentMessages(newCluster);
       const [firsts, series] = [new Set<number>(), new Set<string>()];
       for (let seed = 1; seed <= 20; seed++) {
-        const cluster = newCluster();
-        cluster.start(0, {}, { seed: seed * 7919 });
-        // Randomness of less than a tick shows only once it has added up.
-        const waits = Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
+        const waits = timeoutsOf(newCluster(), seed);
         firsts.add(waits[0]);
         series.add(waits.join(', '));
       }
@@ -116,7 +114,37 @@ export const NODES: readonly ConformanceCheck[] = [
       ensure(series.size > 1, `with each of 20 seeds, it campaigned after ${always} ticks`);
     },
   },
+  {
+    name: 'timeouts that are close together',
+    required: 'election timeouts vary even if the longest is one tick above the shortest',
+    section: 'elections',
+    reports: ['messages'],
+    voters: 'any',
+    isNoteBefore: 4,
+    concerns: ({ options }) => options.includes('electionTimeoutTicksMax'),
+    run(_, newCluster) {
+      const least = OPTIONS.electionTimeoutTicksMin;
+      const series = new Set<string>();
+      for (let seed = 1; seed <= 20 && series.size < 2; seed++) {
+        const cluster = newCluster();
+        cluster.options.electionTimeoutTicksMax = least + 1;
+        series.add(timeoutsOf(cluster, seed).join(', '));
+      }
+      const [always] = series;
+      ensure(
+        series.size > 1,
+        `with timeouts of ${least} to ${least + 1} ticks and each of 20 seeds, it campaigned after ${always} ticks`,
+        'a timer shows at the end of its tick, so draw whole ticks including the maximum, or give the library a minimum that is almost one tick shorter',
+      );
+    },
+  },
 ];
+
+/** Randomness of less than a tick shows only once it has added up. */
+function timeoutsOf(cluster: ConformanceHost, seed: number): number[] {
+  cluster.start(0, {}, { seed: seed * 7919 });
+  return Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
+}
 
 function hasAskedForVotes(cluster: ConformanceHost): boolean {
   return cluster.messages.some((message) => mayAskForVote(cluster, message));

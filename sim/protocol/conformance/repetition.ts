@@ -14,6 +14,8 @@ export interface Stage {
   readonly takeNumber: (id: number) => number;
   /** Lets real time pass. */
   readonly pause: (milliseconds: number) => void;
+  /** Starts the adapter once more, for the time of `run`. */
+  readonly inNewProcess: (run: (stage: Stage) => void) => void;
 }
 
 /** A call to one node, and what came of it. */

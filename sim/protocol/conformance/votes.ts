@@ -2,7 +2,7 @@
 
 import { campaignUntil, type ConformanceCheck, propose, withCommit, withLeader } from './check.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
-import { ensure } from './mismatch.ts';
+import { ensure, ensureRule } from './mismatch.ts';
 import { endOf, type ConformanceNode } from './node.ts';
 
 export const VOTES: readonly ConformanceCheck[] = [
@@ -22,7 +22,11 @@ export const VOTES: readonly ConformanceCheck[] = [
       const isDurable = node.votes.some(
         ({ term, vote }) => vote === 0 && term === node.status.term,
       );
-      ensure(isDurable, 'it leads before a `write` of its term and its own vote is durable');
+      ensureRule(
+        'own-vote-not-durable',
+        isDurable,
+        'it leads before a `write` of its term and its own vote is durable',
+      );
     },
   },
   {
@@ -39,7 +43,7 @@ export const VOTES: readonly ConformanceCheck[] = [
       const vote = cluster.sent.find(isVote);
       ensure(vote !== undefined, 'it sent no `vote-response` that grants its vote');
       const isDurable = voter.disk.vote === 0 && voter.disk.term === vote.term;
-      ensure(isDurable, 'it sent its vote before that was durable');
+      ensureRule('vote-not-durable', isDurable, 'it sent its vote before that was durable');
     },
   },
   {
@@ -57,7 +61,11 @@ export const VOTES: readonly ConformanceCheck[] = [
         cluster.start(1, cluster.stop(1));
       }
       const terms = cluster.sent.filter(isVote).map(({ term }) => term);
-      ensure(new Set(terms).size === terms.length, 'it voted for n2, and then for n0');
+      ensureRule(
+        'two-votes',
+        new Set(terms).size === terms.length,
+        'it voted for n2, and then for n0',
+      );
     },
   },
   {
@@ -101,9 +109,13 @@ export const VOTES: readonly ConformanceCheck[] = [
         ),
         `no request of n${behind} for a vote says that its log ends with index ${end.index} of term ${end.term}`,
       );
+      const although = `although its log is longer than that of n${behind}`;
+      const isPreVoted = sent(ahead, (one) => one.kind === 'pre-vote-response' && !one.refused);
+      // Only a pre-vote that the library has really granted lets the candidate go on.
+      const goesOn = (): boolean => sent(behind, ({ kind }) => kind === 'vote-request');
       ensure(
-        !sent(ahead, ({ kind, refused = false }) => kind.endsWith('vote-response') && !refused),
-        `the response of n${ahead} lacks \`refused\`, although its log is longer than that of n${behind}`,
+        (!isPreVoted || campaignUntil(cluster, behind, goesOn)) && !sent(ahead, isVote),
+        `the response of n${ahead} lacks \`refused\`, ${although}`,
       );
 
       campaignUntil(cluster, ahead, () => cluster.leader === next);
@@ -125,6 +137,11 @@ export const VOTES: readonly ConformanceCheck[] = [
             kind === 'append-response' && index === last && !refused,
         ),
         `no \`append-response\` of n${behind} says that its log equals the leader’s up to index ${last}`,
+      );
+      ensureRule(
+        'pre-vote-for-shorter-log',
+        !isPreVoted,
+        `n${ahead} granted a pre-vote, ${although}`,
       );
     }),
   },

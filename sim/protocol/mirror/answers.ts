@@ -5,14 +5,14 @@ import { isInFormerName, topFrames } from '../../index.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
-import { adoptMembers } from './members.ts';
+import { adoptMembers, rememberMembers, takeStoredMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
 import { commandFrom, numbered, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
 import { failureOfPanic } from './panic.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
-import { takeWrite } from './writes.ts';
+import { takeMemory, takeWrite } from './writes.ts';
 
 /** The most lines and stacks of one answer that are passed on. */
 const LOG_LINES_MAX = 100;
@@ -50,7 +50,16 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   mirror.extent.check(node.id, output);
   const next = node.handedOutIndex + 1;
   const { leaderId } = node;
+  let covered = 0;
+  if (output.memory !== undefined) {
+    for (const change of output.memory) {
+      takeMemory(node, change, out);
+      covered = change.snapshot?.index ?? covered;
+    }
+  }
   if (write !== undefined) takeWrite(node, write, out);
+  if (write?.snapshot !== undefined && write.diskOnly !== true) covered = write.snapshot.index;
+  if (output.storedMembers !== undefined) takeStoredMembers(node, output.storedMembers, out);
   if (status !== undefined) takeStatus(node, status, out);
   if (write !== undefined) {
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
@@ -61,9 +70,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   takeProgress(node, output.progress);
   send(node, output.messages, out.messages);
   send(node, output.messagesAfterWrite, out.messagesAfterWrite);
-  // Entries up to the snapshot were to be applied before it, so they are part of it.
-  const covered = write?.snapshot?.index ?? 0;
   if (output.restored !== undefined) takeRestored(node, output.restored, out);
+  // Entries up to the snapshot were to be applied before it, so they are part of it.
   const committed = mirror.hasLog
     ? (output.committed?.filter(({ index }, at) => index > covered || index !== next + at) ?? [])
     : numbered(node, output.applied);
@@ -144,7 +152,8 @@ function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output)
   node.commitIndex = Math.max(node.commitIndex, Math.min(index, node.log.lastIndex));
   if (members === undefined) return;
   const configuration = configurationFrom(members);
-  if (!wasAdopted) {
+  if (index <= node.mirror.storedMembersIndex) rememberMembers(node, index, configuration);
+  else if (!wasAdopted) {
     adoptMembers(node, index, configuration);
     out.events.push({ kind: 'configuration-adopted', configuration, index });
   }

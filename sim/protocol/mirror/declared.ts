@@ -61,6 +61,7 @@ function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): str
   const { write, committed, status } = output;
   if (extent.hasEntries || !isReported(adapter.about, 'writes')) return undefined;
   if (write?.snapshot !== undefined || (write?.entries ?? []).length > 0) return undefined;
+  if ((output.memory ?? []).length > 0) return undefined;
   const acknowledges = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])].some(
     ({ kind, refused, index = 0 }) => kind === 'append-response' && refused !== true && index > 0,
   );

@@ -27,14 +27,9 @@ export class Extent {
   /** Takes an answer of node `id`. Errors: throws an `AdapterFailure` that names the field. */
   check(id: NodeId, output: AdapterOutput): void {
     const { write, messages, messagesAfterWrite, status, statusAfterWrite, progress } = output;
-    if (write !== undefined) {
-      this.addIndex(write.snapshot?.index);
-      this.addIndex(write.entries?.at(-1)?.index);
-      this.checkMembers(id, 'write.snapshot', write.snapshot?.members);
-      this.checkMembers(id, 'write.taken', write.taken?.members);
-      for (const { members } of write.entries ?? [])
-        this.checkMembers(id, 'write.entries', members);
-    }
+    if (write !== undefined) this.checkChange(id, 'write', write);
+    for (const change of output.memory ?? []) this.checkChange(id, 'memory', change);
+    this.checkMembers(id, 'storedMembers', output.storedMembers?.members);
     const { committed = [] } = output;
     // A library may apply new entries before it writes them. The rules judge that.
     this.addIndex(Math.min(committed.at(-1)?.index ?? 0, this.lastIndex + committed.length));
@@ -45,6 +40,18 @@ export class Extent {
     if (status !== undefined) this.checkStatus(id, 'status', status);
     if (statusAfterWrite !== undefined) this.checkStatus(id, 'statusAfterWrite', statusAfterWrite);
     if (write?.vote !== undefined) this.checkNode(id, 'write.vote', write.vote);
+  }
+
+  private checkChange(
+    id: NodeId,
+    field: string,
+    { snapshot, taken, entries = [] }: NonNullable<AdapterOutput['write']>,
+  ): void {
+    this.addIndex(snapshot?.index);
+    this.addIndex(entries.at(-1)?.index);
+    this.checkMembers(id, `${field}.snapshot`, snapshot?.members);
+    this.checkMembers(id, `${field}.taken`, taken?.members);
+    for (const { members } of entries) this.checkMembers(id, `${field}.entries`, members);
   }
 
   /** A node may know of a commit before it writes the entries, so its own log is no bound. */

@@ -1,6 +1,9 @@
 // The members that a mirrored node goes by.
 
 import type { Configuration, LogIndex, Node, Output } from '../../../core/index.ts';
+import type { AdapterOutput } from '../messages.ts';
+import { configurationFrom } from '../translate.ts';
+import type { MirroredNode } from './mirror.ts';
 
 export function adoptMembers(node: Node, index: LogIndex, configuration: Configuration): void {
   node.configuration = configuration;
@@ -8,6 +11,29 @@ export function adoptMembers(node: Node, index: LogIndex, configuration: Configu
   // After a restart, an entry is handed out again.
   const { index: last = -1 } = node.configurations.at(-1) ?? {};
   if (index > last) node.configurations.push({ index, configuration });
+}
+
+/** A node has a configuration from its disk, and has yet to apply the entries up to there again. */
+export function takeStoredMembers(
+  node: MirroredNode,
+  { index, members }: NonNullable<AdapterOutput['storedMembers']>,
+  out: Output,
+): void {
+  if (index <= node.configurationIndex) return;
+  const configuration = configurationFrom(members);
+  node.mirror.storedMembersIndex = index;
+  node.mirror.notify({
+    kind: 'wrote',
+    write: { kind: 'stored-members', members: { index, configuration } },
+  });
+  adoptMembers(node, index, configuration);
+  out.events.push({ kind: 'configuration-adopted', configuration, index });
+}
+
+/** Keeps an earlier configuration than the one in effect, for a snapshot that ends in between. */
+export function rememberMembers(node: Node, index: LogIndex, configuration: Configuration): void {
+  const others = node.configurations.filter((known) => known.index !== index);
+  node.configurations = [...others, { index, configuration }].sort((a, b) => a.index - b.index);
 }
 
 /** Returns to the members before `from`, because the log was truncated there. */

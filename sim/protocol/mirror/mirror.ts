@@ -7,6 +7,7 @@ import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
 import type { Extent } from './extent.ts';
+import type { WrittenLog } from './written-log.ts';
 
 export interface MirroredNode extends Node {
   readonly remote: RemoteNode;
@@ -31,6 +32,10 @@ export class Mirror {
   /** Whether its adapter reports its writes. */
   readonly hasLog: boolean;
   stored: Stored;
+  /** Only once its memory and its disk have differed. */
+  written: WrittenLog | undefined = undefined;
+  /** The entry of the configuration that it has from `storedMembers`. Earlier ones take no effect. */
+  storedMembersIndex: LogIndex = 0;
   /** How many writes it has asked for, and how many of them are durable. */
   writesAsked = 0;
   writesDurable = 0;
@@ -83,6 +88,7 @@ export class Mirror {
     return Object.assign(
       new Mirror(this.adapter, this.extent, this.incarnation, this.stored),
       this,
+      { written: this.written?.copy() },
     );
   }
 }

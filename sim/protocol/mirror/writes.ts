@@ -6,21 +6,42 @@ import {
   type Output,
   type Snapshot,
 } from '../../../core/index.ts';
-import type { LogWrite } from '../../index.ts';
+import { type LogWrite, withWrittenMembers } from '../../index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
-import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
+import { configurationFrom, entryFrom, entryTo, snapshotFrom } from '../translate.ts';
 import { adoptMembers, rollBackMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
+import { WrittenLog } from './written-log.ts';
 
-export function takeWrite(
-  node: MirroredNode,
-  write: NonNullable<AdapterOutput['write']>,
-  out: Output,
-): void {
-  const { snapshot, keepsLog = false, taken, truncate, entries, compact } = write;
-  node.mirror.writesAsked += 1;
+type Write = NonNullable<AdapterOutput['write']>;
+
+export function takeWrite(node: MirroredNode, write: Write, out: Output): void {
+  const { mirror } = node;
+  mirror.writesAsked += 1;
   out.hardStateChanged();
+  if (write.diskOnly === true) {
+    partFromDisk(node, out);
+    if (write.taken !== undefined) keepTaken(node, snapshotFrom(write.taken), out);
+  } else changeLog(node, write, out);
+  mirror.written?.take(node, write);
+}
+
+/** The checks see the change in `out.write`, but that needs no write. */
+export function takeMemory(node: MirroredNode, change: Write, out: Output): void {
+  const { needed } = out.write;
+  partFromDisk(node, out);
+  changeLog(node, change, out);
+  out.write.needed = needed;
+}
+
+/** Begins to keep the log of the disk apart. */
+function partFromDisk({ mirror, log, snapshot }: MirroredNode, out: Output): void {
+  mirror.written ??= new WrittenLog(log.copy(), snapshot, out.write);
+}
+
+function changeLog(node: MirroredNode, change: Write, out: Output): void {
+  const { snapshot, keepsLog = false, taken, truncate, entries, compact } = change;
   if (snapshot !== undefined) install(node, snapshotFrom(snapshot), keepsLog, out);
   if (taken !== undefined) keepTaken(node, snapshotFrom(taken), out);
   if (truncate !== undefined) truncateFrom(node, truncate, out);
@@ -130,7 +151,12 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
 
 function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
   const { id, log, mirror } = node;
-  const entry = entryFrom(log.lastChecksum, written, countsOnAppend(node));
+  const plain = entryFrom(log.lastChecksum, written, countsOnAppend(node));
+  const { members } = written;
+  const entry =
+    members !== undefined && plain.configuration === null
+      ? withWrittenMembers(plain, configurationFrom(members))
+      : plain;
   const { index, kind, configuration } = entry;
   // A falling term was reported as the library's. The mirror follows it, so that the run can go on.
   if (entry.term >= log.lastTerm) log.append(entry);

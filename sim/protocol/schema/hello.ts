@@ -149,6 +149,14 @@ export const HelloAnswerSchema = object(
               description: 'The allowed numbers of initial voters. Default: all.',
             }),
           ),
+          electionTimeoutTicksMin: Type.Optional(
+            Type.Integer({
+              minimum: 1,
+              maximum: 10,
+              description:
+                'The shortest election timeout with which it works if a message takes one tick.',
+            }),
+          ),
         },
         'The library’s fault model. It limits the faults of random runs, and never the rules.',
       ),

@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox';
 import { STACK_OCCASIONS } from '../../index.ts';
-import { EntrySchema, SnapshotSchema } from './data.ts';
+import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
 export const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
@@ -82,6 +82,23 @@ const StackSchema = object(
   'Where the library was when it called the adapter, or panicked.',
 );
 
+const logChange = {
+  entries: Type.Optional(
+    Type.Array(EntrySchema, { description: 'They replace the log from their first index on.' }),
+  ),
+  snapshot: Type.Optional(SnapshotSchema),
+  keepsLog: flag('The received `snapshot` does not replace the log.'),
+};
+
+const logRemoval = {
+  truncate: Type.Optional(
+    Type.Integer({ minimum: 1, description: 'Removes the entries from this index on.' }),
+  ),
+  compact: Type.Optional(
+    natural('Removes the entries up to this index. A snapshot must cover them.'),
+  ),
+};
+
 const output = {
   status: Type.Optional(StatusSchema),
   statusAfterWrite: Type.Optional(
@@ -93,27 +110,17 @@ const output = {
   write: Type.Optional(
     object(
       {
-        entries: Type.Optional(
-          Type.Array(EntrySchema, {
-            description: 'They replace the log from their first index on.',
-          }),
-        ),
-        snapshot: Type.Optional(SnapshotSchema),
-        keepsLog: flag('The received `snapshot` does not replace the log.'),
+        ...logChange,
         taken: Type.Optional(
           object(SnapshotSchema.properties, 'An offered snapshot that the library now stores.'),
         ),
-        truncate: Type.Optional(
-          Type.Integer({ minimum: 1, description: 'Removes the entries from this index on.' }),
-        ),
-        compact: Type.Optional(
-          natural('Removes the entries up to this index. A snapshot must cover them.'),
-        ),
+        ...logRemoval,
         term: Type.Optional(natural('The stored term. Default: that of the latest status.')),
         vote: Type.Optional(
           nodeOrNone('The stored vote, or -1. Default: that of the latest status.'),
         ),
         state: Type.Optional(text('Anything else to store. It replaces the previous `state`.')),
+        diskOnly: flag('It leaves the log and the state machine in memory as they are.'),
       },
       'A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it is stored with the next one.',
     ),
@@ -224,6 +231,17 @@ const output = {
         place: Type.Optional(text('Such as `raft.go:12`.')),
       },
       'The parts of a `panic` that the adapter itself has detected.',
+    ),
+  ),
+  memory: Type.Optional(
+    Type.Array(object({ ...logChange, ...logRemoval }, 'Like a write, but only in memory.'), {
+      description: 'Changes that leave the disk as it is, in order, and before `write`.',
+    }),
+  ),
+  storedMembers: Type.Optional(
+    object(
+      { index: natural('The index of its entry.'), members: MembersSchema },
+      'A committed configuration that the node uses before it applies its entry again.',
     ),
   ),
 };

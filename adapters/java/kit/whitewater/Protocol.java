@@ -381,6 +381,9 @@ public final class Protocol {
     /** The allowed numbers of initial voters. Default: all. */
     public List<Integer> clusterSizes;
 
+    /** The shortest election timeout with which it works if a message takes one tick. */
+    public Integer electionTimeoutTicksMin;
+
     public Model() {}
 
     public Model excludes(List<ExcludableFault> excludes) {
@@ -390,6 +393,11 @@ public final class Protocol {
 
     public Model clusterSizes(List<Integer> clusterSizes) {
       this.clusterSizes = clusterSizes;
+      return this;
+    }
+
+    public Model electionTimeoutTicksMin(int electionTimeoutTicksMin) {
+      this.electionTimeoutTicksMin = electionTimeoutTicksMin;
       return this;
     }
   }
@@ -883,6 +891,9 @@ public final class Protocol {
     /** Anything else to store. It replaces the previous {@code state}. */
     public String state;
 
+    /** It leaves the log and the state machine in memory as they are. */
+    public Boolean diskOnly;
+
     public Write() {}
 
     public Write entries(List<Entry> entries) {
@@ -927,6 +938,11 @@ public final class Protocol {
 
     public Write state(String state) {
       this.state = state;
+      return this;
+    }
+
+    public Write diskOnly(boolean diskOnly) {
+      this.diskOnly = diskOnly;
       return this;
     }
   }
@@ -1091,6 +1107,54 @@ public final class Protocol {
     }
   }
 
+  /** Like a write, but only in memory. */
+  public static final class MemoryChange {
+    /** They replace the log from their first index on. */
+    public List<Entry> entries;
+
+    /** A snapshot, which replaces the start of the log. */
+    public Snapshot snapshot;
+
+    /** The received {@code snapshot} does not replace the log. */
+    public Boolean keepsLog;
+
+    /** Removes the entries from this index on. */
+    public Long truncate;
+
+    /** Removes the entries up to this index. A snapshot must cover them. */
+    public Long compact;
+
+    public MemoryChange() {}
+
+    public MemoryChange entries(List<Entry> entries) {
+      this.entries = entries;
+      return this;
+    }
+
+    public MemoryChange snapshot(Snapshot snapshot) {
+      this.snapshot = snapshot;
+      return this;
+    }
+
+    public MemoryChange keepsLog(boolean keepsLog) {
+      this.keepsLog = keepsLog;
+      return this;
+    }
+
+    public MemoryChange truncate(long truncate) {
+      this.truncate = truncate;
+      return this;
+    }
+
+    public MemoryChange compact(long compact) {
+      this.compact = compact;
+      return this;
+    }
+  }
+
+  /** A committed configuration that the node uses before it applies its entry again. */
+  public record StoredMembers(long index, Members members) {}
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1184,6 +1248,12 @@ public final class Protocol {
 
     /** The parts of a {@code panic} that the adapter itself has detected. */
     public Diagnosis diagnosis;
+
+    /** Changes that leave the disk as it is, in order, and before {@code write}. */
+    public List<MemoryChange> memory;
+
+    /** A committed configuration that the node uses before it applies its entry again. */
+    public StoredMembers storedMembers;
 
     public Output() {}
   }

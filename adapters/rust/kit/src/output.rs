@@ -66,6 +66,8 @@ impl Output {
         self.log.append(&mut later.log);
         self.stacks.append(&mut later.stacks);
         self.paused.append(&mut later.paused);
+        self.memory.append(&mut later.memory);
+        self.stored_members = later.stored_members.or(self.stored_members.take());
         self.wants_snapshot |= later.wants_snapshot;
         self.transfer_aborted |= later.transfer_aborted;
     }

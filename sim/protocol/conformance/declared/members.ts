@@ -3,6 +3,7 @@
 import { contractOf } from '../../hello.ts';
 import {
   askForChange,
+  campaignUntil,
   change,
   type ConformanceCheck,
   ensureTaken,
@@ -13,32 +14,23 @@ import {
 } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { ensure } from '../mismatch.ts';
-import { declaration, setting } from './declaration.ts';
+import { declaration, type Seen, setting } from './declaration.ts';
 
 export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
   declaration('configuration', {
     says: 'when a new configuration takes effect',
     reports: ['writes'],
     needs: ['changes'],
-    watch: withCommit((cluster, leader, [removed, away]) => {
-      const before = leader.last.index;
-      // The two that are left are a majority of the old voters, but not of the new ones.
-      cluster.isolate(away);
-      const refusal = askForChange(cluster, leader, without(cluster, removed));
-      if (leader.last.index > before) {
-        return { value: 'apply', because: 'a majority of the old voters alone committed a change' };
-      }
-      const entry = leader.disk.entries.find(({ index }) => index > before);
-      if (entry === undefined) ensureTaken(refusal);
-      ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
-      const { protocol } = cluster.hello;
-      const { configuration } = contractOf(cluster.hello);
-      ensure(
-        entry.members !== undefined || protocol === 1 || configuration !== 'append',
-        'a configuration takes effect when it is appended, but the `configuration` entry in `write` has no `members`',
-      );
-      return { value: 'append', because: 'a change waited for a majority of the new voters' };
-    }),
+    watch(cluster, newCluster) {
+      const atLeader = configurationAtLeader(cluster);
+      if (atLeader.value === 'apply' || !isElectedByOldVoters(newCluster())) return atLeader;
+      return {
+        value: 'apply',
+        because: 'a follower that had the entry of a change was elected by the old voters alone',
+        unless: 'the library means to use a configuration on append, which makes this a defect',
+        allows: () => cluster.hello.protocol < 4,
+      };
+    },
   }),
   ...setting('jointConsensus', {
     says: 'whether a change of one voter is joint',
@@ -153,6 +145,43 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
     }),
   }),
 ];
+
+const configurationAtLeader = withCommit(
+  (cluster, leader, [removed, away]): Seen<'append' | 'apply'> => {
+    const before = leader.last.index;
+    // The two that are left are a majority of the old voters, but not of the new ones.
+    cluster.isolate(away);
+    const refusal = askForChange(cluster, leader, without(cluster, removed));
+    if (leader.last.index > before) {
+      return { value: 'apply', because: 'a majority of the old voters alone committed a change' };
+    }
+    const entry = leader.disk.entries.find(({ index }) => index > before);
+    if (entry === undefined) ensureTaken(refusal);
+    ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
+    const { protocol } = cluster.hello;
+    const { configuration } = contractOf(cluster.hello);
+    ensure(
+      entry.members !== undefined || protocol === 1 || configuration !== 'append',
+      'a configuration takes effect when it is appended, but the `configuration` entry in `write` has no `members`',
+    );
+    return { value: 'append', because: 'a change waited for a majority of the new voters' };
+  },
+);
+
+/** A leader may count a removal earlier than its followers do. Elections go by theirs. */
+const isElectedByOldVoters = withCommit((cluster, leader, [removed, id]) => {
+  const follower = cluster.node(id);
+  const before = leader.last.index;
+  const hasEntry = (): boolean =>
+    follower.disk.entries.some(({ index, kind }) => index > before && kind === 'configuration');
+  cluster.loses = ({ from, to }) =>
+    from === removed || to === removed || (from === id && hasEntry());
+  askForChange(cluster, leader, without(cluster, removed));
+  if (!hasEntry() || follower.last.index > before) return false;
+  cluster.stop(leader.id);
+  cluster.heal();
+  return campaignUntil(cluster, id, () => follower.status.role === 'leader');
+});
 
 /** Whether a node learns of its removal, if it is cut off until so many ticks after the commit. */
 function isToldAfter(cluster: ConformanceHost, ticks: number): boolean {

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Entry, Write, is_default};
+use super::{Entry, MemoryChange, StoredMembers, Write, is_default};
 
 /// What a node stores, sends and applies after a call.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -48,6 +48,12 @@ pub struct Output {
     /// Only after [`super::Call::Pause`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub paused: Vec<Paused>,
+    /// From protocol 4 on: changes that leave the disk as it is, in order, and before `write`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub memory: Vec<MemoryChange>,
+    /// From protocol 4 on.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub stored_members: Option<StoredMembers>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,

@@ -127,6 +127,9 @@ pub struct Model {
     /// The numbers of voters with which a cluster may start. Empty: all.
     #[serde(default, skip_serializing_if = "is_default")]
     pub cluster_sizes: Vec<u64>,
+    /// From protocol 4 on: the shortest election timeout if a message takes one tick.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub election_timeout_ticks_min: Option<u64>,
 }
 
 /// A fault that a library's manual may rule out.

@@ -85,4 +85,30 @@ pub struct Write {
     /// Anything else. It replaces the last one, and comes back in [`super::Start`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: Option<String>,
+    /// From protocol 4 on: it leaves the log and the state machine in memory as they are.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub disk_only: bool,
+}
+
+/// Like a [`Write`], but it leaves the disk as it is.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MemoryChange {
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub snapshot: Option<Snapshot>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub keeps_log: bool,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub truncate: Option<u64>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub entries: Vec<Entry>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub compact: Option<u64>,
+}
+
+/// A committed configuration that a node uses before it applies its entry again.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct StoredMembers {
+    pub index: u64,
+    pub members: Members,
 }

@@ -1,0 +1,142 @@
+// The log that a node's disk has once all pending writes are durable. It is kept only for a node whose
+// adapter has reported that memory and disk differ. For any other, it is the log of the mirror.
+
+import {
+  continueAfterFailures,
+  type DurableState,
+  Log,
+  type LogIndex,
+  Output,
+  type Snapshot,
+  type Write,
+} from '../../../core/index.ts';
+import type { LogWrite, Stored } from '../../index.ts';
+import { AdapterFailure } from '../connection.ts';
+import type { AdapterEntry, AdapterOutput } from '../messages.ts';
+import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
+import type { MirroredNode } from './mirror.ts';
+
+export class WrittenLog {
+  private readonly log: Log;
+  /** It may be ahead of the log, or conflict with it. */
+  private snapshot: Snapshot | null;
+  /** Only within a call: what the disk has yet to hear of. */
+  private changes: Output | undefined;
+
+  /** `earlier`: what an earlier answer within this call has written. */
+  constructor(log: Log, snapshot: Snapshot | null, earlier?: Write) {
+    this.log = log;
+    this.snapshot = snapshot;
+    if (earlier?.needed === true) Object.assign(this.out.write, earlier);
+  }
+
+  /** Undefined if the log on a disk leads to its snapshot, as it does unless a crash came in between. */
+  static apartFromSnapshot({ snapshot, base, entries }: DurableState): WrittenLog | undefined {
+    if (snapshot === null) return undefined;
+    const log = new Log(entries, base);
+    return log.holds(snapshot.index, snapshot.term) ? undefined : new WrittenLog(log, snapshot);
+  }
+
+  take(node: MirroredNode, write: NonNullable<AdapterOutput['write']>): void {
+    const { snapshot, keepsLog = false, taken, truncate, entries = [], compact } = write;
+    // The mirror's log tells the rules of any other write.
+    const tell = (what: LogWrite): void => {
+      if (write.diskOnly === true) node.mirror.notify({ kind: 'wrote', write: what });
+    };
+    if (snapshot !== undefined) {
+      if (keepsLog) this.keep(snapshotFrom(snapshot));
+      else this.replaceBy(snapshotFrom(snapshot));
+    }
+    if (taken !== undefined) this.keep(snapshotFrom(taken));
+    if (truncate !== undefined) this.truncateFrom(truncate);
+    for (const entry of entries) this.append(node, entry);
+    if (compact !== undefined) this.compactTo(node, compact, tell);
+  }
+
+  /** Stores a snapshot, unless there is a newer one. */
+  keep(snapshot: Snapshot): void {
+    if (snapshot.index <= (this.snapshot?.index ?? 0)) return;
+    this.snapshot = snapshot;
+    this.out.snapshotChanged(snapshot);
+  }
+
+  compactTo(node: MirroredNode, upTo: LogIndex, tell?: (what: LogWrite) => void): void {
+    const { log, snapshot } = this;
+    tell?.({ kind: 'compaction', upTo, lastIndex: log.lastIndex, covered: snapshot?.index ?? 0 });
+    if (snapshot === null) return;
+    const { index, term } = snapshot;
+    if (upTo < index || log.holds(index, term)) {
+      const last = Math.min(upTo, index, log.lastIndex);
+      if (last <= log.baseIndex) return;
+      log.compactTo(last);
+      return this.out.baseMoved();
+    }
+    const rest = log.lastIndex > index ? log.entriesFrom(index + 1) : [];
+    if (rest.length > 0)
+      tell?.({ kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
+    this.replaceBy(snapshot);
+    for (const entry of rest) this.append(node, entryTo(entry));
+  }
+
+  /** The last index up to `most` at which it has the entry of a node's memory, or a snapshot. */
+  agreedIndex(memory: Log, most: LogIndex): LogIndex {
+    const { log } = this;
+    const covered = Math.min(most, this.snapshot?.index ?? 0);
+    let index = Math.min(most, log.lastIndex);
+    while (index > covered && log.checksumAt(index) !== memory.checksumAt(index)) index--;
+    return Math.max(index, covered);
+  }
+
+  /** What the writes since the last such call do to the disk. */
+  takeChanges({ log, commitIndex }: MirroredNode): NonNullable<Stored['written']> {
+    const { write } = this.out;
+    this.changes = undefined;
+    return { log: this.log, commitIndex: this.agreedIndex(log, commitIndex), write };
+  }
+
+  copy(): WrittenLog {
+    return new WrittenLog(this.log.copy(), this.snapshot);
+  }
+
+  private get out(): Output {
+    return (this.changes ??= new Output());
+  }
+
+  private replaceBy(snapshot: Snapshot): void {
+    if (snapshot !== this.snapshot) this.out.snapshotChanged(snapshot);
+    this.snapshot = snapshot;
+    this.log.resetTo(snapshot);
+    this.out.baseMoved();
+    this.out.write.fromIndex = snapshot.index + 1;
+  }
+
+  private truncateFrom(asked: LogIndex): void {
+    const index = Math.max(asked, this.log.baseIndex + 1);
+    if (index > this.log.lastIndex) return;
+    this.log.truncateFrom(index);
+    this.out.logChangedFrom(index);
+  }
+
+  private append(node: MirroredNode, written: AdapterEntry): void {
+    const { log, snapshot } = this;
+    const { index } = written;
+    if (index <= log.baseIndex) return;
+    if (index > log.lastIndex + 1) {
+      if (snapshot?.index !== index - 1) {
+        const message = `n${node.id} writes entries from index ${index} on, but the log on its disk ends at ${log.lastIndex}`;
+        throw new AdapterFailure('unclear', message, 'its log has a gap');
+      }
+      this.replaceBy(snapshot);
+    }
+    this.truncateFrom(index);
+    const onAppend = node.mirror.adapter.about.membersCountOn === 'append';
+    const entry = entryFrom(log.lastChecksum, written, onAppend);
+    const own = node.log.entryAt(index);
+    // The mirror's log reports a falling term once the node has the entry in memory.
+    continueAfterFailures(
+      () => undefined,
+      () => log.append(own?.checksum === entry.checksum ? own : entry),
+    );
+    this.out.logChangedFrom(index);
+  }
+}

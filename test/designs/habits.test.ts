@@ -1,0 +1,214 @@
+// Habits of correct libraries raise no false alarm, and what an adapter may report for them hides no bug.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import { specText } from '../../fuzz/run/spec.ts';
+import type { FaultModel } from '../../sim/common/model.ts';
+import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import type { AdapterSnapshot } from '../../sim/protocol/messages.ts';
+import type { Switch } from '../../tools/designs/raft/index.ts';
+import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
+import { IS_LONG } from '../setup/sweep.ts';
+import {
+  changing,
+  type Habit,
+  hasDiskThread,
+  invitesFirst,
+  libraryWith,
+  repeatsMembers,
+  storesMembers,
+} from './habits.ts';
+
+type Library = Parameters<typeof libraryWith>;
+
+const adapterOf = (...library: Library): Adapter =>
+  new Adapter(() => connectionTo(() => libraryWith(...library)));
+
+function run(lines: string, ...library: Library): TestResult {
+  const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
+  expect(diagnostics).toEqual([]);
+  return runTest(tests[0], { raft: adapterOf(...library), failOn: 'convention' });
+}
+
+const endOf = (lines: string, ...library: Library): string => {
+  const { verdict, failure } = run(lines, ...library);
+  return failure?.message ?? verdict;
+};
+
+describe('a configuration that repeats the last one', () => {
+  const TWICE =
+    'cluster of 3; drop all append-request from 0; elect 0; crash 0; restart 0; elect 0';
+
+  const CONTRACTS: [string, Switch[]][] = [
+    ['append', []],
+    ['apply', ['members-on-apply']],
+  ];
+
+  test.each(CONTRACTS)('is no change, on %s', (_, switches) => {
+    expect(endOf(`${TWICE}; calm`, [repeatsMembers], switches)).toBe('passed');
+  });
+
+  test('may be a joint one', () => {
+    const lines =
+      'cluster of 3 with 2 learners; elect 0; client a; tick until all has applied a; hold append-response to 0; ' +
+      'allow error timed-out, not-leader: reconfigure to {1 3 4}; tick until all.oldConfig is {0 1 2}; crash 0; elect 1; ' +
+      'eventually 1.settledConfig is {1 3 4}; calm';
+    expect(endOf(lines, [repeatsMembers])).toBe('passed');
+  });
+
+  test.each(CONTRACTS)('is told from a change, on %s', (_, switches) => {
+    const lines = TWICE.replace('of 3', 'of 2 with 1 learners');
+    const removesAndAdds = changing(({ write }) => {
+      for (const { index, members } of write?.entries ?? [])
+        members!.learners = index === 1 ? [] : [2];
+    });
+    expect(endOf(lines, [repeatsMembers, removesAndAdds], switches)).toMatch(/not committed$/);
+  });
+});
+
+describe('a stored configuration', () => {
+  const RESTART =
+    'cluster of 4; elect 0; client a; tick until all has applied a; remove 3; tick until {0 1 2}.settledConfig is {0 1 2}; ' +
+    'client b; tick until {0 1 2} has applied b; crash all; restart 0 1; eventually one leader; client c; eventually {0 1} has applied c';
+  const endWith = (...habits: Habit[]): string =>
+    endOf(RESTART, [storesMembers, ...habits], ['members-on-apply']);
+
+  test('counts before its entry is applied again', () => {
+    expect(endWith()).toBe('passed');
+    expect(endWith(changing((output) => delete output.storedMembers))).toMatch(/without the/);
+  });
+
+  test('must be a committed one', () => {
+    const other = changing(({ storedMembers }) => storedMembers?.members.voters.pop());
+    expect(endWith(other)).toMatchInlineSnapshot(
+      `"n0 uses the stored configuration {0 1} of entry 3, which no node has applied there"`,
+    );
+  });
+});
+
+describe('a disk thread', () => {
+  const WAITING =
+    'cluster of 3; elect 0; tick until all follow 0; tick 3; disk 0 full; client 1 sends a to 0; tick 2; client 2 sends b to 0; tick 6';
+  const SNAPSHOT =
+    'cluster of 3; elect 2; tick until all follow 2; isolate 2; set client.timeout to 1; ' +
+    'repeat 6 times; allow error timed-out, not-leader: client 2 sends old to 2 without redirects; end; tick 10; set client.timeout to 500; ' +
+    'elect 0; client 1 writes x = 5 to 0; tick until {0 1}.stateMachine.x is 5; compact 0; disk 2 slow 3..3; heal; ' +
+    'tick until event snapshot-installed on 2';
+
+  test('followers commit what the leader has only in memory', () => {
+    const lines = `${WAITING}; check {1 2} has applied b; crash 0; disk 0 works; restart 0; check 0 has not b`;
+    expect(endOf(lines, [hasDiskThread], ['applies-during-write'])).toBe('passed');
+  });
+
+  test('what is only in memory is not durable', () => {
+    const forgets = changing(({ write }) => delete write?.entries);
+    expect(endOf(WAITING, [hasDiskThread, forgets])).toMatch(/are not on its disk$/);
+  });
+
+  test('a crash may come between a snapshot and the reset of the log', () => {
+    const starts: string[] = [];
+    const watch: Habit = (inner, { snapshot, entries }) => {
+      if (snapshot) starts.push(`${snapshot.term} ${entries.at(-1)?.term ?? 0}`);
+      return inner;
+    };
+    for (let ticks = 0; ticks <= 10; ticks++) {
+      const lines = `${SNAPSHOT}; tick ${ticks + 1}; crash 2; restart 2; client e; eventually all has applied e`;
+      expect(endOf(lines, [hasDiskThread, watch])).toBe('passed');
+    }
+    expect(starts).toContain('2 1');
+  });
+
+  test('the reset must remove the conflicting entries', () => {
+    const keeps = changing(({ write }) => delete write?.truncate);
+    expect(endOf(`${SNAPSHOT}; tick 20`, [hasDiskThread, keeps])).toMatch(
+      /keeps the rest of its log/,
+    );
+  });
+
+  test('a snapshot may be stored and never loaded', () => {
+    let offered: AdapterSnapshot | undefined;
+    const onlyStores: Habit = (inner) => {
+      let isStoring = false;
+      return (call) => {
+        if (call.call === 'snapshot') offered = call.snapshot;
+        if (call.call === 'written' && isStoring) return ((isStoring = false), {});
+        if (call.call !== 'step' || !JSON.stringify(call.body).includes('snapshot-request'))
+          return inner(call);
+        isStoring = true;
+        return { write: { snapshot: offered!, keepsLog: true, diskOnly: true } };
+      };
+    };
+    const lines =
+      'cluster of 3; elect 0; tick until all follow 0; isolate 2; client 1 writes x = 5; tick until {0 1}.stateMachine.x is 5; ' +
+      'compact 0; tick; heal; tick 5; check 2.stateMachine.x is not 5; crash 0; elect 1; eventually 2.stateMachine.x is 5; ' +
+      'crash 2; restart 2; check 2.snapshotIndex > 0';
+    expect(endOf(lines, [onlyStores])).toBe('passed');
+  });
+
+  test('passes `check-adapter`', () => {
+    expect(failedConformanceChecks(() => libraryWith([hasDiskThread]))).toEqual([]);
+  });
+
+  test.each(Array.from({ length: IS_LONG ? 40 : 2 }, (_, seed) => `${seed}`))(
+    'passes run %s',
+    (seed) => {
+      const create = () => libraryWith([repeatsMembers, hasDiskThread]);
+      expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
+    },
+  );
+
+  test('needs version 4 of the protocol', () => {
+    expect(endOf(WAITING, [hasDiskThread], [], { protocol: 3 })).toMatch(
+      /`memory`, which version 3/,
+    );
+  });
+});
+
+describe('a leader that lets a new node catch up first', () => {
+  test('reaches a wiped node, although it tells nodes of their removal', () => {
+    const lines =
+      'cluster of 3; elect 0; tick until all follow 0; wipe 2; restart 2; add 2; tick until 0.settledConfig is {0 1}; eventually 2.settledConfig is {0 1 2}';
+    expect(endOf(lines, [invitesFirst], ['tells-removed'])).toBe('passed');
+  });
+
+  test('passes the test in which a new node crashes', () => {
+    const text = readFileSync('scenarios/reconfiguration/add-two-remove-two.raft', 'utf8');
+    expect(endOf(text, [invitesFirst])).toBe('passed');
+  });
+});
+
+describe('a shortest election timeout', () => {
+  const hello: Partial<HelloAnswer> = { model: { electionTimeoutTicksMin: 8 } };
+
+  test('bounds the timeouts of random runs, by their latency', () => {
+    const { about } = adapterOf([], [], hello);
+    const delaysOf = (text: string): number => {
+      const latency = Number(/network\.latency to \d+\.\.(\d+)/.exec(text)?.[1] ?? 1);
+      const own = [...text.matchAll(/electionTimeout (?:to )?(\d+)/g)].map(([, ticks]) =>
+        Number(ticks),
+      );
+      return Math.min(...own, ...(/electionTimeout \d/.test(text) ? [] : [10])) / latency;
+    };
+    const least = (model: FaultModel): number =>
+      Math.min(
+        ...Array.from({ length: 100 }, (_, seed) =>
+          delaysOf(
+            specText(
+              { seed: `${seed}`, profile: 'everything', overrides: {} },
+              { ...about, model },
+            ),
+          ),
+        ),
+      );
+    expect(least(about.model!)).toBe(8);
+    expect(least({})).toBeLessThan(4);
+  });
+
+  test.each([
+    'cluster of 3 with electionTimeout 4..9',
+    'cluster of 3; crash 1; set 1.electionTimeout to 7..9',
+  ])('is noted in `%s`', (lines) => {
+    expect(run(lines, [], [], hello).notes.join()).toContain('shorter than 8 ticks');
+  });
+});
