@@ -210,9 +210,13 @@ export const CHANGES: readonly Change[] = [
   ),
   hashicorp(
     'look-alike',
-    'picks-a-non-voter',
+    'demoted-node-campaigns',
     'makes a non-voter campaign',
-    edit('raft.go Raft.pickServer', 'server.Suffrage != Voter', '$& && !BUG'),
+    edit(
+      'raft.go Raft.runFollower',
+      'if hasVote(r.configurations.latest, r.localID)',
+      '$& || inConfiguration(r.configurations.latest, r.localID) && BUG',
+    ),
   ),
 
   etcd(
