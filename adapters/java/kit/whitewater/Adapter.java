@@ -138,7 +138,7 @@ public final class Adapter {
     switch (call.call) {
       case HELLO -> write(about);
       case START -> {
-        nodes.put(call.node, new Running(new Host(about, call, threads, blame), starter, blame));
+        nodes.put(call.node, new Running(new Host(about, call, threads, blame), starter));
         activate(call.node);
       }
       case TICK -> {

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -313,6 +314,14 @@ public final class Host {
           .stackAt(at, new Throwable())
           .filter(stack -> stacks == null || !stacks.contains(stack))
           .ifPresent(stack -> stacks = with(stacks, stack));
+    }
+  }
+
+  void crash(Throwable failure) {
+    if (!scheduler.isStopped()) {
+      failure.printStackTrace();
+      Optional<String> own = isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
+      fail(own.orElse(failure.toString()), own.isPresent(), failure);
     }
   }
 

@@ -2,7 +2,6 @@ package whitewater;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +20,6 @@ final class Running {
 
   final Host host;
   private final BiFunction<Host, Call, Node> starter;
-  private final Blame blame;
   private final Set<String> reading = new HashSet<>();
   private Node node;
 
@@ -39,9 +37,8 @@ final class Running {
   private List<Progress> progress;
   private String view;
 
-  Running(Host host, BiFunction<Host, Call, Node> starter, Blame blame) {
+  Running(Host host, BiFunction<Host, Call, Node> starter) {
     this.host = host;
-    this.blame = blame;
     this.starter = starter;
   }
 
@@ -169,7 +166,7 @@ final class Running {
     } else if (failure instanceof Refusal) {
       reportFailed(call, failure.getMessage());
     } else if (failure != null) {
-      panic(failure);
+      host.crash(failure);
     }
   }
 
@@ -238,15 +235,7 @@ final class Running {
     try {
       task.run();
     } catch (Throwable failure) {
-      panic(failure);
-    }
-  }
-
-  private void panic(Throwable failure) {
-    if (!host.scheduler.isStopped()) {
-      failure.printStackTrace();
-      Optional<String> own = host.isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
-      host.fail(own.orElse(failure.toString()), own.isPresent(), failure);
+      host.crash(failure);
     }
   }
 }

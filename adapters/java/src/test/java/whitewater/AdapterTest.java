@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import library.Library;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import whitewater.Protocol.About;
 import whitewater.Protocol.Call;
@@ -439,6 +440,17 @@ class AdapterTest {
     assertEquals(
         List.of("{'log':['INFO term 3']}"),
         answers(host -> LoggerFactory.getLogger("raft").info("term\n{}", 3), PROPOSE));
+  }
+
+  @Test
+  void failedAssertionPanicsAlthoughTheLibraryCatchesIt() {
+    Logs.install();
+    Logger logger = LoggerFactory.getLogger("raft");
+    assertEquals(
+        List.of("{'log':['ERROR a: java.lang.Error: b']}"),
+        answers(host -> logger.error("a", new Error("b")), PROPOSE));
+    String answer = answers(host -> logger.error("a", new AssertionError("b")), PROPOSE).get(0);
+    assertTrue(answer.contains("'panic':'java.lang.AssertionError: b'"), answer);
   }
 
   @Test
