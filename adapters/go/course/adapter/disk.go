@@ -51,7 +51,10 @@ func (n *node) load(call *protocol.Call) error {
 	}
 	n.saved, n.snapshot, n.stored, n.asked = f.Saved, student.ReadSnapshot(f.Snapshot), f.Stored, map[int]uint64{}
 	n.stored.log = after(call.Entries, n.snapshot.Index)
-	if n.hasWrites && (f.Stored.Term != call.Term || f.Stored.Vote != call.Vote || f.Last != lastOf(n.stored.log) || (call.Snapshot != nil) != (n.snapshot.Index > 0)) {
+	// Otherwise the test begins with a state that the student's code has not saved.
+	isOwnState := f.Stored.Term == call.Term && f.Stored.Vote == call.Vote && f.Last == lastOf(n.stored.log) &&
+		(call.Snapshot != nil) == (n.snapshot.Index > 0)
+	if n.hasWrites && !isOwnState {
 		if n.Part < "C" {
 			return errors.New("a server starts with a saved state only from part C on")
 		}
@@ -107,11 +110,13 @@ func (n *node) save(saved student.Saved) {
 		return
 	}
 	// Many save with each heartbeat. A write would hold the node up for nothing.
-	if bytes.Equal(saved.State, n.saved.State) && bytes.Equal(saved.Snapshot, n.saved.Snapshot) && (!n.hasWrites || n.vote(n.stored.Term) == n.stored.Vote) {
+	isSameSnapshot := bytes.Equal(saved.Snapshot, n.saved.Snapshot)
+	isSameVote := !n.hasWrites || n.vote(n.stored.Term) == n.stored.Vote
+	if bytes.Equal(saved.State, n.saved.State) && isSameSnapshot && isSameVote {
 		return
 	}
 	snapshot := n.snapshot
-	if !bytes.Equal(saved.Snapshot, n.saved.Snapshot) {
+	if !isSameSnapshot {
 		snapshot = student.ReadSnapshot(saved.Snapshot)
 	}
 	n.saved, n.savedAt = saved, hooks.Here()
@@ -150,26 +155,38 @@ func (n *node) read(snapshot uint64) stored {
 
 // write tells Whitewater how the fields differ from the last write.
 func (n *node) write(snapshot protocol.Snapshot) {
+	n.host.StoreSync(n.nextWrite(snapshot))
+}
+
+// nextWrite also notes that this write is stored.
+func (n *node) nextWrite(snapshot protocol.Snapshot) protocol.Write {
 	now, old := n.read(snapshot.Index), after(n.stored.log, snapshot.Index)
 	w := protocol.Write{Term: &now.Term, Vote: &now.Vote}
-	if n.gap = 0; now.first > snapshot.Index+1 { // the next save may bring the snapshot
+	n.gap = 0
+	if now.first > snapshot.Index+1 { // the next save may bring the snapshot
 		n.gap, now.log = now.first, old
 	}
+	same := commonLength(now.log, old)
 	if snapshot.Index > n.snapshot.Index {
-		if w.Compact = min(snapshot.Index, now.first-1); snapshot.Index <= n.handed {
+		w.Compact = min(snapshot.Index, now.first-1)
+		if snapshot.Index <= n.handed { // the service has made it
 			w.Taken = &snapshot
-		} else if w.Snapshot, w.KeepsLog, n.handed = &snapshot, commonLength(now.log, old) > 0, snapshot.Index; !w.KeepsLog {
-			old, w.Compact = nil, 0
+		} else { // a leader has sent it
+			w.Snapshot, w.KeepsLog, n.handed = &snapshot, same > 0, snapshot.Index
+			if !w.KeepsLog {
+				old, w.Compact = nil, 0
+			}
 		}
 	}
-	same := commonLength(now.log, old)
-	if w.Entries = now.log[same:]; same == len(now.log) && same < len(old) {
+	w.Entries = now.log[same:]
+	if len(w.Entries) == 0 && same < len(old) {
 		w.Truncate = old[same].Index
 	}
-	if n.stored, n.snapshot = now, snapshot; n.Part >= "C" {
+	n.stored, n.snapshot = now, snapshot
+	if n.Part >= "C" {
 		w.State = n.file()
 	}
-	n.host.StoreSync(w)
+	return w
 }
 
 func (n *node) file() string {

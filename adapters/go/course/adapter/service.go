@@ -23,6 +23,7 @@ type service struct {
 	handed   uint64            // the last index that Whitewater has
 	waiting  map[uint64]string // commands between these two
 	started  map[string][]ballot
+	starting []string // the commands for which Start has not returned
 	commands []string // all of them, without "writes"
 	// Where Raft installs a snapshot only when the service asks, it may still send commands that this covers.
 	skipsUpTo uint64
@@ -47,7 +48,11 @@ func (n *node) openService() {
 func (n *node) propose(command string) error {
 	var index, term int
 	var isLeader bool
-	if n.watch("Start()", false, func() { index, term, isLeader = n.raft.Start(command) }); !isLeader {
+	n.starting = append(n.starting, command)
+	n.watch("Start()", false, func() { index, term, isLeader = n.raft.Start(command) })
+	at := slices.Index(n.starting, command)
+	n.starting = slices.Delete(n.starting, at, at+1)
+	if !isLeader {
 		return errors.New("Start() says that it is not the leader")
 	}
 	n.started[command] = append(n.started[command], ballot{uint64(term), index})
@@ -152,6 +157,10 @@ func (n *node) handOut(commit uint64, isEndOfCall bool) {
 }
 
 func (n *node) checkStart(command string, entry protocol.Entry) {
+	// A client has retried, and the entry may be that of the call that is still open.
+	if slices.Contains(n.starting, command) {
+		return
+	}
 	starts := n.started[command]
 	at := slices.IndexFunc(starts, func(start ballot) bool { return start.term == entry.Term })
 	if at >= 0 && entry.Data == command && !slices.Contains(starts, ballot{entry.Term, int(entry.Index)}) {

@@ -38,14 +38,23 @@ func (n *node) status() protocol.Status {
 	}
 	if isLeader {
 		s.Role, s.Leader = "leader", n.host.ID
-	} else if n.Role.Candidate.In(n.memory()) || n.Role.Candidate.Path == "" && n.campaigned == term && term > 0 && s.Leader < 0 {
+	} else if n.isCandidate(s) {
 		s.Role = "candidate"
 	}
-	if s.Commit = max(n.Commit.Unsigned(n.memory()), n.snapshot.Index); n.Commit.Path == "" {
+	s.Commit = max(n.Commit.Unsigned(n.memory()), n.snapshot.Index)
+	if n.Commit.Path == "" {
 		s.Commit = max(s.Commit, n.applied, n.sentCommit)
 	}
 	n.last = s
 	return s
+}
+
+// isCandidate goes by the node's requests if no field tells a candidate from a follower.
+func (n *node) isCandidate(s protocol.Status) bool {
+	if n.Role.Candidate.Path != "" {
+		return n.Role.Candidate.In(n.memory())
+	}
+	return s.Term > 0 && n.campaigned == s.Term && s.Leader < 0
 }
 
 func (n *node) hasStateFields() bool { return n.Term.Path != "" && n.Role.Leader.Path != "" }

@@ -57,11 +57,19 @@ type inference struct {
 	kinds map[string]string
 }
 
+func newInference() *inference {
+	return &inference{
+		Answer:   Answer{Reports: []string{}, RPCs: map[string]string{}, Inferred: []finding{}, Missing: []missing{}, Unread: []string{}},
+		evidence: evidence{commands: map[string]*command{}},
+		model:    &model.Model{RPCs: map[string]*model.RPC{}},
+		hints:    map[string]string{},
+		kinds:    map[string]string{},
+	}
+}
+
 // Run takes a student's func Make, the part that was asked for or "", and hints as NAME=FIELD.
 func Run(makeRaft any, asked string, hints []string) (Answer, *model.Model) {
-	in := &inference{model: &model.Model{RPCs: map[string]*model.RPC{}}, hints: map[string]string{}, kinds: map[string]string{}}
-	in.Answer = Answer{Reports: []string{}, RPCs: map[string]string{}, Inferred: []finding{}, Missing: []missing{}, Unread: []string{}}
-	in.commands = map[string]*command{}
+	in := newInference()
 	for _, hint := range hints {
 		name, field, _ := strings.Cut(hint, "=")
 		if in.hints[strings.TrimSpace(name)] = strings.TrimSpace(field); field == "" {

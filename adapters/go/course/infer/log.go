@@ -96,36 +96,8 @@ func (in *inference) findEntry(owner string, rows []model.Values) (entry model.E
 // findStart tries every way to keep the index of the first row, the plainest first.
 func (in *inference) findStart(all []placed) bool {
 	log := &in.model.Log
-	var fields, rowFields []example
-	for _, p := range all {
-		fields, rowFields = append(fields, example{values: p.Leaves}), append(rowFields, example{values: p.list.Rows[0].(model.Leaves)})
-	}
-	isNumber := func(leaf model.Leaf) bool { return leaf.Kind == 0 }
-	ways := map[string]model.Log{}
-	var candidates []candidate
-	try := func(label string, origin model.Origin, path string) {
-		way := *log
-		way.Origin, way.Start = origin, model.Field{Path: path}
-		way.Fresh, way.FreshFirst = way.Anchor(all[0].Leaves, all[0].list, all[0].snapshot), all[0].first
-		var offsets []int64
-		for _, p := range all {
-			if anchor := way.Anchor(p.Leaves, p.list, p.snapshot); anchor != way.Fresh {
-				offsets = append(offsets, p.first-anchor)
-			}
-		}
-		way.Start.Offset = commonest(offsets)
-		fits := func(p placed) bool { return way.First(p.Leaves, p.list, p.snapshot) == p.first }
-		// Most samples are from before any snapshot, and every way explains those.
-		later := slices.DeleteFunc(slices.Clone(all), func(p placed) bool { return p.first == way.FreshFirst })
-		score := share(all, fits)
-		if len(later) > 0 {
-			score = min(score, share(later, fits))
-		}
-		way.HasPlaceholder = share(later, func(p placed) bool { return slices.Contains(in.snapshotIndexes, p.first) }) > 0.5
-		ways[label], candidates = way, append(candidates, candidate{path: label, score: score, isChance: score <= 0.5})
-	}
-	if try("fixed", model.Fixed, ""); candidates[0].score == 1 {
-		*log = ways["fixed"]
+	if fixed, score := in.fitStart(all, model.Fixed, ""); score == 1 {
+		*log = fixed
 		// A trial that ends early says nothing about the log after a snapshot.
 		return in.Part < "D" || slices.ContainsFunc(all, func(p placed) bool { return p.snapshot > 0 })
 	}
@@ -136,29 +108,75 @@ func (in *inference) findStart(all []placed) bool {
 	if in.Part == "D" && len(firsts) < 3 { // after only one snapshot, any field that has changed fits
 		return false
 	}
-	try(log.Path+"[key]", model.InKey, "")
-	for _, path := range pathsIn(rowFields, isNumber) {
-		if path != log.Term.Path {
-			try(log.Path+"[0]."+path, model.InFirstRow, path)
-		}
+	fitted := map[string]model.Log{}
+	var candidates []candidate
+	for _, s := range startsOf(*log, all) {
+		way, score := in.fitStart(all, s.origin, s.path)
+		fitted[s.label] = way
+		candidates = append(candidates, candidate{path: s.label, score: score, isChance: score <= 0.5})
 	}
-	for _, path := range pathsIn(fields, isNumber) {
-		try(path, model.InField, path)
-	}
-	for _, path := range pathsIn(fields, isNumber) {
-		try(path+"-len", model.FromEnd, path)
-	}
-	try("persister.snapshot", model.InSnapshot, "")
-	if !slices.ContainsFunc(candidates, func(c candidate) bool { return c.score > 0.5 }) {
+	if !slices.ContainsFunc(candidates, func(c candidate) bool { return !c.isChance }) {
 		in.note("The positions in your log do not follow from the indexes on applyCh, so Whitewater checks what you apply, but not your log or what you persist.")
 		return false
 	}
 	// A name must not win here: the wrong field would shift every entry.
-	way, ok := ways[in.choose(wanted{name: "lastIncludedIndex", owner: "rf."}, candidates).path]
+	way, ok := fitted[in.choose(wanted{name: "lastIncludedIndex", owner: "rf."}, candidates).path]
 	if ok {
 		*log = way
 	}
 	return ok
+}
+
+// A start is a number from which the index of a log's first row could follow.
+type start struct {
+	label  string // in hints, and in the report
+	origin model.Origin
+	path   string
+}
+
+func startsOf(log model.Log, all []placed) []start {
+	var fields, rowFields []example
+	for _, p := range all {
+		fields = append(fields, example{values: p.Leaves})
+		rowFields = append(rowFields, example{values: p.list.Rows[0].(model.Leaves)})
+	}
+	isNumber := func(leaf model.Leaf) bool { return leaf.Kind == 0 }
+	starts := []start{{"fixed", model.Fixed, ""}, {log.Path + "[key]", model.InKey, ""}}
+	for _, path := range pathsIn(rowFields, isNumber) {
+		if path != log.Term.Path {
+			starts = append(starts, start{log.Path + "[0]." + path, model.InFirstRow, path})
+		}
+	}
+	for _, path := range pathsIn(fields, isNumber) {
+		starts = append(starts, start{path, model.InField, path})
+	}
+	for _, path := range pathsIn(fields, isNumber) {
+		starts = append(starts, start{path + "-len", model.FromEnd, path})
+	}
+	return append(starts, start{"persister.snapshot", model.InSnapshot, ""})
+}
+
+// fitStart returns the log with the best offset for a start, and the share of the lists that this explains.
+func (in *inference) fitStart(all []placed, origin model.Origin, path string) (model.Log, float64) {
+	log := in.model.Log
+	log.Origin, log.Start = origin, model.Field{Path: path}
+	log.Fresh, log.FreshFirst = log.Anchor(all[0].Leaves, all[0].list, all[0].snapshot), all[0].first
+	var offsets []int64
+	for _, p := range all {
+		if anchor := log.Anchor(p.Leaves, p.list, p.snapshot); anchor != log.Fresh {
+			offsets = append(offsets, p.first-anchor)
+		}
+	}
+	log.Start.Offset = commonest(offsets)
+	fits := func(p placed) bool { return log.First(p.Leaves, p.list, p.snapshot) == p.first }
+	// Most samples are from before any snapshot, and every start explains those.
+	later := slices.DeleteFunc(slices.Clone(all), func(p placed) bool { return p.first == log.FreshFirst })
+	score := share(all, fits)
+	if len(later) > 0 {
+		score = min(score, share(later, fits))
+	}
+	log.HasPlaceholder = share(later, func(p placed) bool { return slices.Contains(in.snapshotIndexes, p.first) }) > 0.5
+	return log, score
 }
 
 // findEnd is for a log that is cut by lowering a number, and keeps its rows. That number is usually the

@@ -17,19 +17,11 @@ type part struct {
 // findParts takes a part for written once it does anything, even if that is to panic or to hang.
 // Whether it does so correctly is for the tests to say.
 func (in *inference) findParts(asked string) {
-	d := part{"D", in.hasSnapshot || in.hasTrimmed(), "Snapshot() neither trims the log nor saves a snapshot", in.hasOffered}
-	if len(in.failures) > 0 && in.failures[0].part == "D" || in.hasFailedIn("Snapshot") {
-		d.Written = true
-	} else if !in.hasSnapshotMethod {
-		d.Why, d.isKnown = "there is no Snapshot(), which the course has asked for since 2021", true
-	} else if d.Written && !in.takesSnapshots {
-		d.Written, d.Why = false, "no RPC handler takes a snapshot, as InstallSnapshot does"
-	}
 	in.Parts = []part{
 		{Part: "A", Written: true},
 		{"B", in.hasStarted || in.hasFailedIn("Start"), "Start() on a leader takes no command", in.hasAsked},
 		{"C", in.hasSaved, "nothing is saved in the persister", in.hasLed},
-		d,
+		in.partD(),
 	}
 	isWhole := true
 	for i := range in.Parts {
@@ -41,7 +33,8 @@ func (in *inference) findParts(asked string) {
 		} else if !p.isKnown {
 			p.Why = "an earlier part does not work well enough to try it"
 		}
-		if isWhole = isWhole && p.Written; isWhole && (asked == "" || p.Part <= asked) {
+		isWhole = isWhole && p.Written
+		if isWhole && (asked == "" || p.Part <= asked) {
 			in.Part = p.Part
 		}
 		if !p.Written && p.isKnown && p.Part <= asked {
@@ -49,6 +42,23 @@ func (in *inference) findParts(asked string) {
 		}
 	}
 	in.model.Part = in.Part
+}
+
+func (in *inference) partD() part {
+	d := part{Part: "D", isKnown: in.hasOffered}
+	switch {
+	case len(in.failures) > 0 && in.failures[0].part == "D" || in.hasFailedIn("Snapshot"):
+		d.Written = true
+	case !in.hasSnapshotMethod:
+		d.Why, d.isKnown = "there is no Snapshot(), which the course has asked for since 2021", true
+	case !in.hasSnapshot && !in.hasTrimmed():
+		d.Why = "Snapshot() neither trims the log nor saves a snapshot"
+	case !in.takesSnapshots:
+		d.Why = "no RPC handler takes a snapshot, as InstallSnapshot does"
+	default:
+		d.Written = true
+	}
+	return d
 }
 
 // hasTrimmed reports whether a log has lost the first command of its trial, but kept the last.
