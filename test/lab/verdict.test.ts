@@ -71,10 +71,9 @@ test.each([
 
 test.each([
   ['aim for 2 has foo else "no"', ''],
-  ['repeat 2 times; tick 2; end', ''],
   ['isolate 1 for 2', '60 ms'],
 ])('the remark on `%s` names only a time that the line lasts', (line, remark) => {
-  expect(wording.remarkOn(actionOf(line.replaceAll('; ', '\n')), line)).toBe(remark);
+  expect(wording.remarkOn(actionOf(line), line)).toBe(remark);
 });
 
 test('each setting has its own explanation', () => {

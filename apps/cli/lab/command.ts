@@ -119,7 +119,7 @@ async function test(lab: Lab) {
   );
   for (const item of inTrials) report.add(item);
   for (const one of found) {
-    const finding = await findingOf(one, lab);
+    const finding = await findingOf(one, lab, one === found[0]);
     progress.hide();
     const { tests, runs } = search.counts;
     const rate = { count: finding.runs, runs: tests + runs, options: searchText(lab.raft.about) };

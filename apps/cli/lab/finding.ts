@@ -5,6 +5,7 @@ import { createRandomPort, LAB_WORK, Shrinker } from '../../../fuzz/index.ts';
 import type { Implementation } from '../../../sim/index.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
+import { statementsIn } from '../../system/failures/statements.ts';
 import { isForeign } from './course-lines.ts';
 import type { Example, Found, Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
@@ -23,6 +24,9 @@ export interface Finding extends Sighting {
 }
 
 const LEVELS = ['bug', 'error', 'warning'];
+/** A student reads the first finding, so its scenario gets so many budgets while it has more lines than `SHORT`. */
+const FIRST_ROUNDS = 3;
+const SHORT = 15;
 
 /** The most severe first. */
 export function bySeverity(one: Sighting, other: Sighting): number {
@@ -31,7 +35,12 @@ export function bySeverity(one: Sighting, other: Sighting): number {
   return LEVELS.indexOf(one.level) - LEVELS.indexOf(other.level) || rank(one) - rank(other);
 }
 
-export async function findingOf({ runs, examples }: Found, tools: Tools): Promise<Finding> {
+/** `isFirst`: whether it heads the report. */
+export async function findingOf(
+  { runs, examples }: Found,
+  tools: Tools,
+  isFirst: boolean,
+): Promise<Finding> {
   const isInterrupted = (): boolean => tools.host.interrupted.aborted;
   for (const example of examples) {
     const { sighting, result } = example;
@@ -41,7 +50,7 @@ export async function findingOf({ runs, examples }: Found, tools: Tools): Promis
     const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
     const text = simpler.find((one) => traced(one, example, tools)) ?? whole;
     const isShrunk = !example.isSmall && level !== 'error' && !isInterrupted();
-    const small = isShrunk ? await shrunk(text, tools) : text;
+    const small = isShrunk ? await shrunk(text, tools, isFirst ? FIRST_ROUNDS : 1) : text;
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
     if (finding !== undefined) return { ...finding, runs, needsPause: needsPause(finding, tools) };
     if (!isInterrupted()) continue;
@@ -95,7 +104,8 @@ function simplerTexts(text: string, about: Implementation): string[] {
 }
 
 /** After an interruption, the smallest so far. */
-async function shrunk(text: string, { raft, host, progress }: Tools): Promise<string> {
+async function shrunk(text: string, tools: Tools, rounds: number): Promise<string> {
+  const { raft, host, progress } = tools;
   const small = await shrinkText(
     { ...language, Shrinker, raft },
     text,
@@ -105,7 +115,10 @@ async function shrunk(text: string, { raft, host, progress }: Tools): Promise<st
       advanced: ({ work }) => progress.update(work / LAB_WORK, () => 'shrinking a scenario'),
     },
   );
-  return small === undefined ? text : withRemarks(small.text, small);
+  if (small === undefined) return text;
+  const best = withRemarks(small.text, small);
+  const isLong = small.unfinished === 'cut' && statementsIn(best) > SHORT;
+  return isLong && rounds > 1 ? shrunk(best, tools, rounds - 1) : best;
 }
 
 function needsPause({ scenario }: Pick<Finding, 'scenario'>, { raft, host }: Tools): boolean {

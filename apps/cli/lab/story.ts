@@ -83,9 +83,11 @@ function linesOf(
   wording: Wording,
 ): Story['scenario'] {
   const hasLogs = cluster.options.some(({ kind }) => kind === 'logs');
-  return [{ action: cluster, span: clusterSpan }, ...statements].map((statement) => {
-    const line = printStatements([statement]).join('; ');
+  return [{ action: cluster, span: clusterSpan }, ...statements].flatMap((statement) => {
+    const lines = printStatements([statement]);
     const { action } = statement;
+    if (action !== cluster && lines.length > 1) return lines.map((line) => ({ line, remark: '' }));
+    const line = lines.join('; ');
     return {
       line,
       remark: action === cluster ? (hasLogs ? LOGS : '') : wording.remarkOn(action, line),

@@ -59,8 +59,6 @@ export class Wording {
   /** What a line of a scenario means for the student's code. Empty if the line says it. */
   remarkOn(action: Action, line: string): string {
     if ('statement' in action) return this.remarkOn(action.statement.action, line);
-    // A block has several lines, which no one remark explains.
-    if (line.endsWith('; end')) return '';
     if (isForeign(action)) return 'does nothing in the course, but shifts random choices';
     if (action.kind === 'set') return this.remarkOnSetting(settingOf(action), line);
     const times =
