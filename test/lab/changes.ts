@@ -1,5 +1,6 @@
 // What students get wrong or have not written yet, as edits of the Raft in fixtures/lab.
 
+import { BLIND_LOCKING_BUGS } from './blind-locking-bugs.ts';
 import { LOCKING_HABITS } from './locking-habits.ts';
 import { LOCKING_BUGS } from './locking-bugs.ts';
 
@@ -42,6 +43,7 @@ export const CHANGES = {
   deadlock: [['replication.go', /(?=\t\treply.RetryFrom = rf.lastIndex)/, '\t\trf.GetState()\n']],
   'busy-loop': [['raft.go', 'rf.canApply.Wait()', 'rf.mu.Unlock()\n\t\t\trf.mu.Lock()']],
   ...LOCKING_BUGS,
+  ...BLIND_LOCKING_BUGS,
   ...LOCKING_HABITS,
   'truncates-always': [
     [

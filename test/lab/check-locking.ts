@@ -6,7 +6,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FindingItem, Item } from '../../apps/cli/lab/report.ts';
-import type { Change } from './changes.ts';
+import { type Change, CHANGES } from './changes.ts';
 import { layOut } from './course.ts';
 import { LOCKING_BUGS } from './locking-bugs.ts';
 
@@ -14,7 +14,7 @@ const LINES_MAX = 15;
 const COMMAND = fileURLToPath(new URL('../../bin/whitewater.js', import.meta.url));
 
 function findingsOf(bug: string, folder: string): FindingItem[] {
-  const isPatch = !(bug in LOCKING_BUGS);
+  const isPatch = !(bug in CHANGES);
   const patch = isPatch ? readFileSync(bug) : undefined;
   for (const made of ['src', 'whitewater-out'])
     rmSync(join(folder, made), { recursive: true, force: true });
