@@ -12,7 +12,7 @@ type NewNumber = (node: number) => number | null;
 const REMOVED = Symbol('removed');
 
 /** Gives nodes new numbers. Statements that name only removed nodes are removed, too. */
-function renumbered(draft: Draft, newNumber: NewNumber, language: Language): Draft {
+export function renumbered(draft: Draft, newNumber: NewNumber, language: Language): Draft {
   const lines = draft.lines.flatMap(({ statement }): readonly Line[] => {
     const action = mapTree(statement.action, traitsOf(statement.action).nodes, newNumber);
     if (action === REMOVED) return [];
@@ -67,6 +67,21 @@ export function removeNode(draft: Draft, removed: number, language: Language): D
   const newNumber: NewNumber = (node) =>
     node === removed ? null : node > removed ? node - 1 : node;
   return cluster === null ? null : { ...renumbered(draft, newNumber, language), cluster };
+}
+
+/** A draft whose cluster starts with so many members, and with empty logs; null when that is not valid. */
+export function withSizes(
+  draft: Draft,
+  voters: number,
+  learners: number,
+  language: Language,
+): Draft | null {
+  const { action } = draft.cluster;
+  const size = numberOperand(voters, action.size);
+  const options = action.options.filter(({ kind }) => kind !== 'learners' && kind !== 'logs');
+  if (learners > 0) options.unshift({ kind: 'learners', count: numberOperand(learners, size) });
+  const cluster = language.printedCluster({ ...action, size, options });
+  return cluster && { ...draft, cluster };
 }
 
 function numberOperand(value: number, { span }: Operand): Operand {

@@ -42,6 +42,15 @@ interface Start {
   readonly states: readonly string[];
 }
 
+/** What differs from the usual run of a draft. */
+interface Manner {
+  readonly trace?: boolean;
+  /** Whether it gets more time for its recovery. Default true. */
+  readonly isPatient?: boolean;
+  /** Called before each line, and after the last one. */
+  readonly onLine?: (at: number, world: World) => void;
+}
+
 /** Ticks that a candidate may take beyond those of the original test, so that it can converge. */
 const EXTRA_TICKS = 600;
 /** A candidate may take so many times the work of the smallest test, and some more. */
@@ -90,6 +99,11 @@ export class Reproducer {
     return this.target?.isStatement ?? false;
   }
 
+  /** Whether the original test ends with a cluster that does not recover. */
+  get isStall(): boolean {
+    return this.target?.isStall ?? false;
+  }
+
   get isFrugal(): boolean {
     return this.options.budgetWork !== undefined;
   }
@@ -124,7 +138,8 @@ export class Reproducer {
     let ending = this.run(draft);
     this.target = targetOf(ending, this.options);
     // The reason of a failed check is in the trace.
-    if (this.isFailedCheck) this.target = targetOf((ending = this.run(draft, true)), this.options);
+    if (this.isFailedCheck)
+      this.target = targetOf((ending = this.run(draft, { trace: true })), this.options);
     if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
     this.known.set(this.keyOf(draft), this.hitIn(ending));
     this.first = ending.cost;
@@ -170,7 +185,7 @@ export class Reproducer {
     let hit = this.known.get(key) ?? this.known.get(ownKey);
     if (hit === undefined) {
       if (this.isSpent) return null;
-      hit = this.hitIn(this.run(draft, this.isFailedCheck, isPatient));
+      hit = this.hitIn(this.run(draft, { trace: this.isFailedCheck, isPatient }));
       if (hit !== null && !this.passesWhenClean(draft)) hit = null;
       this.known.set(hit === null ? ownKey : key, hit);
     }
@@ -188,7 +203,7 @@ export class Reproducer {
     const exact = { raft: this.options.raft, isImpatient: false, bounds: this.widest };
     Object.assign(this, { ...exact, isPlan: asPlan });
     try {
-      return this.run(draft, this.isFailedCheck);
+      return this.run(draft, { trace: this.isFailedCheck });
     } finally {
       Object.assign(this, { raft, runs, isPlan, bounds, isImpatient });
     }
@@ -203,15 +218,12 @@ export class Reproducer {
   }
 
   /** Runs a draft once. */
-  run(draft: Draft, trace = false, isPatient = true): Finished {
+  run(draft: Draft, { trace = false, isPatient = true, onLine }: Manner = {}): Finished {
     const { lenient = false } = this.options;
     const recovery = this.bounds.recovery + (isPatient ? PATIENT_RECOVERY : 0);
     const bounds = { ...this.bounds, recovery };
-    const ending = this.finish(this.engine, draft, bounds, {
-      lenient,
-      trace,
-      impatient: this.isImpatient,
-    });
+    const options = { lenient, trace, impatient: this.isImpatient };
+    const ending = this.finish(this.engine, draft, bounds, options, onLine);
     const { verdict, failure } = ending.result;
     const isBreakdown =
       ending.cost !== null &&
@@ -254,11 +266,19 @@ export class Reproducer {
     return clean === undefined || this.finish(clean, draft, CLEAN, {}).result.verdict === 'passed';
   }
 
-  private finish(engine: Engine, draft: Draft, bounds: Cost, options: RunOptions): Finished {
+  private finish(
+    engine: Engine,
+    draft: Draft,
+    bounds: Cost,
+    options: RunOptions,
+    onLine?: Manner['onLine'],
+  ): Finished {
     this.runs += 1;
     const starts: (Start | undefined)[] = [];
     const reach = (at: number): void => {
-      starts[at] ??= { tick: world.now, states: world.nodes.map(({ state }) => state) };
+      if (starts[at] !== undefined) return;
+      starts[at] = { tick: world.now, states: world.nodes.map(({ state }) => state) };
+      onLine?.(at, world);
     };
     const onStatement: RunOptions['onStatement'] = ({ statement }) =>
       reach(statement.span.line - 1);

@@ -134,7 +134,8 @@ export class Shrinker {
     const failsAsFile = !test.plan && reproducer.learn(draft) !== null;
     reproducer.isPlan = true;
     const isDifferent =
-      failsAsFile && !reproducer.isSameFailure(reproducer.run(draft, reproducer.isFailedCheck));
+      failsAsFile &&
+      !reproducer.isSameFailure(reproducer.run(draft, { trace: reproducer.isFailedCheck }));
     for (const isPlan of isDifferent ? [false] : [true, false]) {
       reproducer.isPlan = isPlan;
       const ending = reproducer.learn(draft);
@@ -143,8 +144,7 @@ export class Shrinker {
       const best = { draft, isFile: !isPlan, sample: null };
       this.verified = { best, cost: ending.work, work: reproducer.work };
       this.keep(best, ending);
-      if (reproducer.isFrugal && ending.result.verdict === 'stalled' && !reproducer.isFailedCheck)
-        reproducer.tryImpatience(draft);
+      if (reproducer.isFrugal && reproducer.isStall) reproducer.tryImpatience(draft);
       return best;
     }
     return null;

@@ -7,6 +7,7 @@ import { makeElectionsExplicit } from './passes/make-elections-explicit.ts';
 import { mutateRandomly } from './passes/mutate-randomly.ts';
 import { nameLeader } from './passes/name-leader.ts';
 import {
+  removeAftermath,
   removeChunks,
   removeEach,
   removeKinds,
@@ -18,6 +19,7 @@ import { makeTimesRelative, shortenTimes } from './passes/shorten-times.ts';
 import { removeNodes, removeOtherOptions, shrinkCluster } from './passes/shrink-cluster.ts';
 import { simplifyLines } from './passes/simplify-lines.ts';
 import { startFromLogs } from './passes/start-from-logs.ts';
+import { startLate } from './passes/start-late.ts';
 import type { Pass, Search } from './search.ts';
 import { withJoinedWaits } from './waits.ts';
 
@@ -65,6 +67,8 @@ export function* allPasses(search: Search, stage: Stage): Pass {
 function* reduce(search: Search, stage: Stage): Pass {
   stage.phase = 'remove statements';
   yield* removeTail(search);
+  yield* removeAftermath(search);
+  yield* startLate(search);
   yield* removeKinds(search);
   yield* removeLargeChunks(search);
   yield* removeEach(search, 1);

@@ -28,6 +28,8 @@ export interface Ending {
 export interface Target {
   /** Whether a statement such as `check` fails, which must stay as it is. Runs then need a trace. */
   readonly isStatement: boolean;
+  /** Whether the cluster does not recover. */
+  readonly isStall: boolean;
   /** Whether a run shows the same bug. */
   shows(ending: Ending): boolean;
   /** Whether such a run can also stand for the original one. */
@@ -41,20 +43,27 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
   const finding = failure.property && failure.finding;
   const staysInModel = ({ departures }: Ending): boolean =>
     departures.every((one) => original.departures.includes(one));
+  const isStall = original.result.verdict === 'stalled';
   if (finding === undefined) {
     if (property !== undefined) return null;
-    return { isStatement: true, shows: sameStatementAs(original), standsFor: staysInModel };
+    return {
+      isStatement: true,
+      isStall: false,
+      shows: sameStatementAs(original),
+      standsFor: staysInModel,
+    };
   }
   if (property !== undefined) {
     const violated = propertyOf(original.result);
     if (violated === undefined || !answersTo(violated, property)) return null;
     const shows = ({ result }: Ending): boolean =>
       [violated, property].some((id) => id === propertyOf(result));
-    if (known === undefined) return { isStatement: false, shows, standsFor: staysInModel };
+    if (known === undefined) return { isStatement: false, isStall, shows, standsFor: staysInModel };
   }
   const key = bugKeyOf(finding);
   return {
     isStatement: false,
+    isStall,
     shows: ({ result }) => {
       const other = result.failure?.finding;
       return other !== undefined && bugKeyOf(other) === key;

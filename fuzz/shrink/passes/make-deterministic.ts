@@ -36,7 +36,9 @@ function* replaceLines(
     ({ text, statement }) => !(pattern.test(text) && traitsOf(statement.action).isRandom),
   );
   if (kept.length === before.lines.length) return;
-  const insertions = insertionsIn(search.reproducer.run(before, true).result.trace ?? []);
+  const insertions = insertionsIn(
+    search.reproducer.run(before, { trace: true }).result.trace ?? [],
+  );
   if (insertions.length > MESSAGES_MAX) return;
   const larger = withInsertions(withLines(before, kept), insertions, search.language);
   if (!(yield { larger })) return;

@@ -33,7 +33,7 @@ interface Expiry {
 /** Makes elections explicit in the first way that still fails. */
 export function* makeElectionsExplicit(search: Search): Pass {
   const { current, reproducer, language } = search;
-  const { trace = [] } = reproducer.run(current, true).result;
+  const { trace = [] } = reproducer.run(current, { trace: true }).result;
   const expiries = expiriesIn(current, trace);
   if (expiries.length === 0) return;
   const elections = expiries.filter(({ isWon }) => isWon);

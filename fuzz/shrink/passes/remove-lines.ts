@@ -7,11 +7,30 @@ import { isWait, withJoinedWaits } from '../waits.ts';
 
 /** Fewer lines of one kind are left to `removeChunks`. */
 const KIND_LINES_MIN = 3;
+/** The same for the lines after a cluster got stuck. */
+const AFTERMATH_MIN = 2;
 
 /** Removes the lines after the one that failed. */
 export function* removeTail({ reproducer, current }: Search): Pass {
   const end = (reproducer.hit(current)?.at ?? Infinity) + 1;
   yield end < current.lines.length ? withLines(current, current.lines.slice(0, end)) : null;
+}
+
+/**
+ * A cluster that does not recover may have been stuck long before the last line, and only the end of the test shows it. This
+ * looks for the shortest beginning by halving.
+ */
+export function* removeAftermath(search: Search): Pass {
+  const { current: draft, reproducer } = search;
+  const { lines } = draft;
+  if (!search.isLong || !reproducer.isStall) return;
+  const at = reproducer.hit(draft)?.at ?? lines.length;
+  const [before, last] = [lines.slice(0, at), lines.slice(at)];
+  for (let [low, high] = [0, before.length]; high - low > AFTERMATH_MIN;) {
+    const middle = (low + high) >> 1;
+    if (yield withLines(draft, [...before.slice(0, middle), ...last])) high = middle;
+    else low = middle;
+  }
 }
 
 /**

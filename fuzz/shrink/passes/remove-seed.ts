@@ -40,7 +40,7 @@ function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled
   const tries = Math.ceil(length / MISSES_PER_TRY);
   // One miss fewer is mostly chance.
   const most = Math.max(0, length - Math.ceil(length / 8));
-  const lucky = reproducer.run(draft, true);
+  const lucky = reproducer.run(draft, { trace: true });
   yield null;
   const unlucky = reproducer.run({ ...draft, seed: sample.misses.at(0) ?? DEFAULT_SEED });
   let left = reproducer.isFrugal ? FRUGAL_CHANGES_MAX : Infinity;
@@ -57,7 +57,7 @@ function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled
 
 function* repeat(search: Search, { draft }: Sampled): Pass {
   const { reproducer, seeds, language } = search;
-  const lucky = reproducer.run(draft, true);
+  const lucky = reproducer.run(draft, { trace: true });
   const { world, cost } = lucky;
   if (cost === null) return;
   const timeout = world.nodes[0].options.electionTimeoutTicksMax;

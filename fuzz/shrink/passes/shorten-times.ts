@@ -1,8 +1,9 @@
 // Makes waits shorter. Absolute times become durations first, so that a wait disappears with the
 // lines around it.
 
-import type { Line } from '../../language.ts';
+import type { Language, Line } from '../../language.ts';
 import { spliced, ticksOf, withLines } from '../draft.ts';
+import type { Finished } from '../reproducer.ts';
 import type { Pass, Search } from '../search.ts';
 import { waitOf, withJoinedWaits } from '../waits.ts';
 
@@ -15,13 +16,21 @@ export function* makeTimesRelative(search: Search): Pass {
   const { lines } = search.current;
   if (lines.every(({ statement }) => statement.action.kind !== 'tickTo')) return;
   const { starts } = search.reproducer.run(search.current);
-  const relative = lines.flatMap((line, at): readonly Line[] => {
+  yield { larger: withLines(search.current, relativeLines(lines, starts, search.language).flat()) };
+}
+
+/** For each line, the lines that say the same without an absolute time. */
+export function relativeLines(
+  lines: readonly Line[],
+  starts: Finished['starts'],
+  language: Language,
+): (readonly Line[])[] {
+  return lines.map((line, at) => {
     const { action } = line.statement;
     const start = starts[at];
     if (action.kind !== 'tickTo' || action.time.kind !== 'number' || !start) return [line];
-    return search.language.valid(waitOf(action.time.value - start.tick));
+    return language.valid(waitOf(action.time.value - start.tick));
   });
-  yield { larger: withLines(search.current, relative) };
 }
 
 /** Replaces every wait by a shorter one or by `settle`, then joins waits that follow each other. */

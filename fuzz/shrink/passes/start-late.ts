@@ -1,0 +1,90 @@
+// Replaces the beginning of a long run by a new cluster in the same situation. Most bugs need only the last few lines of a
+// run. But those name the leader, the members and the indexes of that moment, so removing earlier lines breaks them.
+
+import type { Language, Line } from '../../language.ts';
+import { type Draft, withLines } from '../draft.ts';
+import { renumbered, withSizes } from '../renumber.ts';
+import type { Pass, Search } from '../search.ts';
+import { type Situation, situationOf } from '../situation.ts';
+import { relativeLines } from './shorten-times.ts';
+
+/** A shorter beginning is cheaper to remove line by line. */
+const BEGINNING_MIN = 14;
+/** Each try keeps so many times the lines of the one before, in percent. */
+const GROWTH_PERCENT = 130;
+/** What the lines are called that set up a cluster for good. */
+const SETS_UP = /^set(ting)? /;
+/** An index of a log, and the words before it. */
+const INDEX = /(\.\w+Index [<>]=? |^compact \d+ to |^corrupt \d+ entry )(\d+)/;
+
+/** Tries the latest start first, because it saves the most, and costs the least. */
+export function* startLate(search: Search): Pass {
+  const { current: draft, reproducer, language } = search;
+  const { length } = draft.lines;
+  if (length < 2 * BEGINNING_MIN || reproducer.isFailedCheck) return;
+  const situations: (Situation | undefined)[] = [];
+  const { starts } = reproducer.run(draft, {
+    onLine: (at, world) => (situations[at] = situationOf(world)),
+  });
+  const relative = relativeLines(draft.lines, starts, language);
+  for (let kept = 1; length - kept >= BEGINNING_MIN; kept += 1) {
+    const from = length - kept;
+    const situation = situations[from];
+    if (situation === undefined) continue;
+    const setup = draft.lines.slice(0, from).filter(({ text }) => SETS_UP.test(text));
+    const rest = relative.slice(from).flat();
+    const started = startedIn(situation, withLines(draft, setup), rest, search);
+    if (started !== null && (yield started)) return;
+    kept = Math.floor((kept * GROWTH_PERCENT) / 100);
+  }
+}
+
+function startedIn(
+  situation: Situation,
+  setup: Draft,
+  rest: readonly Line[],
+  { language, reproducer }: Search,
+): Draft | null {
+  const { voters, learners } = situation;
+  const sized = withSizes(setup, voters.length, learners.length, language);
+  if (sized === null) return null;
+  const order = [...new Set([...voters, ...learners, ...rest.flatMap(addedBy)])];
+  const newNumber = (node: number): number | null =>
+    order.includes(node) ? order.indexOf(node) : null;
+  const numbered = (lines: readonly Line[]): Draft =>
+    renumbered(withLines(sized, [...setup.lines, ...lines]), newNumber, language);
+  const opening = language.valid(openingOf(situation, rest));
+  let shift = 0;
+  if (rest.some(({ text }) => INDEX.test(text))) {
+    const lastIndex = reproducer.worldAfter(numbered(opening))?.leader()?.core.log.lastIndex;
+    shift = situation.lastIndex - (lastIndex ?? situation.lastIndex);
+  }
+  return numbered([...opening, ...withLowerIndexes(rest, shift, language)]);
+}
+
+/** Elects the leader, gives a value to each key that is read later, and brings the faults back. */
+function openingOf({ leader, compacted, faults }: Situation, rest: readonly Line[]): string[] {
+  const keys = new Set(rest.flatMap(({ text }) => / reads (\w+)/.exec(text)?.[1] ?? []));
+  const writes = [...keys].map((key, at) => `client ${at + 1} writes ${key} = v0 to ${leader}`);
+  return [
+    `elect ${leader}`,
+    ...(writes.length > 0 ? writes : ['client v0']),
+    'settle',
+    'tick 5',
+    ...compacted.map((id) => `compact ${id}`),
+    'settle',
+    ...faults,
+  ];
+}
+
+/** The nodes that a line may make members. */
+function addedBy({ text }: Line): number[] {
+  const names = /\b(?:add|replace \d+ with|reconfigure to) (\d+|\{.*\})/.exec(text)?.[1] ?? '';
+  return names.match(/\d+/g)?.map(Number) ?? [];
+}
+
+function withLowerIndexes(lines: readonly Line[], by: number, language: Language): readonly Line[] {
+  const lower = (_: string, words: string, index: string): string =>
+    `${words}${Math.max(1, Number(index) - by)}`;
+  return language.valid(lines.map(({ text }) => text.replace(INDEX, lower)));
+}

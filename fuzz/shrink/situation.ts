@@ -1,0 +1,54 @@
+// How a cluster stands between two lines, as far as a new cluster can be brought there in a few lines.
+
+import type { NodeId } from '../../core/index.ts';
+import type { Server, World } from '../../sim/index.ts';
+
+export interface Situation {
+  readonly leader: NodeId;
+  /** The members in the leader's configuration. */
+  readonly voters: readonly NodeId[];
+  readonly learners: readonly NodeId[];
+  /** The end of the leader's log. */
+  readonly lastIndex: number;
+  /** The members that have dropped a part of their logs. */
+  readonly compacted: readonly NodeId[];
+  /** Lines for the faults that are in force among the members. */
+  readonly faults: readonly string[];
+}
+
+/** Undefined without a leader, during a change of the members, and while a rule catches messages. */
+export function situationOf(world: World): Situation | undefined {
+  const { network } = world;
+  const leader = world.currentLeader();
+  if (leader === undefined || network.held.length > 0) return undefined;
+  if (network.rules.some(({ remaining }) => remaining === Infinity)) return undefined;
+  const { voters, learners, outgoing } = leader.core.configuration;
+  if (outgoing.length > 0 || !voters.includes(leader.id)) return undefined;
+  const members = [...voters, ...learners].map((id) => world.node(id));
+  const cuts = members.flatMap(({ id }) => {
+    const others = members.filter((other) => network.isCut(id, other.id));
+    return others.length === 0 ? [] : `cut ${id} -> {${others.map((one) => one.id).join(' ')}}`;
+  });
+  const { delay } = network;
+  return {
+    leader: leader.id,
+    voters,
+    learners,
+    lastIndex: leader.core.log.lastIndex,
+    compacted: members.filter(({ core }) => (core?.log.baseIndex ?? 0) > 1).map(({ id }) => id),
+    faults: [
+      ...(delay === null ? [] : [`delay ${delay.min}..${delay.max}`]),
+      ...members.flatMap(faultsOf),
+      ...cuts,
+    ],
+  };
+}
+
+function faultsOf({ id, core, isLive, disk, clock }: Server): string[] {
+  return [
+    disk.latency !== null && `disk ${id} slow ${disk.latency.min}..${disk.latency.max}`,
+    disk.fullSince >= 0 && `disk ${id} full`,
+    clock.ratePercent !== 100 && `clock ${id} runs ${clock.ratePercent}%`,
+    !isLive && `${core === null ? 'crash' : 'pause'} ${id}`,
+  ].filter((text) => text !== false);
+}
