@@ -123,7 +123,9 @@ export function openRuleBook(world: World, ledger: SafetyChecker): RuleBook {
 }
 
 export function isInCoreSearch({ on }: Rule): boolean {
-  return (Object.keys(on) as RuleEvent[]).every((event) => IS_IN_CORE_SEARCH[event]);
+  // The core is no library, so a rule misses nothing there if it also hears a library's writes.
+  const events = (Object.keys(on) as RuleEvent[]).filter((event) => event !== 'libraryWrote');
+  return events.length > 0 && events.every((event) => IS_IN_CORE_SEARCH[event]);
 }
 
 export function copyOfStates(states: RuleStates): RuleStates {
