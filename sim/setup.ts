@@ -68,7 +68,7 @@ export interface WorldSetup {
   readonly coverage?: boolean;
   /** Failed assertions and integrity refusals of the core are noted and do not stop the run. */
   readonly lenient?: boolean;
-  /** @internal A recovery gets far less time than a healthy cluster may need, so a stall is only a suspicion. */
+  /** @internal A recovery and `settle` get far less than a healthy cluster may need, so their failure is only a suspicion. */
   readonly impatient?: boolean | undefined;
   /**
    * Events one tick may have, from 1; more break the property `assertion`, since such a tick hardly

@@ -5,6 +5,8 @@ import { orNone, nodes, statement } from '../syntax/index.ts';
 
 /** Deliveries after which it gives up, unless a snapshot needs more. */
 const SETTLE_MAX = 10_000;
+/** The same for the shrinker, to which an endless exchange is only a suspicion. */
+const IMPATIENT_MAX = 1_200;
 
 export const settle = statement({
   family: 'time',
@@ -18,7 +20,7 @@ export const settle = statement({
     const unmatched = anyUnmatched(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
     const among = nodes.length === 0 ? null : ids;
-    let end = world.trySettling(among, SETTLE_MAX);
+    let end = world.trySettling(among, world.setup.impatient === true ? IMPATIENT_MAX : SETTLE_MAX);
     const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? snapshotDeliveries(world) : 0);
     if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
     if (end === 'polling')

@@ -84,7 +84,7 @@ export class Reproducer {
   private bounds = UNBOUNDED;
   /** The implementation, which may answer from memory. */
   private raft: RaftFactory | undefined;
-  /** Whether a stall counts after a fraction of its deadline, which is most of the work of a candidate that has one. */
+  /** Whether a stall or an endless exchange counts after a fraction of its deadline, which is most of the work of a candidate that has one. */
   private isImpatient = false;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
@@ -147,8 +147,9 @@ export class Reproducer {
     return ending;
   }
 
-  /** From now on, gives a stall less time, if the original test then shows the same one. */
+  /** From now on, waits less for what is overdue, if the original test then shows the same failure. */
   tryImpatience(draft: Draft): void {
+    if (!this.isFrugal || this.target?.isOverdue !== true) return;
     this.isImpatient = true;
     const hit = this.hitIn(this.run(draft));
     this.isImpatient = hit?.isFaithful === true;

@@ -144,7 +144,7 @@ export class Shrinker {
       const best = { draft, isFile: !isPlan, sample: null };
       this.verified = { best, cost: ending.work, work: reproducer.work };
       this.keep(best, ending);
-      if (reproducer.isFrugal && reproducer.isStall) reproducer.tryImpatience(draft);
+      reproducer.tryImpatience(draft);
       return best;
     }
     return null;

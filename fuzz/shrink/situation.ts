@@ -12,6 +12,8 @@ export interface Situation {
   readonly lastIndex: number;
   /** The members that have dropped a part of their logs. */
   readonly compacted: readonly NodeId[];
+  /** Whether a client has a request that it will send, or send again. */
+  readonly hasRequests: boolean;
   /** Lines for the faults that are in force among the members. */
   readonly faults: readonly string[];
 }
@@ -36,6 +38,7 @@ export function situationOf(world: World): Situation | undefined {
     learners,
     lastIndex: leader.core.log.lastIndex,
     compacted: members.filter(({ core }) => (core?.log.baseIndex ?? 0) > 1).map(({ id }) => id),
+    hasRequests: [...world.clients.values()].some(({ outstanding }) => outstanding !== null),
     faults: [
       ...(delay === null ? [] : [`delay ${delay.min}..${delay.max}`]),
       ...members.flatMap(faultsOf),

@@ -30,6 +30,8 @@ export interface Target {
   readonly isStatement: boolean;
   /** Whether the cluster does not recover. */
   readonly isStall: boolean;
+  /** Whether it is reported only after a long deadline, or after very many messages. */
+  readonly isOverdue: boolean;
   /** Whether a run shows the same bug. */
   shows(ending: Ending): boolean;
   /** Whether such a run can also stand for the original one. */
@@ -49,21 +51,26 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
     return {
       isStatement: true,
       isStall: false,
+      isOverdue: false,
       shows: sameStatementAs(original),
       standsFor: staysInModel,
     };
   }
+  const kind = {
+    isStatement: false,
+    isStall,
+    isOverdue: isStall || finding.rule === 'endless-exchange',
+  };
   if (property !== undefined) {
     const violated = propertyOf(original.result);
     if (violated === undefined || !answersTo(violated, property)) return null;
     const shows = ({ result }: Ending): boolean =>
       [violated, property].some((id) => id === propertyOf(result));
-    if (known === undefined) return { isStatement: false, isStall, shows, standsFor: staysInModel };
+    if (known === undefined) return { ...kind, shows, standsFor: staysInModel };
   }
   const key = bugKeyOf(finding);
   return {
-    isStatement: false,
-    isStall,
+    ...kind,
     shows: ({ result }) => {
       const other = result.failure?.finding;
       return other !== undefined && bugKeyOf(other) === key;

@@ -6,6 +6,7 @@ import { type Draft, withLines } from '../draft.ts';
 import { renumbered, withSizes } from '../renumber.ts';
 import type { Pass, Search } from '../search.ts';
 import { type Situation, situationOf } from '../situation.ts';
+import { isWait } from '../waits.ts';
 import { relativeLines } from './shorten-times.ts';
 
 /** A shorter beginning is cheaper to remove line by line. */
@@ -32,11 +33,24 @@ export function* startLate(search: Search): Pass {
     const situation = situations[from];
     if (situation === undefined) continue;
     const setup = draft.lines.slice(0, from).filter(({ text }) => SETS_UP.test(text));
-    const rest = relative.slice(from).flat();
-    const started = startedIn(situation, withLines(draft, setup), rest, search);
-    if (started !== null && (yield started)) return;
+    for (const rest of endings(situation, relative.slice(from).flat(), language)) {
+      const started = startedIn(situation, withLines(draft, setup), rest, search);
+      if (started !== null && (yield started)) return;
+    }
     kept = Math.floor((kept * GROWTH_PERCENT) / 100);
   }
+}
+
+/** The last lines, and the same with a write in the place of the requests that clients would have sent meanwhile. */
+function endings(
+  { hasRequests, leader }: Situation,
+  rest: readonly Line[],
+  language: Language,
+): (readonly Line[])[] {
+  const at = rest.findIndex(isWait);
+  if (!hasRequests || at < 0 || rest.some(({ text }) => text.startsWith('client '))) return [rest];
+  const write = language.valid([`client 1 sends v00 to ${leader}`]);
+  return [rest, [...rest.slice(0, at), ...write, ...rest.slice(at)]];
 }
 
 function startedIn(
