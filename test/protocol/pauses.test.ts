@@ -129,3 +129,30 @@ test('pause scenarios are valid, and give each place a turn in each round', () =
     ).size,
   ).toBe(23);
 });
+
+/** Its nodes answer a command with a write and a request of term 1 whatever their role, as a late `Start` would. */
+function adapterWithLateStart(): Adapter {
+  const request = { kind: 'append-request', to: 2, term: 1, index: 0, logTerm: 0, entries: 0 };
+  const create = () => {
+    const answer = createAdapter();
+    return (call: Call): unknown => {
+      if (call.call === 'hello')
+        return { ...(answer(call) as object), failOn: 'act', model: { excludes: ['disk-faults'] } };
+      if (call.call !== 'propose') return answer(call);
+      return {
+        write: { entries: [] },
+        messages: [{ ...request, commit: 0, body: {} }],
+      };
+    };
+  };
+  return new Adapter(() => ({ ...connectionTo(create), received: 0 }));
+}
+
+test.each([
+  ['two-leaders', 'append-request'],
+  ['too-few-votes', 'vote-response'],
+])('a follower that sends entries is not said to lead, or to vote twice: %s', (rule, held) => {
+  const lines = `hold ${held}; nominate 1; tick 4; client 1 sends late to 0; tick 3`;
+  const { failure } = run(lines, adapterWithLateStart(), 'edition 0.8\n');
+  expect(failure?.finding).toMatchObject({ rule, facts: ['sender-does-not-lead'] });
+});

@@ -7,6 +7,7 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import { isInBlockedCall } from '../design.ts';
 import type { SafetyChecker } from './checker.ts';
+import { isPretending } from './pretence.ts';
 import { noteVote } from './votes.ts';
 
 export interface Election {
@@ -97,7 +98,9 @@ function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
 function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
   const election = electionOf(checker, server, node, term);
   if (election === undefined) return;
-  if (election.hasOwnVote) noteVote(checker, server.id, term, server.id);
+  // Such a node breaks the rule about quorums, and has not voted for itself.
+  const isUnelected = !election.hasQuorum && isPretending(checker.world, server, term);
+  if (election.hasOwnVote && !isUnelected) noteVote(checker, server.id, term, server.id);
   checker.rules.votesCounted(server, node, election);
 }
 

@@ -13,6 +13,7 @@ import {
   type VoteRequest,
 } from '../../../core/index.ts';
 import { designOf } from '../../common/design.ts';
+import type { Edition } from '../../common/edition.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { foldNumber } from '../../common/hash.ts';
 import type { Evidence } from './evidence.ts';
@@ -105,6 +106,7 @@ export const NO_SENT_VOTE: SentVote = { term: 0, lastIndex: 0, lastTerm: 0, hasR
 
 /** What the rules read of a world. One that a program has made itself may keep no evidence. */
 export type CheckedWorld = WorldView & {
+  readonly edition?: Edition;
   readonly evidence?: Evidence;
   readonly failOn?: EvidenceKind;
 };
