@@ -48,7 +48,7 @@ lint_java() {
   # Separate calls, because both adapters have a package `adapter`.
   local javac=(javac "-J$quick" -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes")
   local tests
-  tests=$(printf '%s:' "$tools"/{junit,apiguardian,microraft-store}*.jar)
+  tests=$(printf '%s:' "$tools"/{asm,junit,apiguardian,microraft-store}*.jar)
   mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*')
   "${javac[@]}" -cp "${tests}microraft/target/adapter.jar" "${files[@]}"
   mapfile -t files < <(find kraft -name '*.java' -not -path '*/target/*')

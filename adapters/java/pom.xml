@@ -8,6 +8,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
+    <kit.agent>whitewater.ImmutableOrder</kit.agent>
   </properties>
 
   <dependencies>
@@ -74,7 +75,7 @@
             </manifest>
             <!-- With these, the kit gives Set.of and Map.of the same order in every process. -->
             <manifestEntries>
-              <Launcher-Agent-Class>whitewater.ImmutableOrder</Launcher-Agent-Class>
+              <Launcher-Agent-Class>${kit.agent}</Launcher-Agent-Class>
               <Can-Retransform-Classes>true</Can-Retransform-Classes>
             </manifestEntries>
           </archive>
@@ -97,4 +98,38 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For a library that starts its own threads: see threads/README.md. -->
+    <profile>
+      <id>threads</id>
+      <properties>
+        <kit.agent>whitewater.Agent</kit.agent>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+          <version>9.10.1</version>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compileSourceRoots combine.children="append">
+                    <root>${project.basedir}/threads</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

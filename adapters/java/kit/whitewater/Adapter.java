@@ -115,12 +115,22 @@ public final class Adapter {
           return task;
         }
         if (active != null) {
+          checkThreads();
           take(active.answer());
         }
       }
       return null;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** For speed, only once in each tick. An adapter of an older protocol keeps its threads. */
+  private void checkThreads() {
+    boolean isDue = about.protocol >= 4 && (call.call != Call.Name.TICK || position == 0);
+    String complaint = isDue ? threads.complaint() : null;
+    if (complaint != null) {
+      active.host.fail(complaint, true, new Throwable());
     }
   }
 

@@ -93,6 +93,15 @@ final class Blame {
     return frames.isEmpty() ? Optional.empty() : Optional.of(new Stack(at, frames));
   }
 
+  /** The innermost line outside the JDK and the kit. */
+  static String placeOf(StackTraceElement[] stack) {
+    return Arrays.stream(stack)
+        .filter(frame -> NEUTRAL.stream().noneMatch(frame.getClassName()::startsWith))
+        .findFirst()
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse("a line of the JDK");
+  }
+
   /** Without the numbers of lambdas and anonymous classes, which change if another is added. */
   private static Frame frameOf(StackTraceElement frame) {
     String type = frame.getClassName();

@@ -2,6 +2,7 @@ package whitewater;
 
 import com.google.gson.JsonElement;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,12 +46,14 @@ public final class Host {
   private final boolean isProtocol4;
   private final boolean wantsStacks;
   private final Blame blame;
+  private final Threads threads;
   private final List<Report> reports;
   private final Random random;
   private final boolean isVerbose;
   private final Queue<CompletableFuture<Void>> writes = new ArrayDeque<>();
   private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
   private final List<Runnable> cleanUps = new ArrayList<>();
+  private final List<Path> folders = new ArrayList<>();
   private long storedTerm;
   private int storedVote;
 
@@ -74,6 +77,7 @@ public final class Host {
 
   Host(About about, Call start, Threads threads, Blame blame) {
     this.blame = blame;
+    this.threads = threads;
     isProtocol3 = about.protocol >= 3;
     isProtocol4 = about.protocol >= 4;
     wantsStacks = Boolean.TRUE.equals(start.stacks);
@@ -84,6 +88,7 @@ public final class Host {
     rpc = new Rpc(start.id, start.seed, scheduler, this::send);
     // The first numbers of a Random hardly differ between neighbouring seeds.
     random = new Random(new SplittableRandom(start.seed).nextLong());
+    scheduler.runner = Scheduler.runners == null ? null : Scheduler.runners.apply(this);
     isVerbose = Boolean.TRUE.equals(start.verbose);
     setTick(Duration.ofSeconds(1), start.options.electionTimeoutTicksMin);
   }
@@ -285,7 +290,7 @@ public final class Host {
   /** Shows a line beside the events of a trace. What is logged with SLF4J arrives here too. */
   public void log(String line) {
     if (isVerbose && (log == null || log.size() < LOG_LINES_MAX) && isShown.test(line)) {
-      log = with(log, line);
+      log = with(log, withoutFolders(line));
     }
   }
 
@@ -299,13 +304,33 @@ public final class Host {
     fail(why, false, new Throwable());
   }
 
+  /** Lets real threads run whose names begin like this, such as one that only updates metrics. */
+  public void ignoreThreads(String namePrefix) {
+    threads.ignore(namePrefix);
+  }
+
   /** Frees real files and the like when the node crashes. What is added last runs first. */
   public void onStop(Runnable cleanUp) {
     cleanUps.add(0, cleanUp);
   }
 
+  /** An empty real folder until the node crashes. Logs and panics call it {@code FOLDER}. */
+  public Path newFolder() {
+    Path folder = Scratch.newFolder();
+    folders.add(folder);
+    return folder;
+  }
+
+  /** Their names differ from run to run. */
+  private String withoutFolders(String text) {
+    return folders.stream()
+        .map(Path::toString)
+        .reduce(text, (rest, folder) -> rest.replace(folder, "FOLDER"));
+  }
+
   void cleanUp() {
     cleanUps.forEach(Runnable::run);
+    folders.forEach(folder -> Scratch.remove(folder.toFile()));
   }
 
   private void noteStack(Stack.At at) {
@@ -318,17 +343,21 @@ public final class Host {
   }
 
   void crash(Throwable failure) {
+    crash(failure, "");
+  }
+
+  void crash(Throwable failure, String where) {
     if (!scheduler.isStopped()) {
       failure.printStackTrace();
       Optional<String> own = isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
-      fail(own.orElse(failure.toString()), own.isPresent(), failure);
+      fail(own.orElse(failure + where), own.isPresent(), failure);
     }
   }
 
   void fail(String why, boolean isByAdapter, Throwable cause) {
     if (!scheduler.isStopped()) {
       // An identity hash differs from run to run.
-      String text = why.replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
+      String text = withoutFolders(why).replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
       end = new Output();
       if (hasFailed) {
         end.stopped = text;
@@ -355,8 +384,9 @@ public final class Host {
     return reports.contains(report);
   }
 
+  /** A library with threads is always in the middle of something, so its adapter must judge. */
   boolean isStoring() {
-    return storing > 0;
+    return storing > 0 && scheduler.runner == null;
   }
 
   long lastApplied() {

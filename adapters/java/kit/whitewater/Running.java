@@ -59,6 +59,10 @@ final class Running {
       host.panic("its tasks start each other without end, although no time passes");
     }
     Runnable task = host.scheduler.next();
+    Scheduler.Runner runner = host.scheduler.runner;
+    if (task != null && runner != null) {
+      return () -> guard(() -> runner.run(task));
+    }
     if (task != null && canAskStatus()) {
       guard(() -> betweenTasks = statusOfNode());
     }
@@ -76,7 +80,8 @@ final class Running {
       host.cleanUp();
     }
     if (node != null && !host.scheduler.isStopped()) {
-      guard(this::report);
+      Scheduler.Runner runner = host.scheduler.runner;
+      guard(runner == null ? this::report : () -> runner.inspect(this::report));
     } else if (refusal != null) {
       host.out().refused = refusal;
     } else if (current.call == Call.Name.START) {

@@ -6,9 +6,16 @@ import java.util.Deque;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The time of one node, and what it runs next. */
 final class Scheduler {
+  /** Set by the optional part of the kit for libraries that start threads. */
+  static Function<Host, Runner> runners;
+
+  /** Null without that part. */
+  Runner runner;
+
   private final Threads threads;
   private final Queue<Runnable> ready = new ArrayDeque<>();
   private final Queue<Timer> timers =
@@ -23,6 +30,15 @@ final class Scheduler {
   private boolean isStopped;
 
   private record Timer(long due, long number, Runnable task) {}
+
+  /** Gives each task a simulated thread, which can block anywhere. */
+  interface Runner {
+    /** Returns when the task ends or blocks. */
+    void run(Runnable task);
+
+    /** Runs code that sees the node as its threads do, but cannot block. */
+    void inspect(Runnable code);
+  }
 
   /** Unwinds a task that was waiting when its node crashed. */
   static final class Stopped extends Error {
@@ -84,6 +100,10 @@ final class Scheduler {
   /** Lets other tasks run until the future is done. */
   void waitFor(CompletableFuture<?> future) {
     requireOwnThread();
+    if (runner != null) {
+      future.handle((result, failure) -> null).join();
+      return;
+    }
     if (!isStopped && !future.isDone()) {
       Threads.Carrier carrier = threads.current();
       waiting.add(carrier);
@@ -102,8 +122,7 @@ final class Scheduler {
 
   void requireOwnThread() {
     if (!threads.isOwnThread()) {
-      throw new IllegalStateException(
-          "a real thread uses the node, so runs would differ: give the library Host.newExecutor");
+      throw threads.noteIntruder();
     }
   }
 }

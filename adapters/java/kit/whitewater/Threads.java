@@ -1,7 +1,10 @@
 package whitewater;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,12 +23,27 @@ final class Threads {
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();
   private volatile Carrier running;
 
+  /** A thread that a step starts is in this group too. */
+  private final ThreadGroup group = new ThreadGroup("whitewater");
+
+  private final Set<String> harmless = new HashSet<>();
+
+  /** How many threads the group had when all were last found harmless. */
+  private int harmlessCount;
+
+  /** A real thread that has used a node, or null. */
+  private volatile Thread intruder;
+
   /** Null between two steps. */
   private volatile Runnable step;
 
   /** A thread, and whether it is its turn. */
   final class Carrier extends Thread {
     private final Semaphore turn = new Semaphore(0);
+
+    Carrier() {
+      super(group, "carrier");
+    }
 
     @Override
     public void run() {
@@ -67,6 +85,45 @@ final class Threads {
 
   boolean isOwnThread() {
     return Thread.currentThread() == running;
+  }
+
+  /** Returns what to throw at a real thread, which may well swallow it. */
+  RuntimeException noteIntruder() {
+    intruder = Thread.currentThread();
+    return new IllegalStateException(
+        "a real thread uses the node, so runs would differ: give the library Host.newExecutor");
+  }
+
+  void ignore(String namePrefix) {
+    harmless.add(namePrefix);
+  }
+
+  /** What to say if a thread runs that the kit does not control, or else null. */
+  String complaint() {
+    Thread found = intruder == null ? stranger() : intruder;
+    return found == null
+        ? null
+        : ("the real thread %s runs beside the kit, so runs would differ: give the library"
+                + " Host.newExecutor, or build with `mvn -P threads` as threads/README.md says, or"
+                + " call Host.ignoreThreads if it has no effect on the node")
+            .formatted(found.getName());
+  }
+
+  private Thread stranger() {
+    int count = group.activeCount();
+    if (count == harmlessCount) {
+      return null;
+    }
+    Thread[] all = new Thread[count];
+    int found = group.enumerate(all);
+    for (Thread thread : Arrays.copyOf(all, found)) {
+      if (!(thread instanceof Carrier)
+          && harmless.stream().noneMatch(thread.getName()::startsWith)) {
+        return thread;
+      }
+    }
+    harmlessCount = count;
+    return null;
   }
 
   /** The thread of the step that is running. */

@@ -23,6 +23,11 @@
       <version>5.14.5</version>
     </dependency>
     <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>9.10.1</version>
+    </dependency>
+    <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft-store-sqlite</artifactId>
       <version>0.9</version>

@@ -10,6 +10,8 @@ import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -385,6 +387,34 @@ class AdapterTest {
     Consumer<Host> escaping =
         host -> CompletableFuture.runAsync(host::write, task -> new Thread(task).start()).join();
     assertTrue(answers(escaping, PROPOSE).get(0).contains("a real thread uses the node"));
+  }
+
+  @Test
+  void realThreadThatOutlivesACallIsAnErrorOfTheAdapter() {
+    about.protocol = 4;
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    String answer = answers(host -> new Thread(end::join, "ticker").start(), PROPOSE).get(0);
+    assertTrue(answer.startsWith("{'adapterError':'the real thread ticker runs beside"), answer);
+    Consumer<Host> ignoring =
+        host -> {
+          host.ignoreThreads("tick");
+          new Thread(end::join, "ticker").start();
+        };
+    assertEquals(List.of("{}"), answers(ignoring, PROPOSE));
+    end.complete(null);
+  }
+
+  @Test
+  void folderOfANodeIsGoneAfterItsCrash() {
+    List<Path> folders = new ArrayList<>();
+    Consumer<Host> failing =
+        host -> {
+          folders.add(host.newFolder());
+          host.panic(Files.isDirectory(folders.get(0)) + " " + folders.get(0).resolve("log"));
+        };
+    String stop = "{'call':'stop','node':1}";
+    assertEquals("{'panic':'true FOLDER/log'}", answers(failing, PROPOSE, stop).get(0));
+    assertTrue(Files.notExists(folders.get(0)));
   }
 
   @Test

@@ -60,8 +60,7 @@ final class Disk implements QuorumStateStore {
   Disk(Host host, Platform platform, Call start) throws IOException {
     this.host = host;
     this.platform = platform;
-    Path parent = Scratch.newFolder();
-    host.onStop(() -> Scratch.remove(parent.toFile()));
+    Path parent = host.newFolder();
     folder = Files.createDirectory(parent.resolve(MirroredLog.PARTITION.toString()));
     quorumFile =
         new FileQuorumStateStore(folder.resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());

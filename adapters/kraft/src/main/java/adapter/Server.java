@@ -39,9 +39,8 @@ final class Server implements Node {
   static final SettingRange SNAPSHOT_PIECE =
       new SettingRange("fetchSnapshotMaxBytes", 256, 4096, 4096);
 
-  /** Lines with the name of a real folder or an identity hash, and those that the next repeats. */
-  private static final Pattern NOISE =
-      Pattern.compile(Scratch.PREFIX + "|Machine@|Attempting durable transition");
+  /** Lines with an identity hash, and those that the next repeats. */
+  private static final Pattern NOISE = Pattern.compile("Machine@|Attempting durable transition");
 
   private final Host host;
   private final Call start;
@@ -58,6 +57,7 @@ final class Server implements Node {
   Server(Host host, Call start) {
     this.host = host;
     this.start = start;
+    host.ignoreThreads("metrics-meter-tick-thread");
     host.filterLog(NOISE.asPredicate().negate());
     timeoutMs = millisOf(start.options.electionTimeoutTicksMin);
     Platform platform = new Platform(host);

@@ -1,4 +1,4 @@
-package adapter;
+package whitewater;
 
 import java.io.File;
 import java.io.IOException;
@@ -6,16 +6,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Real folders for Kafka's log classes, in memory where the system has a place for that. */
+/** Real folders for a library's own files, in memory where the system has a place for that. */
 final class Scratch {
-  static final String PREFIX = "whitewater-kraft-";
+  private static final String PREFIX = "whitewater-java-";
   private static final Path ROOT = createRoot();
   private static long count;
 
   private Scratch() {}
 
-  static Path newFolder() throws IOException {
-    return Files.createDirectory(ROOT.resolve(String.valueOf(count++)));
+  static Path newFolder() {
+    try {
+      return Files.createDirectory(ROOT.resolve(String.valueOf(count++)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static void remove(File file) {

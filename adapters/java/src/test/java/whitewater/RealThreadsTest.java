@@ -1,0 +1,236 @@
+package whitewater;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import whitewater.Protocol.Output;
+import whitewater.Protocol.TickAnswer;
+
+/** Run with {@code mvn -P threads test -Djava25=PATH}. Each script gets a node in one process. */
+@EnabledIfSystemProperty(named = "java25", matches = ".+")
+class RealThreadsTest {
+  private static Path jar;
+  private static Process process;
+  private static BufferedReader answers;
+  private static int node;
+
+  /** Of the node during which the JDK initializes its own generators. */
+  private static List<String> firstDraws;
+
+  @BeforeAll
+  static void startAdapter(@TempDir Path folder) throws IOException {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.putValue("Manifest-Version", "1.0");
+    attributes.putValue("Main-Class", "threaded.Main");
+    attributes.putValue("Launcher-Agent-Class", "whitewater.Agent");
+    attributes.putValue("Can-Retransform-Classes", "true");
+    attributes.putValue(
+        "Class-Path",
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(entry -> Path.of(entry).toUri().toString())
+            .collect(Collectors.joining(" ")));
+    jar = folder.resolve("adapter.jar");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    process =
+        command(System.getProperty("java25"))
+            .redirectError(new File("target/real-threads.log"))
+            .start();
+    answers = process.inputReader();
+    firstDraws = linesOf("draws", 1);
+  }
+
+  @AfterAll
+  static void stopAdapter() throws IOException, InterruptedException {
+    process.getOutputStream().close();
+    assertEquals(0, process.waitFor());
+  }
+
+  private static ProcessBuilder command(String java) {
+    // The JVM would trust its own classes, although they are rewritten.
+    return new ProcessBuilder(java, "-Xverify:all", "-XX:TieredStopAtLevel=1", "-jar", "" + jar);
+  }
+
+  private static <T> T ask(String call, Class<T> type) throws IOException {
+    PrintStream calls = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+    calls.println(call.replace('\'', '"').replace("NODE", "" + node));
+    return Adapter.JSON.fromJson(answers.readLine(), type);
+  }
+
+  private static Output propose(String script) throws IOException {
+    return ask("{'call':'propose','node':NODE,'data':'" + script + "'}", Output.class);
+  }
+
+  private static void startNode(int seed) throws IOException {
+    node++;
+    String options = "'options':{'electionTimeoutTicksMin':10}";
+    ask(
+        "{'call':'start','node':NODE,'id':0,'seed':%d,'verbose':true,%s}".formatted(seed, options),
+        Output.class);
+  }
+
+  /** What a new node logs and how it fails, up to the end of a tick of 100 ms. */
+  private static List<String> linesOf(String script, int seed) throws IOException {
+    startNode(seed);
+    List<Output> outputs = new ArrayList<>(List.of(propose(script)));
+    if (outputs.get(0).panic == null && outputs.get(0).adapterError == null) {
+      TickAnswer ticked = ask("{'call':'tick','nodes':[NODE],'count':1}", TickAnswer.class);
+      outputs.addAll(ticked.outputs == null ? List.of() : ticked.outputs);
+    }
+    List<String> lines = new ArrayList<>();
+    for (Output output : outputs) {
+      lines.addAll(output.log == null ? List.of() : output.log);
+      Stream.ofNullable(output.panic).forEach(text -> lines.add("panic: " + text));
+      Stream.ofNullable(output.adapterError).forEach(text -> lines.add("error: " + text));
+    }
+    return lines;
+  }
+
+  private static void assertLines(String script, String... expected) throws IOException {
+    assertEquals(List.of(expected), linesOf(script, 1));
+  }
+
+  /** The place of the line of Scripts.java that has this text. */
+  private static String at(String text) throws IOException {
+    List<String> lines = Files.readAllLines(Path.of("src/test/java/threaded/Scripts.java"));
+    String line = lines.stream().filter(one -> one.contains(text)).findFirst().orElseThrow();
+    return "Scripts.java:" + (lines.indexOf(line) + 1);
+  }
+
+  private static void assertRefused(String script, String what) throws IOException {
+    String line = linesOf(script, 1).get(0);
+    assertTrue(line.startsWith("error: the thread caller " + what + ", which the kit"), line);
+  }
+
+  @Test
+  void everyKindOfTimerRunsOnTheNodesClock() throws IOException {
+    assertLines("timers", "timer 10", "pool 20", "future 30", "TERMINATED 40");
+  }
+
+  @Test
+  void everyClockIsTheNodes() throws IOException {
+    assertLines(
+        "clocks", "[1000000000000, 1000000000000, 2001-09-09T01:46:40Z, 2001-09-09T01:46:40Z]");
+  }
+
+  @Test
+  void aMonitorStaysLockedWhileItsOwnerSleeps() throws IOException {
+    assertLines("monitors", "waits", "other unset", "caller's");
+  }
+
+  @Test
+  void aPoolInterruptsItsThreadsInOneOrder() throws IOException {
+    assertLines("interrupts", "0", "1", "2", "3", "4", "5", "true");
+  }
+
+  @Test
+  void eachNodeHasItsOwnStaticFields() throws IOException {
+    assertLines("statics", "1");
+    assertEquals(List.of("2"), propose("statics").log);
+    assertLines("statics", "1");
+  }
+
+  @Test
+  void randomNumbersDependOnlyOnTheSeed() throws IOException {
+    List<String> first = linesOf("draws", 1);
+    assertEquals(firstDraws, first);
+    List<String> other = linesOf("draws", 2);
+    assertEquals(7, first.size());
+    for (int i = 0; i < first.size(); i++) {
+      assertNotEquals(first.get(i), other.get(i));
+    }
+  }
+
+  @Test
+  void hashesDoNotDependOnTheProcess() throws IOException {
+    assertLines("orders", "[0, 1, 2, 3, 4]", "[RED, BLUE, BLACK, GREEN]", "4950");
+  }
+
+  @Test
+  void aWriteBlocksOnlyItsThreadAndPrintingDoesNoHarm() throws IOException {
+    assertLines("stores");
+    assertEquals(List.of("stored"), ask("{'call':'written','node':NODE}", Output.class).log);
+  }
+
+  @Test
+  void theAdapterHearsOfChangedFiles() throws IOException {
+    assertLines("files", "a", "b", "b", "true");
+  }
+
+  @Test
+  void aThreadThatYieldsLetsTimePass() throws IOException {
+    assertLines("yields", "set");
+  }
+
+  @Test
+  void anUncaughtExceptionNamesItsThreadAndLine() throws IOException {
+    assertLines(
+        "throwsUp",
+        "panic: java.util.NoSuchElementException, uncaught in the thread worker at "
+            + at("iterator().next()"));
+  }
+
+  @Test
+  void aDeadlockNamesItsThreadsAndLines() throws IOException {
+    assertLines(
+        "deadlocks",
+        "panic: deadlock: the thread caller waits at %s for a lock of worker, and the thread worker"
+                .formatted(at("lock.lock()"))
+            + " waits at %s for a lock of caller".formatted(at("notifyAll()")));
+  }
+
+  @Test
+  void anEndlessLoopNamesItsThreadAndLine() throws IOException {
+    assertLines("spins", "panic: the thread worker loops without blocking at " + at("count++"));
+  }
+
+  @Test
+  void anExitEndsOnlyTheNode() throws IOException {
+    assertLines("exits", "panic: the thread caller exits with status 3 at " + at("System.exit"));
+  }
+
+  @Test
+  void whatTheKitCannotControlIsAnErrorOfTheAdapter() throws IOException {
+    assertRefused("listens", "opens a socket at " + at("new ServerSocket"));
+    assertRefused("connects", "opens a socket at " + at("new Socket"));
+    assertRefused("startsVirtual", "starts a virtual thread at " + at("startVirtualThread"));
+    assertRefused(
+        "startsInEnum",
+        "starts a thread in the initializer of an enum or a shared class at " + at("() -> {}"));
+    assertLines("sharesPool", "ran");
+    assertRefused("sharesPool", "wakes a thread of another node at " + at("Shared.POOL.execute"));
+  }
+
+  @Test
+  void anotherJdkGetsOneSentence() throws IOException, InterruptedException {
+    assumeTrue(Runtime.version().feature() != 25);
+    Process other =
+        command(Path.of(System.getProperty("java.home"), "bin/java").toString()).start();
+    List<String> said =
+        other.errorReader().lines().filter(line -> !line.contains("VM warning")).toList();
+    assertEquals(2, other.waitFor());
+    assertEquals(1, said.size(), said.toString());
+    assertTrue(said.get(0).startsWith("This adapter needs JDK 25, but "), said.get(0));
+  }
+}

@@ -1,0 +1,93 @@
+package whitewater;
+
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import whitewater.boot.Statics;
+
+/** Gives each method of a class the rewritings that it needs. */
+final class ClassRewriter extends ClassVisitor implements Opcodes {
+  private static final String HASH = "whitewater$hash";
+
+  private final String name;
+  private final ClassInfo info;
+  private final boolean isOfLibrary;
+  private final boolean getsHash;
+  private boolean hasFrames;
+
+  ClassRewriter(ClassVisitor next, String name, ClassInfo info, boolean isNew) {
+    super(ASM9, next);
+    this.name = name;
+    this.info = info;
+    isOfLibrary = ClassInfo.isOfLibrary(name);
+    // A pool keeps its workers in a HashSet, and interrupts them in that order.
+    boolean isWorker = name.equals("java/util/concurrent/ThreadPoolExecutor$Worker");
+    getsHash = (isOfLibrary || isWorker && isNew) && info.needsHashCode();
+  }
+
+  @Override
+  public void visit(
+      int version, int access, String self, String signature, String parent, String[] interfaces) {
+    hasFrames = (version & 0xffff) >= V1_6;
+    // An older class file cannot name a class as a constant.
+    super.visit(hasFrames ? version : V1_5, access, self, signature, parent, interfaces);
+  }
+
+  @Override
+  public MethodVisitor visitMethod(
+      int access, String method, String type, String signature, String[] thrown) {
+    boolean isStatic = (access & ACC_STATIC) != 0;
+    boolean isInitializer = method.equals("<clinit>");
+    boolean locks = isOfLibrary && (access & ACC_SYNCHRONIZED) != 0 && (access & ACC_NATIVE) == 0;
+    int newAccess = locks ? access & ~ACC_SYNCHRONIZED : access;
+    boolean isRenamed = isInitializer && info.isPerNode();
+    MethodVisitor next =
+        isRenamed
+            ? cv.visitMethod(
+                ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, Statics.INITIALIZER, type, null, null)
+            : cv.visitMethod(newAccess, method, type, signature, thrown);
+    Bracket.Place place = new Bracket.Place(name, isStatic, hasFrames);
+    if (locks) {
+      next = new Bracket(next, place, Redirects.MONITORS, "enter", "exit");
+    } else if (isOfLibrary && isInitializer && !isRenamed) {
+      next = new Bracket(next, place, Redirects.STATICS, "beginShared", "endShared");
+    }
+    Redirects.Detour detour = Redirects.DETOURS.get(Redirects.keyOf(name, method, type));
+    if (detour != null) {
+      next = new DetourWriter(next, detour, type);
+    }
+    boolean isConstructor = method.equals("<init>");
+    boolean initializes = info.isPerNode() && (isConstructor || isStatic && !isInitializer);
+    return new CodeRewriter(next, name, method) {
+      @Override
+      public void visitCode() {
+        super.visitCode();
+        if (initializes) {
+          loadFields(info.number());
+          mv.visitInsn(POP);
+        }
+        if (isConstructor && getsHash) {
+          mv.visitVarInsn(ALOAD, 0);
+          mv.visitLdcInsn(info.number());
+          mv.visitMethodInsn(INVOKESTATIC, Redirects.STATICS, "nextHash", "(I)I", false);
+          mv.visitFieldInsn(PUTFIELD, name, HASH, "I");
+        }
+      }
+    };
+  }
+
+  @Override
+  public void visitEnd() {
+    if (getsHash) {
+      cv.visitField(ACC_PRIVATE | ACC_TRANSIENT | ACC_SYNTHETIC, HASH, "I", null, null).visitEnd();
+      MethodVisitor code = cv.visitMethod(ACC_PUBLIC, "hashCode", "()I", null, null);
+      code.visitCode();
+      code.visitVarInsn(ALOAD, 0);
+      code.visitFieldInsn(GETFIELD, name, HASH, "I");
+      code.visitInsn(IRETURN);
+      code.visitMaxs(1, 1);
+      code.visitEnd();
+    }
+    super.visitEnd();
+  }
+}

@@ -1,0 +1,154 @@
+package whitewater.boot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** A thread that is never really started. It is a continuation, which runs until it blocks. */
+final class Fiber implements Kit.Step {
+  static final long FOREVER = Long.MAX_VALUE;
+
+  /** A thread that yields this often in a row is waiting for time to pass. */
+  private static final int YIELDS_MAX = 100;
+
+  final Thread thread;
+  final int number;
+  final List<Fiber> joiners = new ArrayList<>();
+
+  /** That of {@link LockSupport}. */
+  boolean hasPermit;
+
+  /** The monitor that it waits to enter, or null. */
+  Monitors.Monitor wanted;
+
+  private final Jvm jvm;
+  private final Object continuation;
+  private boolean isDone;
+  private boolean isBlocked;
+  private long deadline;
+
+  /** When the earliest timer that will wake it is due. */
+  private long alarm = FOREVER;
+
+  private int yields;
+
+  Fiber(Jvm jvm, Thread thread, int number, Runnable body) {
+    this.jvm = jvm;
+    this.thread = thread;
+    this.number = number;
+    continuation =
+        Internals.newContinuation(
+            () -> {
+              body.run();
+              isDone = true;
+              joiners.forEach(Fiber::wake);
+            });
+  }
+
+  @Override
+  public void run() {
+    Jvm.running = this;
+    try {
+      Internals.resume(continuation);
+    } finally {
+      Jvm.running = null;
+    }
+  }
+
+  boolean isDone() {
+    return isDone;
+  }
+
+  Thread.State state() {
+    if (!isBlocked) {
+      return isDone ? Thread.State.TERMINATED : Thread.State.RUNNABLE;
+    }
+    if (wanted != null) {
+      return Thread.State.BLOCKED;
+    }
+    return deadline == FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+  }
+
+  /** Without the numbers that the JDK counts through the whole process. */
+  String name() {
+    return thread.getName().replaceFirst("^(Thread|pool|Timer)-\\d+", "$1");
+  }
+
+  /** Lets it check again what it waits for. */
+  void wake() {
+    if (isBlocked) {
+      isBlocked = false;
+      jvm.kit.post(this);
+    }
+  }
+
+  /** Blocks until the condition holds after a {@link #wake}, or until the time has passed. */
+  void waitUntil(BooleanSupplier condition, long nanos) {
+    long now = jvm.kit.now();
+    deadline = nanos >= FOREVER - now ? FOREVER : now + nanos;
+    while (!condition.getAsBoolean() && jvm.kit.now() < deadline) {
+      if (deadline < alarm) {
+        long due = deadline;
+        alarm = due;
+        jvm.kit.postAfter(due - jvm.kit.now(), () -> ring(due));
+      }
+      isBlocked = true;
+      yields = 0;
+      checkDeadlock();
+      jvm.suspend();
+    }
+  }
+
+  void giveWay() {
+    if (++yields > YIELDS_MAX) {
+      waitUntil(() -> false, 1_000_000);
+      yields = YIELDS_MAX;
+    } else {
+      jvm.kit.post(this);
+      jvm.suspend();
+    }
+  }
+
+  private void ring(long due) {
+    if (alarm == due) {
+      alarm = FOREVER;
+      wake();
+    }
+  }
+
+  /** Who holds the lock for which it waits without a timeout, or null. */
+  private Fiber holder() {
+    if (!isBlocked || deadline != FOREVER) {
+      return null;
+    }
+    if (wanted != null) {
+      return wanted.owner;
+    }
+    return LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
+        ? jvm.fiberOf(Internals.ownerOf(lock))
+        : null;
+  }
+
+  /** No cycle exists without this fiber, because the one that closed it would have found it. */
+  private void checkDeadlock() {
+    Fiber last = holder();
+    while (last != null && last != this) {
+      last = last.holder();
+    }
+    if (last == null) {
+      return;
+    }
+    Throwable here = new Throwable();
+    List<String> waits = new ArrayList<>();
+    do {
+      var stack = last == this ? here.getStackTrace() : Internals.stackOf(last.continuation);
+      waits.add(
+          "the thread %s waits at %s for a lock of %s"
+              .formatted(last.name(), jvm.kit.placeOf(stack), last.holder().name()));
+      last = last.holder();
+    } while (last != this);
+    jvm.kit.panic("deadlock: " + String.join(", and ", waits), here);
+  }
+}
