@@ -9,7 +9,7 @@ mkdir -p bin
 # has TOOL WHERE-TO-GET-IT ADAPTERS
 has() {
   command -v "$1" >/dev/null && return
-  printf 'left out: %s, because `%s` is missing (%s)\n' "$3" "$1" "$2" >&2
+  echo "left out: $3, because \`$1\` is missing ($2)" >&2
   [[ $all != --all ]] || exit 1
   return 1
 }
@@ -55,5 +55,5 @@ if has python3 'https://www.python.org, 3.9 or newer' PySyncObj &&
   cp pysyncobj/launcher.sh bin/pysyncobj-0.3.17
 fi
 printf 'adapters/bin has:'
-printf ' %s' $(ls bin)
+for program in bin/*; do [[ ! -e $program ]] || printf ' %s' "${program#bin/}"; done
 echo

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the formatters, linters and type checkers on the adapters, after build.sh. Name languages to
-# check only those: `adapters/lint.sh go rust`. ESLint and Prettier are part of `npm run lint`.
+# check only those: `adapters/lint.sh go rust`. `shell` is for the scripts of the whole repository.
+# ESLint and Prettier are part of `npm run lint`.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
@@ -8,7 +9,7 @@ lint_go() {
   local unformatted
   unformatted=$(gofmt -l . ../tools)
   if [[ -n $unformatted ]]; then
-    printf 'not formatted; in adapters/, type: gofmt -w %s\n' $unformatted >&2
+    printf 'not formatted; in adapters/, type: gofmt -w %s\n' "${unformatted//$'\n'/ }" >&2
     return 1
   fi
   go vet -C go -trimpath ./...
@@ -21,6 +22,27 @@ lint_go() {
   for version in 3.5.4 3.6.0; do
     go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .
   done
+  staticcheck_kit
+}
+
+# Staticcheck ignores the overlay of simgo, so it gets a GOROOT of simgo's edits and of links to all other files.
+staticcheck_kit() {
+  local tools=$PWD/../.whitewater/go
+  GOBIN=$tools go install honnef.co/go/tools/cmd/staticcheck@v0.7.0
+  rm -rf "$tools/root"
+  go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
+  cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"
+  env -C go GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/staticcheck" -tags simgo ./...
+  rm -r "$tools/root"
+}
+
+lint_shell() {
+  local version=0.11.0 scripts
+  local tools=$PWD/../.whitewater/shellcheck-$version
+  [[ -x $tools/bin/shellcheck ]] ||
+    micromamba create --quiet --yes --prefix "$tools" --channel conda-forge "shellcheck=$version"
+  mapfile -t scripts < <(git -C .. ls-files --cached --others --exclude-standard '*.sh')
+  env -C .. "$tools/bin/shellcheck" .ci/run "${scripts[@]}"
 }
 
 lint_rust() {
@@ -91,10 +113,10 @@ lint_javascript() {
   ../node_modules/.bin/tsc -p javascript --noEmit
 }
 
-(($# > 0)) || set -- go rust java python javascript c
+(($# > 0)) || set -- shell go rust java python javascript c
 for language; do
   if ! declare -F "lint_$language" >/dev/null; then
-    echo "there is no language $language; name go, rust, java, python, javascript or c" >&2
+    echo "there is no language $language; name shell, go, rust, java, python, javascript or c" >&2
     exit 2
   fi
   "lint_$language"

@@ -37,7 +37,8 @@ func TestWithJitterTheSeedOfTheNodeDecides(t *testing.T) {
 		"the clock":          func() int64 { return time.Now().UnixNano() },
 		"a shared generator": shared.Int63,
 		"its own generator":  func() int64 { return rand.New(rand.NewSource(7)).Int63() },
-		"rand.Seed":          func() int64 { rand.Seed(7); return rand.Int63() },
+		//lint:ignore SA1019 Students and libraries still call it.
+		"rand.Seed": func() int64 { rand.Seed(7); return rand.Int63() },
 	} {
 		of := func(seed uint64) string {
 			return logWithJitter(seed, func(host *Host) { fmt.Fprintln(host.Log, draw()) })[0]

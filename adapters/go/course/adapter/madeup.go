@@ -29,6 +29,7 @@ func (a *adapter) makeUp(call *protocol.Call) (made file, err error) {
 		<-a.done
 	}
 	if made.State == nil {
+		//lint:ignore ST1005 It begins with a name.
 		err = errors.New("Whitewater cannot make your Raft save the state with which this test begins")
 	}
 	return made, err

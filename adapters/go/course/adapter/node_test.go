@@ -14,9 +14,11 @@ import (
 
 // fields stand for a student's Raft.
 type fields struct {
-	term, vote, role, commit int
-	base                     int // the index before the first row
-	log                      []row
+	term, vote, role int
+	//lint:ignore U1000 The adapter reads it by reflection.
+	commit int
+	base   int // the index before the first row
+	log    []row
 }
 
 type row struct {

@@ -57,6 +57,7 @@ func Load(make any) (Code, error) {
 }
 
 func changed(name, signature string) error {
+	//lint:ignore ST1005 The student reads it as a sentence.
 	return fmt.Errorf("Your %s does not have the signature that the course's tests call, so change it back to %s.", name, signature)
 }
 

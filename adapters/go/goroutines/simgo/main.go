@@ -3,6 +3,7 @@
 //	go run whitewater/goroutines/simgo build -o my-adapter
 //
 // It edits copies of a few files, and passes them with -overlay. The installed Go stays as it is.
+// For a tool that ignores overlays, `simgo edits FOLDER` writes those copies at their paths below GOROOT.
 package main
 
 import (
@@ -38,6 +39,9 @@ func run(arguments []string) error {
 	if err != nil {
 		return err
 	}
+	if arguments[0] == "edits" && len(arguments) == 2 {
+		return writeTree(arguments[1], installed.GOROOT, files)
+	}
 	folder, err := os.MkdirTemp("", "simgo")
 	if err != nil {
 		return err
@@ -51,6 +55,20 @@ func run(arguments []string) error {
 	command.Args = append(command.Args, arguments[1:]...)
 	command.Stdin, command.Stdout, command.Stderr = os.Stdin, os.Stdout, os.Stderr
 	return command.Run()
+}
+
+// writeTree makes a new folder, because an old one may be the installed Go, or have links to it.
+func writeTree(folder, root string, files map[string]string) error {
+	if err := os.Mkdir(folder, 0o777); err != nil {
+		return err
+	}
+	for path, text := range files {
+		target := filepath.Join(folder, strings.TrimPrefix(path, root))
+		if err := errors.Join(os.MkdirAll(filepath.Dir(target), 0o777), os.WriteFile(target, []byte(text), 0o666)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // writeOverlay returns the file for -overlay.
