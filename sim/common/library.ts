@@ -45,8 +45,15 @@ export type Notice =
   /** A library that does not report its writes has loaded a snapshot with these commands. */
   | { readonly kind: 'restored'; readonly entries: readonly Entry[] }
   | { readonly kind: 'wrote'; readonly write: LogWrite }
+  | StoredMembers
   /** A `Raft` of a program has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
+
+/** The library has stored a configuration apart from its log, and uses it. */
+export interface StoredMembers {
+  readonly kind: 'stored-members';
+  readonly members: ConfigurationAt;
+}
 
 type Position = Pick<Snapshot, 'index' | 'term'>;
 
@@ -63,8 +70,6 @@ export type LogWrite =
   | { readonly kind: 'covered'; readonly entry: Position; readonly coveredTerm: Term }
   /** It appends an entry of another term than its `last`. */
   | { readonly kind: 'other-term'; readonly entry: Position; readonly last: Position }
-  /** It has stored a configuration apart from its log, and uses it. */
-  | { readonly kind: 'stored-members'; readonly members: ConfigurationAt }
   /** It removes the entries up to `upTo` of a log that ends at `lastIndex`. Its snapshot ends at `covered`. */
   | {
       readonly kind: 'compaction';

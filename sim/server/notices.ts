@@ -41,6 +41,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'wrote':
         world.checks.rules.libraryWrote(server, notice.write);
         break;
+      case 'stored-members':
+        world.checks.rules.libraryWrote(server, notice);
+        break;
       case 'stopped':
         return stop(world, server, notice);
       case 'violation':

@@ -15,6 +15,8 @@ export interface KnownPattern extends FindingPattern, TestPlace {
   readonly entry: number;
   /** Further tests of the suite in which it counts. */
   readonly alsoIn?: readonly string[];
+  /** Whether it counts in every test of the suite. */
+  readonly isEverywhere?: boolean;
 }
 
 /** What is known about a result. */
@@ -45,8 +47,8 @@ export function findingsOf({ tolerated = [], failure }: TestResult): readonly Fi
 /** The patterns that count in a test. A random run has no place. */
 export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
   const name = place && suiteNameOf(place);
-  const isNamed = ({ version, alsoIn }: KnownPattern): boolean =>
-    version === undefined || name === undefined || alsoIn?.includes(name) === true;
+  const isNamed = ({ version, alsoIn, isEverywhere = false }: KnownPattern): boolean =>
+    version === undefined || name === undefined || isEverywhere || alsoIn?.includes(name) === true;
   return patterns.filter((one) => isAt(one, place) || (isSpecific(one) && isNamed(one)));
 }
 

@@ -22,10 +22,7 @@ export function takeStoredMembers(
   if (index <= node.configurationIndex) return;
   const configuration = configurationFrom(members);
   node.mirror.storedMembersIndex = index;
-  node.mirror.notify({
-    kind: 'wrote',
-    write: { kind: 'stored-members', members: { index, configuration } },
-  });
+  node.mirror.notify({ kind: 'stored-members', members: { index, configuration } });
   adoptMembers(node, index, configuration);
   out.events.push({ kind: 'configuration-adopted', configuration, index });
 }

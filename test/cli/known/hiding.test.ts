@@ -38,7 +38,7 @@ function bySize(defects: Partial<Record<number, readonly Injected[]>>): void {
   inject(({ nodes }) => defects[nodes.length] ?? []);
 }
 
-function project(version: 1 | 2, ...findings: KnownEntry[]) {
+function project(version: 1 | 2 | 3, ...findings: KnownEntry[]) {
   const list = { ...FORMAT, version, implementation: { name: 'whitewater' }, findings };
   const scenarios = Object.entries(SIZES).map(
     ([name, size]) => [name, `test "a"\ncluster of ${size}\nelect 0\ntick 3\n`] as const,
@@ -65,6 +65,17 @@ describe('in the suite', () => {
     bySize({ 2: [rule] });
     await type('suite', ALONE, '--update-known');
     expect(list().findings).toEqual([listed]);
+  });
+
+  test.each([
+    [3, 20, 0],
+    [3, 19, 1],
+    [2, 20, 1],
+  ] as const)('version %i, with %i other tests, gives status %i', async (version, tests, status) => {
+    bySize({ 1: [VOTE], 2: [VOTE] });
+    const alsoIn = Array.from({ length: tests }, (_, at) => `commit/other.raft: ${at}`);
+    const { type } = project(version, entry('A', { ...caseOf(VOTE), alsoIn }));
+    expect((await type('suite', ALONE)).status).toBe(status);
   });
 
   test('the conversion keeps the details that all tests of a case share', async () => {
