@@ -72,7 +72,9 @@ export function queueOf({ version, checksum }: Identity): string {
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns
     .filter(isSpecific)
-    .map(({ path: _path, test: _test, alsoIn: _alsoIn, isEverywhere: _isEverywhere, ...rest }) => rest);
+    .map(
+      ({ path: _path, test: _test, alsoIn: _alsoIn, isEverywhere: _isEverywhere, ...rest }) => rest,
+    );
 }
 
 /** Why a worker does not take a job; undefined if it does. */

@@ -71,12 +71,15 @@ describe('in the suite', () => {
     [3, 20, 0],
     [3, 19, 1],
     [2, 20, 1],
-  ] as const)('version %i, with %i other tests, gives status %i', async (version, tests, status) => {
-    bySize({ 1: [VOTE], 2: [VOTE] });
-    const alsoIn = Array.from({ length: tests }, (_, at) => `commit/other.raft: ${at}`);
-    const { type } = project(version, entry('A', { ...caseOf(VOTE), alsoIn }));
-    expect((await type('suite', ALONE)).status).toBe(status);
-  });
+  ] as const)(
+    'version %i, with %i other tests, gives status %i',
+    async (version, tests, status) => {
+      bySize({ 1: [VOTE], 2: [VOTE] });
+      const alsoIn = Array.from({ length: tests }, (_, at) => `commit/other.raft: ${at}`);
+      const { type } = project(version, entry('A', { ...caseOf(VOTE), alsoIn }));
+      expect((await type('suite', ALONE)).status).toBe(status);
+    },
+  );
 
   test('the conversion keeps the details that all tests of a case share', async () => {
     bySize({ 1: [[VOTE, 'a', 'b']], 2: [[VOTE, 'a', 'c']] });
