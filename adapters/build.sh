@@ -30,11 +30,20 @@ if has cargo 'https://rustup.rs, 1.95 or newer' 'raft-rs and openraft'; then
   cp target/release/openraft-0-9-adapter bin/openraft-0.9.26
   cp target/release/openraft-0-10-adapter bin/openraft-0.10.0-alpha.37
 fi
-if has javac 'https://adoptium.net, JDK 17 or newer' 'MicroRaft and KRaft' &&
-  has mvn 'https://maven.apache.org, 3.8 or newer' 'MicroRaft and KRaft'; then
-  for name in microraft-0.9 kraft-4.4.0; do
+if has javac 'https://adoptium.net, JDK 17 or newer' 'the Java libraries' &&
+  has mvn 'https://maven.apache.org, 3.8 or newer' 'the Java libraries'; then
+  threaded='jraft-1.4.1 ratis-3.2.2'
+  if ! java25=$(./jdk25.sh); then
+    echo 'left out: SOFAJRaft and Ratis, because no JDK 25 was found (https://adoptium.net; name its folder in JAVA25_HOME)' >&2
+    [[ $all != --all ]] || exit 1
+    threaded=
+  fi
+  for name in microraft-0.9 kraft-4.4.0 $threaded; do
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -q -B -f "${name%-*}" -Dmaven.test.skip package
-    cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar" >"bin/$name"
+    {
+      [[ $threaded != *$name* ]] || printf '#!/bin/sh\njava=%q\n' "$java25"
+      cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar"
+    } >"bin/$name"
     chmod +x "bin/$name"
   done
   # The archive remembers the path of the jar, so it must not be relative.

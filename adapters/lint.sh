@@ -55,8 +55,8 @@ lint_rust() {
 }
 
 lint_java() {
-  local tools=$PWD/../.whitewater/java config=java/src/test/lint quick=-XX:TieredStopAtLevel=1 files
-  mapfile -t files < <(find java kraft microraft -name '*.java' -not -path '*/target/*' -not -name Protocol.java)
+  local tools=$PWD/../.whitewater/java config=java/src/test/lint quick=-XX:TieredStopAtLevel=1 files name
+  mapfile -t files < <(find java jraft kraft microraft ratis -name '*.java' -not -path '*/target/*' -not -name Protocol.java)
   if [[ ! $tools -nt $config/pom.xml ]]; then
     rm -rf "$tools"
     mvn -q -B -f $config org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
@@ -67,14 +67,16 @@ lint_java() {
     return 1
   fi
   java $quick -cp "$tools/*" com.puppycrawl.tools.checkstyle.Main -c $config/checkstyle.xml "${files[@]}"
-  # Separate calls, because both adapters have a package `adapter`.
+  # Separate calls, because each adapter has a package `adapter`.
   local javac=(javac "-J$quick" -Xlint:all -Werror -proc:none -encoding UTF-8 -d "$tools/classes")
   local tests
-  tests=$(printf '%s:' "$tools"/{asm,junit,apiguardian,microraft-store}*.jar)
+  tests=$(printf '%s:' "$tools"/{asm,junit,opentest4j,apiguardian,microraft-store}*.jar)
   mapfile -t files < <(find java microraft -name '*.java' -not -path '*/target/*')
   "${javac[@]}" -cp "${tests}microraft/target/adapter.jar" "${files[@]}"
-  mapfile -t files < <(find kraft -name '*.java' -not -path '*/target/*')
-  "${javac[@]}" -cp "${tests}kraft/target/adapter.jar" "${files[@]}"
+  for name in jraft kraft ratis; do
+    mapfile -t files < <(find $name -name '*.java' -not -path '*/target/*')
+    "${javac[@]}" -cp "$tests$name/target/adapter.jar" "${files[@]}"
+  done
 }
 
 lint_python() {

@@ -52,7 +52,7 @@ const CASES = new Map<string, Case>([
 ]);
 
 /** Libraries that are so slow that they get a fifth of the runs. */
-const SLOW = /^(hashicorp|microraft|kraft|pysyncobj)-/;
+const SLOW = /^(hashicorp|microraft|kraft|jraft|ratis|pysyncobj)-/;
 
 function caseOf(name: string): Case {
   const named = CASES.get(name);

@@ -113,6 +113,23 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
     exempt: [UNUSUAL_HOST, "The disk must be replaced within the followers' fetch timeout."],
   },
 
+  // SOFAJRaft.
+  'A leader in a joint configuration confirms reads with the new voters alone': {
+    report: 'joint-stale-read',
+  },
+
+  // Ratis.
+  'A leader that is elected in a joint configuration leaves it at once, and the cluster splits': {
+    report: 'joint-split-brain',
+    shownBy: ['joint-split-brain.raft', LOST_WRITE],
+  },
+  'A leader stops replicating to a follower that is just at the start of its log': {
+    shownBy: ['appender-ends.raft', STALL],
+  },
+  'A removed node shuts down instead of redirecting clients': {
+    exempt: [BY_DESIGN, 'The response to a vote request has the field `shouldShutdown` for this.'],
+  },
+
   // PySyncObj.
   'A snapshot chunk commits entries that were never matched': { report: 'snapshot-chunk-commits' },
   'A follower installs a snapshot that is older than its state': {

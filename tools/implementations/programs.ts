@@ -35,6 +35,8 @@ export const PROGRAMS: readonly Program[] = [
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
   { ...built('Kafka KRaft', 'kraft', '4.4.0'), lacksWideSession: true },
+  { ...built('SOFAJRaft', 'jraft', '1.4.1'), lacksWideSession: true },
+  { ...built('Apache Ratis', 'ratis', '3.2.2'), lacksWideSession: true },
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
   { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideSession: true },
 ];

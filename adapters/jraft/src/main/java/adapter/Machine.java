@@ -1,0 +1,113 @@
+package adapter;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.FSMCaller;
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import java.io.IOException;
+import whitewater.Host;
+import whitewater.MemoryLog;
+import whitewater.Protocol.Call;
+import whitewater.Protocol.Entry;
+import whitewater.Protocol.Snapshot;
+
+/** The state machine. It also reports the log in the library's memory. */
+final class Machine extends StateMachineAdapter {
+  private final Host host;
+  private final MemoryLog memory;
+
+  /** Null until the node has started. */
+  private LogManager log;
+
+  private Snapshot offered;
+  private long applied;
+
+  Machine(Host host, Call start) {
+    this.host = host;
+    memory = new MemoryLog(host, start);
+    applied = start.snapshot == null ? 0 : start.snapshot.index;
+  }
+
+  boolean isWatching() {
+    return log != null;
+  }
+
+  void watch(LogManager manager, FSMCaller caller) {
+    log = manager;
+    caller.addLastAppliedLogIndexListener(this::passTo);
+  }
+
+  long applied() {
+    return applied;
+  }
+
+  void offer(Snapshot snapshot) {
+    offered = snapshot;
+  }
+
+  void reportMemory() {
+    memory.update(log.getFirstLogIndex(), log.getLastLogIndex(), log::getTerm, this::entryAt);
+  }
+
+  private Entry entryAt(long index) {
+    return Entries.entryOf(log.getEntry(index));
+  }
+
+  /** The library passes over its own entries without a call. */
+  private void passTo(long index) {
+    while (applied < index) {
+      applied++;
+      host.apply(entryAt(applied));
+    }
+  }
+
+  @Override
+  public void onApply(Iterator entries) {
+    for (; entries.hasNext(); entries.next()) {
+      passTo(entries.getIndex() - 1);
+      applied = entries.getIndex();
+      host.apply(new Entry(applied, entries.getTerm()).data(Entries.textOf(entries.getData())));
+      if (entries.done() != null) {
+        entries.done().run(Status.OK());
+      }
+    }
+  }
+
+  @Override
+  public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+    if (offered == null || offered.index != applied) {
+      done.run(new Status(RaftError.EBUSY, "the state has moved on"));
+    } else {
+      Snapshots.addState(writer, offered.data);
+      done.run(Status.OK());
+    }
+  }
+
+  @Override
+  public boolean onSnapshotLoad(SnapshotReader reader) {
+    // Whitewater knows of the snapshot that a node starts with.
+    if (log == null) {
+      return true;
+    }
+    try {
+      Snapshot snapshot = Snapshots.read(reader.getPath(), reader.load());
+      reportMemory();
+      memory.load(snapshot);
+      applied = snapshot.index;
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void onError(RaftException error) {
+    host.panic("the node enters STATE_ERROR: " + error.getStatus());
+  }
+}
