@@ -79,6 +79,29 @@ describe('a stored configuration', () => {
     expect(endWith(changing((output) => delete output.storedMembers))).toMatch(/without the/);
   });
 
+  test('may be one that no node was seen to apply, if it is committed or on a quorum', () => {
+    const startsWithLast: Habit = (inner) => (call) => {
+      const output = inner(call);
+      const last = call.call === 'start' && call.entries.findLast(({ kind }) => kind);
+      if (last && last.kind === 'configuration')
+        output.storedMembers = { index: last.index, members: { voters: [0, 1, 2] } };
+      return output;
+    };
+    const endAfter = (fault: string, ...habits: Habit[]): string =>
+      endOf(
+        `cluster of 4; elect 0; client a; tick until all has applied a; ${fault}; ` +
+          'allow error timed-out, not-leader: remove 3 through 0; tick 4; crash 0; restart 0; tick 1',
+        [storesMembers, startsWithLast, ...habits],
+        ['members-on-apply'],
+      );
+    expect(endAfter('drop all append-response to 0')).toBe('passed');
+    const appliesLate = changing((output) => {
+      if (output.committed?.some(({ members }) => members)) delete output.committed;
+    });
+    expect(endAfter('tick 1', appliesLate)).not.toMatch(/uses the stored configuration/);
+    expect(endAfter('cut 0 -> {2 3}')).toMatch(/uses the stored configuration/);
+  });
+
   test('must be a committed one', () => {
     const other = changing(({ storedMembers }) => storedMembers?.members.voters.pop());
     expect(endWith(other)).toMatchInlineSnapshot(

@@ -1,10 +1,12 @@
-import type { Entry, LogIndex } from '../../../core/index.ts';
+import type { ConfigurationAt, Entry, LogIndex } from '../../../core/index.ts';
 import { entryText } from '../../common/describe-entry.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
-import { haveSameMembers } from '../../common/majority.ts';
+import { haveSameMembers, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
+import { stores } from '../facts/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
@@ -34,11 +36,13 @@ export const otherEntryApplied = rule({
   source: 'paper 5.4.3',
   reports: ['status', 'writes'],
   on: {
-    libraryWrote(check, { id, name }, write) {
+    libraryWrote(check, server, write) {
       if (write.kind !== 'stored-members') return;
+      const { id, name } = server;
       const { index, configuration } = write.members;
       const known = check.ledger.configurations.find((one) => one.index === index)?.configuration;
       if (known !== undefined && haveSameMembers(known, configuration)) return;
+      if (known === undefined && mayBeAppliedUnseen(check, server, write.members)) return;
       check.fail(id, {
         about: { index },
         message: `${name} uses the stored configuration ${configurationText(configuration)} of entry ${index}, which no node has applied there`,
@@ -88,4 +92,19 @@ function uncommitted(server: Server, node: NodeView, { index, term }: Entry): Br
     expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
     observed: `entry ${positionName(index, term)} is applied`,
   };
+}
+
+/** A crash can come between the write of a committed configuration and the report that it is applied. */
+function mayBeAppliedUnseen(
+  { ledger, world }: Check,
+  { disk }: Server,
+  { index, configuration }: ConfigurationAt,
+): boolean {
+  const entry = disk.writtenAt(index);
+  if (entry?.kind !== 'configuration') return false;
+  const written = writtenMembersOf(entry) ?? entry.configuration ?? configuration;
+  if (!haveSameMembers(written, configuration)) return false;
+  if (index <= ledger.committedIndex) return ledger.committed.term[index] === entry.term;
+  const isStored = (id: number): boolean => stores(world.nodes[id], entry);
+  return quorumOf(world.raft.about)(ledger.committedConfiguration.configuration, isStored);
 }
