@@ -170,6 +170,7 @@ describe.runIf(CAN_BUILD)('the kit for C', () => {
 
   test.each([
     ['mistake', /^SIGABRT \(abort\) at toy\.cpp:\d+$/],
+    ['inline-mistake', /^SIGABRT \(abort\) at toy\.cpp:\d+$/],
     ['thread', /^the kit does not control threads, .* at library\.cpp:\d+$/],
     ['socket', /^the kit does not control sockets, .* at library\.cpp:\d+$/],
   ])('%s is an error of the adapter', (deed, message) => {

@@ -30,4 +30,7 @@ target_include_directories(whitewater
 target_compile_definitions(whitewater PRIVATE _GNU_SOURCE)
 # Stacks tell the kit, the adapter and the library apart by their files.
 target_compile_options(whitewater PUBLIC -g)
+# libbacktrace joins adjacent functions into one range, and loses the rest of that range at an inline
+# function of which another file has a copy. This leaves a gap before each function.
+target_compile_options(whitewater INTERFACE $<$<COMPILE_LANGUAGE:CXX>:-fpatchable-function-entry=2,2>)
 target_link_libraries(whitewater PUBLIC "${JANSSON}" "${BACKTRACE}" ${CMAKE_DL_LIBS})

@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 #include <cstring>
+#include <string>
 
 static const int64_t MILLISECOND = 1000000;
 
@@ -24,6 +25,16 @@ static void spin(void *context) {
 static void on_response(void *context, const ww_bytes *response) {
   say(response ? ww_base64(response->data, response->size) : "no response");
 }
+
+// Its inline functions lie among those of std::string, of which library.cpp has copies.
+struct inline_mistake {
+  static void make(const std::string &word) {
+    if (word != "none") fail();
+  }
+  static void fail() {
+    abort();
+  }
+};
 
 static void run_word(toy *node, const char *word) {
   const char *colon = strchr(word, ':');
@@ -58,6 +69,8 @@ static void run_word(toy *node, const char *word) {
     ww_log("%lld", (long long)library_steady_clock());
   } else if (strcmp(name, "mistake") == 0) {
     abort();
+  } else if (strcmp(name, "inline-mistake") == 0) {
+    inline_mistake::make(name);
   } else {
     library_do(name);
   }
