@@ -14,6 +14,14 @@ has() {
   return 1
 }
 
+# has_header HEADER PACKAGE
+has_header() {
+  "${CC:-cc}" -E -include "$1" - </dev/null &>/dev/null && return
+  echo "left out: libraft, because \`$1\` is missing (apt install $2)" >&2
+  [[ $all != --all ]] || exit 1
+  return 1
+}
+
 if has go 'https://go.dev/dl, 1.26 or 1.27' "etcd's raft and hashicorp/raft"; then
   go build -C etcd -trimpath -o ../bin/etcd-3.7.0
   for version in 3.5.4 3.6.0; do
@@ -62,6 +70,15 @@ if has python3 'https://www.python.org, 3.9 or newer' PySyncObj &&
       --target pysyncobj/target -r pysyncobj/requirements.txt
   fi
   cp pysyncobj/launcher.sh bin/pysyncobj-0.3.17
+fi
+if has "${CC:-cc}" 'apt install gcc' libraft && has cmake 'apt install cmake' libraft &&
+  has make 'apt install make' libraft && has_header jansson.h libjansson-dev &&
+  has_header raft.h libraft-dev; then
+  # Not in the repository, where the linters would take CMake's `*.ts` files for TypeScript.
+  scratch=$(mktemp -d)
+  cmake -S libraft -B "$scratch" -DCMAKE_RUNTIME_OUTPUT_DIRECTORY="$PWD/bin" >/dev/null
+  cmake --build "$scratch" >/dev/null
+  rm -rf "$scratch"
 fi
 printf 'adapters/bin has:'
 for program in bin/*; do [[ ! -e $program ]] || printf ' %s' "${program#bin/}"; done

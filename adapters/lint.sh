@@ -91,15 +91,16 @@ lint_python() {
 
 lint_c() {
   local sources others file standard
-  mapfile -t sources < <(find c -name '*.c' -not -path '*/build/*')
-  mapfile -t others < <(find c \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
+  mapfile -t sources < <(find c libraft/src -name '*.c' -not -path '*/build/*')
+  mapfile -t others < <(find c libraft/src \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
   if ! clang-format --dry-run --Werror "${sources[@]}" "${others[@]}"; then
     echo 'not formatted; in adapters/, type: clang-format -i FILE' >&2
     return 1
   fi
   # Callbacks ignore parameters, and a field that is left out is 0 on purpose.
   local flags=(-D_GNU_SOURCE -Ic/kit -idirafter "$(gcc -print-file-name=include)" -Werror -Wall -Wextra
-    -Wshadow -Wconversion -Wno-unused-parameter -Wno-missing-field-initializers)
+    -Wshadow -Wconversion -Wno-unused-parameter -Wno-missing-field-initializers
+    '-DLIBRARY_VERSION="0"' '-DADAPTER_FOLDER="src"')
   gcc -std=gnu11 -fsyntax-only "${flags[@]}" "${sources[@]}"
   g++ -std=gnu++17 -fsyntax-only "${flags[@]}" -x c++ c/{kit,src}/*.c c/tests/*.cpp
   # One file at a time, because the check of va_list raises false alarms in all but the first.

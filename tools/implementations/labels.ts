@@ -99,6 +99,17 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
     exempt: [UNUSUAL_HOST, 'We have seen it only with limits far below the defaults.'],
   },
 
+  // libraft.
+  'A snapshot stores an uncommitted configuration': {
+    shownBy: ['snapshot-with-later-members.raft'],
+  },
+  'A follower with a snapshot crashes on entries from index 1': {
+    exempt: [
+      UNUSUAL_HOST,
+      'We have seen it only with snapshots far more frequent than by default.',
+    ],
+  },
+
   // KRaft.
   'Split brain after a follower misses voter changes behind a truncation': {
     report: 'split-brain-after-truncation',

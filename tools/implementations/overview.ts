@@ -44,7 +44,7 @@ while the bug exists, and a fix that we have tried.`,
     'These defects also lose a write or make replicas diverge, and have no report:',
     unreported.map(listItem).join('\n'),
     '## Reproduce a finding',
-    `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs Go, Rust, Java and Python.
+    `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs Go, Rust, Java, Python and C.
 Type \`node bin/whitewater.js\` for \`whitewater\`. This command shows the ${worst.kind} in ${worst.entries[0].program.library}:`,
     commands(['run', worst.shown.target, ...worst.shown.options]),
     `With \`--fail-on outcome\`, a run continues past invariant violations, which become warnings, and ends at the failure that a user would see.

@@ -39,4 +39,5 @@ export const PROGRAMS: readonly Program[] = [
   { ...built('Apache Ratis', 'ratis', '3.2.2'), lacksWideSession: true },
   built('@coaty/consensus.raft', 'coaty', '1.0.0'),
   { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideSession: true },
+  { ...built('libraft', 'libraft', '0.15.0'), lacksWideSession: true },
 ];

@@ -1,0 +1,83 @@
+// A heap for each node, so that a crash frees its memory without running the library. New memory is
+// zeroed, because the library stores and sends some that it has not initialized.
+#include "node.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+typedef struct heap_block {
+  LIST_ENTRY(heap_block) link;
+  size_t size;
+  max_align_t data[];
+} heap_block;
+
+// The library asks for more only after it has read a wrong length, and then gets an error.
+enum { SIZE_LIMIT = 1 << 30 };
+
+static raft_node *owner;
+
+static heap_block *block_of(void *memory) {
+  return (heap_block *)((char *)memory - offsetof(heap_block, data));
+}
+
+static void *on_calloc(void *context, size_t count, size_t size) {
+  if (size > 0 && count > SIZE_LIMIT / size) return NULL;
+  heap_block *block = calloc(1, sizeof *block + count * size);
+  if (!block) return NULL;
+  block->size = count * size;
+  LIST_INSERT_HEAD(&owner->heap, block, link);
+  return block->data;
+}
+
+void *allocate(size_t count, size_t size) {
+  void *memory = on_calloc(NULL, count, size);
+  if (!memory) ww_adapter_error("out of memory");
+  return memory;
+}
+
+void *copy_bytes(const void *bytes, size_t size) {
+  void *copy = allocate(size, 1);
+  return size > 0 ? memcpy(copy, bytes, size) : copy;
+}
+
+char *copy_text(const char *text) {
+  return text ? copy_bytes(text, strlen(text) + 1) : NULL;
+}
+
+static void *on_malloc(void *context, size_t size) {
+  return on_calloc(context, size, 1);
+}
+
+static void on_free(void *context, void *memory) {
+  if (!memory) return;
+  heap_block *block = block_of(memory);
+  LIST_REMOVE(block, link);
+  free(block);
+}
+
+static void *on_realloc(void *context, void *memory, size_t size) {
+  void *moved = allocate(size, 1);
+  if (!memory) return moved;
+  size_t old_size = block_of(memory)->size;
+  memcpy(moved, memory, old_size < size ? old_size : size);
+  on_free(context, memory);
+  return moved;
+}
+
+raft_node *use_heap_of(void *node) {
+  // Only the libuv backend asks for aligned memory.
+  static struct raft_heap heap = {
+      .malloc = on_malloc, .free = on_free, .calloc = on_calloc, .realloc = on_realloc};
+  raft_heap_set(&heap);
+  owner = node;
+  return owner;
+}
+
+void free_heap(raft_node *node) {
+  heap_block *block = LIST_FIRST(&node->heap);
+  while (block) {
+    heap_block *next = LIST_NEXT(block, link);
+    free(block);
+    block = next;
+  }
+}
