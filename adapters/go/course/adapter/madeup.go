@@ -42,7 +42,7 @@ func (a *adapter) feed(call *protocol.Call) (made file) {
 		Call: func(int, string, any, any) bool { select {} },
 		Save: func(saved student.Saved) {
 			memory := model.Live{Value: raft.Value}
-			vote := int(a.Vote.Of(memory))
+			vote := int(a.VoteIn(memory))
 			if vote < 0 || vote >= len(call.Members.Voters) {
 				vote = -1
 			}

@@ -52,7 +52,9 @@ func (n *node) status() protocol.Status {
 // isCandidate goes by the node's requests if no field tells a candidate from a follower.
 func (n *node) isCandidate(s protocol.Status) bool {
 	if n.Role.Candidate.Path != "" {
-		return n.Role.Candidate.In(n.memory())
+		// One that keeps the role in a later term does not stand in that term, so it is free to vote.
+		stands := s.Vote == n.host.ID || n.campaigned == s.Term || n.HasPreVote
+		return stands && n.Role.Candidate.In(n.memory())
 	}
 	return s.Term > 0 && n.campaigned == s.Term && s.Leader < 0
 }
@@ -76,7 +78,7 @@ func (n *node) termAndRole() (term uint64, isLeader bool) {
 
 // votedFor is the field, with -1 for whatever stands for nobody.
 func (n *node) votedFor(term uint64) int {
-	if vote := int(n.Vote.Of(n.memory())); n.Vote.Path != "" && vote >= 0 && vote < n.size && int64(term) > n.FirstTerm {
+	if vote := int(n.VoteIn(n.memory())); n.Vote.Path != "" && vote >= 0 && vote < n.size && int64(term) > n.FirstTerm {
 		return vote
 	}
 	return -1

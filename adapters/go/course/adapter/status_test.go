@@ -20,9 +20,11 @@ func TestTheStatusOfANode(t *testing.T) {
 		before func(n *node)
 		want   string
 	}{
-		"a leader":                {fields{term: 2, role: leader}, func(*node) {}, "leader, vote 0, leader 0"},
-		"a candidate":             {fields{term: 2, role: candidate}, func(*node) {}, "candidate, vote 0, leader -1"},
-		"a candidate by its RPCs": {fields{term: 2}, campaignsWithoutField, "candidate, vote 0, leader -1"},
+		"a leader":                           {fields{term: 2, role: leader}, func(*node) {}, "leader, vote 0, leader 0"},
+		"a candidate":                        {fields{term: 2, role: candidate}, func(*node) {}, "candidate, vote 0, leader -1"},
+		"a candidate by its RPCs":            {fields{term: 2}, campaignsWithoutField, "candidate, vote 0, leader -1"},
+		"a candidate of an earlier term":     {fields{term: 2, role: candidate, vote: 1}, func(n *node) { n.campaigned = 1 }, "follower, vote 1, leader -1"},
+		"a candidate that votes for another": {fields{term: 2, role: candidate, vote: 1}, func(n *node) { n.campaigned = 2 }, "candidate, vote 1, leader -1"},
 		"one that has then lost": {fields{term: 2}, func(n *node) {
 			campaignsWithoutField(n)
 			hears(n, "append-request", 1)

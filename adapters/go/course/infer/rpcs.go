@@ -85,7 +85,7 @@ func (f rpcFinder) findVoting() {
 	m, rpc := f.model, f.rpc
 	var grants []example
 	for _, x := range f.answered() {
-		isGranted := m.Term.Of(x.after) == rpc.Term.Of(x.args) && m.Vote.Of(x.after) == int64(x.sender.id)
+		isGranted := m.Term.Of(x.after) == rpc.Term.Of(x.args) && m.VoteIn(x.after) == int64(x.sender.id)
 		grants = append(grants, example{x.reply.Leaves, truth(isGranted)})
 		if isGranted && rpc.Example == nil {
 			rpc.Example = x.encoded

@@ -71,6 +71,30 @@ func (in *inference) findVote() {
 		votes = []example{{in.fresh.Leaves, -1}}
 	}
 	m.Vote = in.number(wanted{name: "votedFor", owner: "rf.", like: `voted?(for|to)\w*`}, votes, nearly, m.Term.Path, m.Role.Leader.Path)
+	if m.Vote.Path != "" {
+		in.findVoteTerm(votes)
+	}
+}
+
+// findVoteTerm looks for a field that has the current term after each vote, and stays behind with an old vote.
+func (in *inference) findVoteTerm(votes []example) {
+	m := in.model
+	var terms []example
+	for _, vote := range votes {
+		terms = append(terms, example{vote.values, m.Term.Of(vote.values)})
+	}
+	for _, c := range rankNumbers(terms, exactly, []string{m.Term.Path, m.Vote.Path, m.Role.Leader.Path}) {
+		field := model.Field{Path: c.path}
+		isBehind := func(s sample) bool {
+			return m.FirstTerm < field.Of(s) && field.Of(s) < m.Term.Of(s) && m.Vote.Of(s) >= 0
+		}
+		isAhead := func(s sample) bool { return field.Of(s) > m.Term.Of(s) }
+		if c.score >= scoreMin && slices.ContainsFunc(in.samples, isBehind) && !slices.ContainsFunc(in.samples, isAhead) {
+			m.VoteTerm = field
+			in.found("the vote's term", "rf."+c.path, "behaviour")
+			return
+		}
+	}
 }
 
 // lastCommandOf orders logs as an election does, before their shape is known.

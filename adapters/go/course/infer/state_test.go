@@ -31,3 +31,26 @@ func TestTheKindOfAnRPC(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTermOfAVote(t *testing.T) {
+	raft := func(term, vote, other int64) model.Leaves {
+		return model.Leaves{{Path: "term", Number: term}, {Path: "vote", Number: vote}, {Path: "other", Number: other}}
+	}
+	for name, c := range map[string]struct {
+		voted, later model.Leaves // after a vote in term 2, and in term 3 without one
+		want         int64
+	}{
+		"it stays with the vote":     {raft(2, 1, 2), raft(3, 1, 2), -1},
+		"a copy of the term":         {raft(2, 1, 2), raft(3, 1, 3), 1},
+		"the term of the last entry": {raft(2, 1, 1), raft(3, 1, 2), 1},
+		"a counter that goes on":     {raft(2, 1, 2), raft(3, 1, 7), 1},
+	} {
+		in := newInference()
+		in.model.Term.Path, in.model.Vote.Path = "term", "vote"
+		in.samples = []sample{{state: state{Copy: model.Copy{Leaves: c.later}}}}
+		in.findVoteTerm([]example{{c.voted, 1}})
+		if first, got := in.model.VoteIn(c.voted), in.model.VoteIn(c.later); first != 1 || got != c.want {
+			t.Errorf("%s: the votes are %d and %d; want 1 and %d", name, first, got, c.want)
+		}
+	}
+}

@@ -27,6 +27,16 @@ type Model struct {
 	Role               Role
 	Log                Log
 	RPCs               map[string]*RPC
+	// VoteTerm is for a Raft that keeps the term of its vote, and so need not clear the vote.
+	VoteTerm Field
+}
+
+// VoteIn is the number in votedFor, or -1 if that is of an earlier term.
+func (m *Model) VoteIn(raft Values) int64 {
+	if m.VoteTerm.Path != "" && m.VoteTerm.Of(raft) < m.Term.Of(raft) {
+		return -1
+	}
+	return m.Vote.Of(raft)
 }
 
 // Field is a number in a struct, with what must be added to it. Without a Path, it is 0.
