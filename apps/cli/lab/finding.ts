@@ -20,6 +20,8 @@ export interface Finding extends Sighting {
   readonly scenario?: { readonly text: string; readonly test: language.TestCase };
   /** Whether that scenario pauses goroutines, and passes if it does not. */
   readonly needsPause?: boolean;
+  /** Without a scenario: the key of the finding that ends its example first. */
+  readonly hiddenBy?: string | undefined;
   readonly inSuite?: string | undefined;
 }
 
@@ -61,7 +63,16 @@ export async function findingOf(
     return { ...sighting, runs, result, scenario: { text: kept, test } };
   }
   const [{ sighting, result, inSuite }] = examples;
-  return { ...sighting, runs, result, inSuite };
+  return { ...sighting, runs, result, inSuite, hiddenBy: hiderOf(examples[0], tools) };
+}
+
+/** A run can go on past two rules that break in one step, but a scenario ends at the first. */
+function hiderOf(example: Example, { raft, host }: Tools): string | undefined {
+  const { level, wasTolerated, key } = example.sighting;
+  if (level !== 'bug' || !wasTolerated || host.interrupted.aborted) return undefined;
+  const [test] = language.parseFile('scenario.raft', endingAt(example)).tests;
+  const result = language.runTest(test, { raft, random: createRandomPort() });
+  return sightingsIn(result).find((one) => !one.wasTolerated && one.key !== key)?.key;
 }
 
 /** The scenario of an example. If its run went on past the rule, this one ends there. */

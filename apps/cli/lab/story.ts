@@ -36,11 +36,15 @@ export function titleOf(key: string): string {
 
 /** `most`: see `timelineOf`. */
 export function storyOf(finding: Finding, built: Built, most: number): Story {
-  const { key, topic, place, scenario, result } = finding;
+  const { key, topic, place, scenario, result, hiddenBy } = finding;
   const wording = new Wording(built, scenario?.test);
   const general = findRule(topic);
   const stacks = stacksOf({ stacks: finding.wasTolerated ? [] : result.failure?.stacks }).map(
-    ({ title, tick = 0, frames }) => ({ title: `${title} at ${wording.ms(tick)}`, frames }),
+    ({ title, tick = 0, frames }) => ({
+      title: `${title} at ${wording.ms(tick)}`,
+      // The builder has given the student's package this name.
+      frames: frames.map((frame) => frame.replace(/^at course\./, 'at ')),
+    }),
   );
   return {
     title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
@@ -48,6 +52,9 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
       ...whatHappened(finding, wording),
       ...pauseStories(result.failure?.events ?? [], wording),
       ...(finding.needsPause === true ? [LOCKING_RULE] : []),
+      ...(hiddenBy === undefined
+        ? []
+        : [`It has no scenario, because “${titleOf(hiddenBy)}” comes first in the same run`]),
     ],
     rule:
       topic in TOPICS
@@ -77,6 +84,7 @@ function whatHappened(
 }
 
 const LOGS = 'the terms of the entries that each server has saved';
+const ROUNDS = 'the bug needs luck, so this tries again until it shows';
 
 function linesOf(
   { cluster, clusterSpan, statements }: TestCase,
@@ -86,7 +94,11 @@ function linesOf(
   return [{ action: cluster, span: clusterSpan }, ...statements].flatMap((statement) => {
     const lines = printStatements([statement]);
     const { action } = statement;
-    if (action !== cluster && lines.length > 1) return lines.map((line) => ({ line, remark: '' }));
+    if (action !== cluster && lines.length > 1)
+      return lines.map((line, at) => ({
+        line,
+        remark: at === 0 && action.kind === 'repeat' ? ROUNDS : '',
+      }));
     const line = lines.join('; ');
     return {
       line,
