@@ -111,6 +111,18 @@ async function checkLockingFix(shell: Shell): Promise<void> {
   assert.ok(items.some((item) => item.type === 'fixed' && item.id === id));
 }
 
+/** One reply lets n0 commit, and ends the pause of a goroutine that campaigns. */
+const COMMIT_AND_CAMPAIGN = `edition 0.8
+fail on convention
+cluster of 3
+pause next goroutine at "ticker/3" on 0
+elect 0
+client foo
+client 1 sends v2
+pause next goroutine at "Make/2" on 0
+settle
+`;
+
 async function checkCorrect(shell: Shell): Promise<void> {
   for (const [changes, options, part] of [
     [Object.keys(LOCKING_HABITS) as Change[], '', 'D'],
@@ -121,6 +133,9 @@ async function checkCorrect(shell: Shell): Promise<void> {
     layOut(shell.folder, '2021', changes);
     const { findings, summary } = await itemsOf(shell, `--runs 10 ${options}`, 0);
     assert.deepEqual([findings, summary.part, summary.runs], [[], part, 10]);
+    if (part !== 'D') continue;
+    shell.write('commit.raft', COMMIT_AND_CAMPAIGN);
+    await shell.run('whitewater run commit.raft --adapter whitewater-out/lab/adapter');
   }
 }
 

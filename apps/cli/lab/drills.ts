@@ -23,6 +23,15 @@ const SNAPSHOTS_AHEAD = ['foo', 'foo bar baz'].flatMap((commands) => {
   return [ahead, `${ahead}; client later; tick 8`, `${ahead}; crash 1; restart 1`];
 });
 
-export const DRILLS = [...CONFLICTS, ...SNAPSHOTS_AHEAD].map(
+/** Replies of term 1 reach n0 when it leads again. The suite's test of that can take so long that the RPCs time out. */
+const LATE_REPLIES = [
+  'cluster of 5 with preVote off if possible, checkQuorum off if possible',
+  'elect 0; tick until all follow 0; cut 0 -> {2 3 4}; hold append-response from 1 to 0',
+  'client 1 sends a to 0; client 2 sends b to 0; tick until 1 has b; cut {0 2 3 4} -> 1; cut 1 -> {2 3 4}',
+  'nominate 2; settle; client 3 sends x to 2; tick until 0 has x; heal; cut {0 2 3 4} -> 1; cut 1 -> {2 3 4}',
+  'nominate 0; settle; cut 0 -> {3 4}; client 4 sends y to 0; tick until 2 has y; release; tick 3',
+].join('; ');
+
+export const DRILLS = [...CONFLICTS, ...SNAPSHOTS_AHEAD, LATE_REPLIES].map(
   (lines) => `edition ${NEWEST_EDITION}\n${lines.replaceAll('; ', '\n')}\n`,
 );

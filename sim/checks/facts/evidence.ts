@@ -144,7 +144,8 @@ export class Evidence implements Listener {
   }
 
   answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
-    if (term !== node.currentTerm) return;
+    // A goroutine that goes on in the same call may start the next term.
+    if (term !== node.currentTerm && !(node.isMirror && term === this.world.before.term)) return;
     const known = this.recordOf(id, term, by);
     known.lastAnswers[by] = ++this.answers;
     if (response.matchIndex > known.indexes[by]) known.indexes[by] = response.matchIndex;
