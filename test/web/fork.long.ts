@@ -14,8 +14,8 @@ it.each(SHARE)('$name keeps its past in every fork', ({ text }) => {
     // A random fault may stop or depose a node as it acts.
     /it is down/,
     ...(text.includes('run random') ? [/needs a node that leads/] : []),
-    // `deliver` takes a message past every rule.
-    ...(/^deliver /m.test(text) ? [/^drop next .*No statement can run/] : []),
+    // `deliver` takes a message past every rule, and an earlier `hold` gets it before a later rule.
+    ...(/^(deliver|hold) /m.test(text) ? [/^drop next .*No statement can run/] : []),
   ];
   const refused = checkForks(text, 5);
   expect(refused.filter((why) => !limits.some((limit) => limit.test(why)))).toEqual([]);

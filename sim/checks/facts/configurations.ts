@@ -92,7 +92,7 @@ export function noteConfiguration(
   if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
   const unapplied = configuration === null ? changesUpTo(node, before, index) : undefined;
   const isChange = configuration
-    ? !haveSameMembers(before.configuration, configuration)
+    ? !haveSameMembers(before.configuration, configuration) || isOwnOpenChange(node, before)
     : unapplied?.pop() === index;
   if (!isChange) return;
   // The call that appended the entry may also have committed others, which is checked later.
@@ -112,6 +112,11 @@ export function noteConfiguration(
 /** Some new leaders append the configuration again, in place of a no-op. That changes no quorum. */
 function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
   return haveSameMembers(before.configuration, next.configuration);
+}
+
+/** Only a new leader has a reason to repeat a configuration that is not committed. */
+function isOwnOpenChange(node: NodeView, { index }: ConfigurationAt): boolean {
+  return index > node.commitIndex && node.log.entryAt(index)?.term === node.currentTerm;
 }
 
 /** The entries after an applied configuration that change it, or may, because they do not name their members. */
