@@ -129,7 +129,8 @@ export class Verifier {
     const own = { entry, test, path: this.scenarios.pathOf(one) };
     const newer =
       version === 1 ? {} : { version: 2 as const, ...(one.alsoIn && { alsoIn: one.alsoIn }) };
-    const wide = version >= 3 && (one.alsoIn?.length ?? 0) >= EVERYWHERE && { isEverywhere: true };
+    const hasRates = (this.file.rates?.length ?? 0) > 0;
+    const wide = hasRates && (one.alsoIn?.length ?? 0) >= EVERYWHERE && { isEverywhere: true };
     return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer, ...wide }));
   }
 

@@ -1,6 +1,6 @@
 // A list of version 2 hides nothing new, reports what is fixed, and runs only the scenarios that it needs.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
@@ -68,15 +68,17 @@ describe('in the suite', () => {
   });
 
   test.each([
-    [3, 20, 0],
-    [3, 19, 1],
-    [2, 20, 1],
+    [1, 20, 0],
+    [1, 19, 1],
+    [0, 20, 1],
   ] as const)(
-    'version %i, with %i other tests, gives status %i',
-    async (version, tests, status) => {
+    'a list with %i rates and %i other tests gives status %i',
+    async (count, tests, status) => {
       bySize({ 1: [VOTE], 2: [VOTE] });
       const alsoIn = Array.from({ length: tests }, (_, at) => `commit/other.raft: ${at}`);
-      const { type } = project(version, entry('A', { ...caseOf(VOTE), alsoIn }));
+      const { type, list, folder } = project(3, entry('A', { ...caseOf(VOTE), alsoIn }));
+      const rates = Array(count).fill({ edition: '0.8', options: 'any', runs: 9, signatures: {} });
+      writeFileSync(join(folder, 'k.json'), JSON.stringify({ ...list(), rates }));
       expect((await type('suite', ALONE)).status).toBe(status);
     },
   );
