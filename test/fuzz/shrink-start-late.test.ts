@@ -1,4 +1,4 @@
-// The beginning of a long run gives way to a new cluster in the same situation.
+// The beginning of a long run gives way to a new cluster in the same state.
 
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';

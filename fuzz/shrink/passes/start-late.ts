@@ -1,11 +1,11 @@
-// Replaces the beginning of a long run by a new cluster in the same situation. Most bugs need only the last few lines of a
+// Replaces the beginning of a long run by a new cluster in the same state. Most bugs need only the last few lines of a
 // run. But those name the leader, the members and the indexes of that moment, so removing earlier lines breaks them.
 
 import type { Language, Line } from '../../language.ts';
 import { type Draft, withLines } from '../draft.ts';
 import { renumbered, withSizes } from '../renumber.ts';
 import type { Pass, Search } from '../search.ts';
-import { type Situation, situationOf } from '../situation.ts';
+import { type ClusterState, clusterStateOf } from '../cluster-state.ts';
 import { isWait } from '../waits.ts';
 import { relativeLines } from './shorten-times.ts';
 
@@ -23,18 +23,18 @@ export function* startLate(search: Search): Pass {
   const { current: draft, reproducer, language } = search;
   const { length } = draft.lines;
   if (length < 2 * BEGINNING_MIN || reproducer.isFailedCheck) return;
-  const situations: (Situation | undefined)[] = [];
+  const states: (ClusterState | undefined)[] = [];
   const { starts } = reproducer.run(draft, {
-    onLine: (at, world) => (situations[at] = situationOf(world)),
+    onLine: (at, world) => (states[at] = clusterStateOf(world)),
   });
   const relative = relativeLines(draft.lines, starts, language);
   for (let kept = 1; length - kept >= BEGINNING_MIN; kept += 1) {
     const from = length - kept;
-    const situation = situations[from];
-    if (situation === undefined) continue;
+    const state = states[from];
+    if (state === undefined) continue;
     const setup = draft.lines.slice(0, from).filter(({ text }) => SETS_UP.test(text));
-    for (const rest of endings(situation, relative.slice(from).flat(), language)) {
-      const started = startedIn(situation, withLines(draft, setup), rest, search);
+    for (const rest of endings(state, relative.slice(from).flat(), language)) {
+      const started = startedIn(state, withLines(draft, setup), rest, search);
       if (started !== null && (yield started)) return;
     }
     kept = Math.floor((kept * GROWTH_PERCENT) / 100);
@@ -43,7 +43,7 @@ export function* startLate(search: Search): Pass {
 
 /** The last lines, and the same with a write in the place of the requests that clients would have sent meanwhile. */
 function endings(
-  { hasRequests, leader }: Situation,
+  { hasRequests, leader }: ClusterState,
   rest: readonly Line[],
   language: Language,
 ): (readonly Line[])[] {
@@ -54,12 +54,12 @@ function endings(
 }
 
 function startedIn(
-  situation: Situation,
+  state: ClusterState,
   setup: Draft,
   rest: readonly Line[],
   { language, reproducer }: Search,
 ): Draft | null {
-  const { voters, learners } = situation;
+  const { voters, learners } = state;
   const sized = withSizes(setup, voters.length, learners.length, language);
   if (sized === null) return null;
   const order = [...new Set([...voters, ...learners, ...rest.flatMap(addedBy)])];
@@ -67,17 +67,17 @@ function startedIn(
     order.includes(node) ? order.indexOf(node) : null;
   const numbered = (lines: readonly Line[]): Draft =>
     renumbered(withLines(sized, [...setup.lines, ...lines]), newNumber, language);
-  const opening = language.valid(openingOf(situation, rest));
+  const opening = language.valid(openingOf(state, rest));
   let shift = 0;
   if (rest.some(({ text }) => INDEX.test(text))) {
     const lastIndex = reproducer.worldAfter(numbered(opening))?.leader()?.core.log.lastIndex;
-    shift = situation.lastIndex - (lastIndex ?? situation.lastIndex);
+    shift = state.lastIndex - (lastIndex ?? state.lastIndex);
   }
   return numbered([...opening, ...withLowerIndexes(rest, shift, language)]);
 }
 
 /** Elects the leader, gives a value to each key that is read later, and brings the faults back. */
-function openingOf({ leader, compacted, faults }: Situation, rest: readonly Line[]): string[] {
+function openingOf({ leader, compacted, faults }: ClusterState, rest: readonly Line[]): string[] {
   const keys = new Set(rest.flatMap(({ text }) => / reads (\w+)/.exec(text)?.[1] ?? []));
   const writes = [...keys].map((key, at) => `client ${at + 1} writes ${key} = v0 to ${leader}`);
   return [

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../core/index.ts';
 import type { Server, World } from '../../sim/index.ts';
 
-export interface Situation {
+export interface ClusterState {
   readonly leader: NodeId;
   /** The members in the leader's configuration. */
   readonly voters: readonly NodeId[];
@@ -18,8 +18,8 @@ export interface Situation {
   readonly faults: readonly string[];
 }
 
-/** Undefined without a leader, during a change of the members, and while a rule catches messages. */
-export function situationOf(world: World): Situation | undefined {
+/** Undefined without a leader, during a change of the members, and while a `hold` or `drop all` is in force. */
+export function clusterStateOf(world: World): ClusterState | undefined {
   const { network } = world;
   const leader = world.currentLeader();
   if (leader === undefined || network.held.length > 0) return undefined;
