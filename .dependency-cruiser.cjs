@@ -213,7 +213,7 @@ module.exports = {
       name: 'product-without-tests',
       severity: 'error',
       comment: 'Tests are no part of the product.',
-      from: { path: product },
+      from: { path: product, pathNot: WEB_TOOLS },
       to: { path: '^test/' },
     },
     {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { globSync } from 'tinyglobby';
+import { shareIn } from '../../../test/setup/sweep.ts';
 import { GALLERY, STORIES } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { ROOT, settled } from './browser.ts';
@@ -79,7 +80,7 @@ check('every exhibit fails with its bug, and passes without', async (page) => {
 check(
   'every shipped scenario opens from its link, with the hash that Node computes',
   async (page) => {
-    const files = globSync('scenarios/**/*.raft', { cwd: ROOT });
+    const files = shareIn(globSync('scenarios/**/*.raft', { cwd: ROOT }).sort());
     assert.ok(files.length > 0);
     for (const file of files) {
       await visit(page, await linkTo(read(file), { file }));
